@@ -18,6 +18,10 @@ class CipherListTest {
                 .containsExactly(
                         "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
                         "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384");
+        assertThat(CipherList.parse("DHE+AESGCM"))
+                .containsExactly(
+                        "TLS_DHE_RSA_WITH_AES_256_GCM_SHA384",
+                        "TLS_DHE_RSA_WITH_AES_128_GCM_SHA256");
         assertThat(CipherList.parse("RC4:MD5")).isEmpty();
     }
 
@@ -25,6 +29,9 @@ class CipherListTest {
     void openssl_understands_the_same() throws Exception {
         Assumptions.assumeTrue(
                 Files.isExecutable(Path.of("/usr/bin/openssl")), "no openssl: not compared");
+        // Some builds of OpenSSL lack whole families, such as DHE.
+        var built = openssl("ALL");
+        assertThat(built).hasSizeGreaterThan(CipherSuite.all().size() / 2);
         for (var list :
                 List.of(
                         "DEFAULT",
@@ -33,7 +40,8 @@ class CipherListTest {
                         "ECDHE:-AES256:AES256-SHA:AES256",
                         "kRSA,SHA256 CHACHA20",
                         "DHE+AES:+SHA1:!AESGCM:AES")) {
-            assertThat(CipherList.parse(list)).as(list).isEqualTo(openssl(list));
+            var ours = CipherList.parse(list).stream().filter(built::contains).toList();
+            assertThat(ours).as(list).isNotEmpty().isEqualTo(openssl(list));
         }
     }
 
