@@ -145,11 +145,19 @@ class KilledJvmTest {
     private boolean allThreadsAreStopped() throws IOException {
         try (var threads = Files.list(Path.of("/proc/" + process.pid() + "/task"))) {
             for (Path thread : threads.toList()) {
-                String stat = Files.readString(thread.resolve("stat"));
-                if (!stat.substring(stat.lastIndexOf(')')).startsWith(") T")) return false;
+                if (runs(thread)) return false;
             }
         }
         return true;
+    }
+
+    private static boolean runs(Path thread) {
+        try {
+            String stat = Files.readString(thread.resolve("stat"));
+            return !stat.substring(stat.lastIndexOf(')')).startsWith(") T");
+        } catch (IOException endedMeanwhile) {
+            return false;
+        }
     }
 
     private void signal(String name) throws Exception {
