@@ -24,13 +24,13 @@ public final class RequestKeys {
     static List<Key> find(Command command, Arguments request) {
         var keys = new ArrayList<Key>();
         var finder = command.keyFinder();
-        if (finder != null) {
+        if (finder != null && isIncomplete(command, request)) {
             var flags = command.keySpecs().getFirst().flags();
             finder.forEachKey(request, index -> keys.add(new Key(index, flags)));
-            if (!keys.isEmpty()) return keys;
+            return keys;
         }
-        boolean fits = finder == null;
-        for (var spec : finder == null ? command.keySpecs() : List.<KeySpec>of()) {
+        boolean fits = true;
+        for (var spec : command.keySpecs()) {
             if (!spec.isKey() || spec.find() instanceof KeySpec.Find.Unknown) continue;
             var flags = flags(command, spec, request);
             boolean found = spec.forEachKey(request, index -> keys.add(new Key(index, flags)));
@@ -41,6 +41,14 @@ public final class RequestKeys {
                             || spec.find() instanceof KeySpec.Find.StoreOfSort;
         }
         return fits ? keys : List.of();
+    }
+
+    /// Whether the request has words of which only the command itself can tell what they are.
+    private static boolean isIncomplete(Command command, Arguments request) {
+        for (var spec : command.keySpecs()) {
+            if (spec.has("INCOMPLETE") && spec.forEachKey(request, index -> {})) return true;
+        }
+        return false;
     }
 
     private static List<String> flags(Command command, KeySpec spec, Arguments request) {

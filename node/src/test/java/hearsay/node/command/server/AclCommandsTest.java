@@ -206,6 +206,21 @@ class AclCommandsTest {
     }
 
     @Test
+    void the_key_of_a_migrate_is_checked_when_no_key_follows_the_word_keys() {
+        conversation(
+                """
+                > ACL SETUSER ann +@all ~a*
+                OK
+                > ACL DRYRUN ann MIGRATE host 6379 secret 0 1000 KEYS
+                "User ann has no permissions to access the 'secret' key"
+                > ACL DRYRUN ann MIGRATE host 6379 "" 0 1000 KEYS a1 secret
+                "User ann has no permissions to access the 'secret' key"
+                > ACL DRYRUN ann MIGRATE host 6379 "" 0 1000 KEYS a1 a2
+                OK
+                """);
+    }
+
+    @Test
     void one_selector_has_to_allow_a_whole_request() {
         conversation(
                 """
