@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /// One machine among several: a member of their [Membership], and an [AgentPort] for commands.
 final class Agent implements AutoCloseable {
@@ -19,6 +21,7 @@ final class Agent implements AutoCloseable {
     static final String ASK = "ask";
 
     static final String HOSTS = "hosts";
+    static final String EVER_SEEN = "ever seen";
     static final String FACTS = "facts";
     static final String SEEDS = "seeds";
     static final String NODES = "nodes";
@@ -35,6 +38,7 @@ final class Agent implements AutoCloseable {
     private final Membership membership;
     private final HostNames names;
     private final CarriedNodes nodes;
+    private final Map<String, KnownHost> everSeen = new ConcurrentSkipListMap<>();
     private volatile List<KnownHost> hosts;
     private String told = "";
 
@@ -52,6 +56,7 @@ final class Agent implements AutoCloseable {
         this.out = out;
         nodes = new CarriedNodes(folder.path().resolve(NODES_FOLDER));
         hosts = List.of(own);
+        remember(others);
         invitations = new Invitations(() -> JoinToken.create(authority.identity().certificate()));
         var context = MutualTls.of(authority);
         var contact = new Hosts(context, others);
@@ -86,6 +91,7 @@ final class Agent implements AutoCloseable {
     private synchronized void seen(List<KnownHost> now) {
         List<KnownHost> before = hosts;
         if (now.equals(before)) return;
+        remember(now);
         hosts = now;
         for (KnownHost host : without(now, before))
             out.println("Host %s has come, at %s.".formatted(host.name(), host.address()));
@@ -96,6 +102,10 @@ final class Agent implements AutoCloseable {
         } catch (IOException e) {
             out.println("Cannot write to " + folder.path() + ": " + e.getMessage());
         }
+    }
+
+    private void remember(List<KnownHost> some) {
+        for (KnownHost host : some) everSeen.put(host.name(), host);
     }
 
     private static List<KnownHost> without(List<KnownHost> some, List<KnownHost> others) {
@@ -110,6 +120,8 @@ final class Agent implements AutoCloseable {
             case HOSTS ->
                     member.say(
                             Message.of(HOSTS, KnownHost.text(hosts), Joining.TOKEN, invitation()));
+            case EVER_SEEN ->
+                    member.say(Message.of(HOSTS, KnownHost.text(List.copyOf(everSeen.values()))));
             case FACTS -> member.say(facts());
             case SEEDS -> SeedProcess.serve(member);
             case NAME -> member.say(Message.of(NAME, names.give(hosts)));

@@ -47,8 +47,10 @@ public final class HostAgents implements Agents {
     }
 
     private synchronized Conversation talkTo(String name, int patienceSeconds) throws IOException {
+        if (hosts == null) throw new IOException("no agent answers");
+        if (!known.containsKey(name)) hosts.returning(name).ifPresent(it -> known.put(name, it));
         KnownHost host = known.get(name);
-        if (hosts == null || host == null) throw new IOException("no host " + name);
+        if (host == null) throw new IOException("its agent is gone");
         return hosts.talkTo(host, patienceSeconds);
     }
 

@@ -15,6 +15,9 @@ final class Hosts {
 
     private static final int PATIENCE_SECONDS = 20;
 
+    /// For a host that has most likely been lost.
+    private static final int GLANCE_SECONDS = 3;
+
     private final SSLContext context;
     private final Set<KnownHost> known = new LinkedHashSet<>();
 
@@ -66,6 +69,24 @@ final class Hosts {
         return ask(host, Message.of(Agent.ASK, Agent.HOSTS))
                 .flatMap(answer -> answer.find(Agent.HOSTS))
                 .map(KnownHost::parse);
+    }
+
+    /// A host that is on no list and answers all the same. An agent that was started anew serves
+    /// for some seconds before the others have replaced its predecessor by it.
+    Optional<KnownHost> returning(String name) {
+        return ask(Message.of(Agent.ASK, Agent.EVER_SEEN))
+                .flatMap(answer -> answer.find(Agent.HOSTS))
+                .map(KnownHost::parse)
+                .flatMap(all -> all.stream().filter(each -> each.name().equals(name)).findFirst())
+                .filter(this::answersAtOnce);
+    }
+
+    private boolean answersAtOnce(KnownHost host) {
+        try (Conversation agent = talkTo(host, GLANCE_SECONDS)) {
+            return agent.ask(Message.of(Agent.ASK, Agent.HOSTS)).find(Agent.HOSTS).isPresent();
+        } catch (IOException silent) {
+            return false;
+        }
     }
 
     Conversation talkTo(KnownHost host) throws IOException {

@@ -72,6 +72,20 @@ class AgentsTest {
                                     .containsExactly(first, second.own(), third.own()));
     }
 
+    /// It is told of no other agent, so that it stays off their list for as long as the test looks.
+    @Test
+    void an_agent_that_was_started_anew_is_reached_before_the_others_list_it() throws IOException {
+        Joining second = join(token(), "127.0.0.6");
+        Hosts hosts = Hosts.find(List.of(new HostFolder(folder.resolve("a")))).orElseThrow();
+        Eventually.holdsWithin(MINUTE, () -> assertThat(hosts.all()).contains(second.own()));
+        agents.removeLast().close();
+        Eventually.holdsWithin(MINUTE, () -> assertThat(hosts.all()).containsExactly(first));
+        assertThat(hosts.returning("b")).isEmpty();
+        start(second.own(), second.authority(), List.of());
+        assertThat(hosts.returning("b")).contains(second.own());
+        assertThat(hosts.returning("c")).isEmpty();
+    }
+
     /// The first agent has not heard of the machine that came through the second one.
     @Test
     void machines_that_join_through_different_agents_at_once_get_different_names()
