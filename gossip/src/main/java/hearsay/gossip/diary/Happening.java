@@ -119,6 +119,13 @@ public sealed interface Happening {
     @Line("Starting a failover election for epoch {epoch}.")
     record ElectionStarted(long epoch) implements Happening {}
 
+    /// Only by Valkey's rules, and in its words.
+    @Line(
+            value =
+                    "Failover election in progress for epoch {epoch}, but received a claim from node {claimant} with an equal or higher epoch {claimed}. Resetting the election since we cannot win an election in the past.",
+            level = Level.WARNING)
+    record ElectionOvertaken(long epoch, Name claimant, long claimed) implements Happening {}
+
     @Line("Currently unable to failover: {reason}")
     record ElectionStalled(Obstacle reason) implements Happening {}
 

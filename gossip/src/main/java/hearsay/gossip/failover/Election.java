@@ -2,6 +2,7 @@ package hearsay.gossip.failover;
 
 import hearsay.gossip.diary.Happening;
 import hearsay.gossip.diary.Happening.Obstacle;
+import hearsay.gossip.diary.Name;
 import hearsay.gossip.failover.ElectionState.AwaitingVotes;
 import hearsay.gossip.failover.ElectionState.Delayed;
 import hearsay.gossip.failover.ElectionState.Expired;
@@ -37,6 +38,9 @@ public final class Election {
 
         /// A master with slots gave its vote in `epoch`.
         record VoteGranted(NodeId voter, long epoch) implements Event {}
+
+        /// A master has a new config epoch.
+        record EpochClaimed(Name master, long epoch) implements Event {}
     }
 
     public sealed interface Effect {
@@ -68,6 +72,7 @@ public final class Election {
         return switch (event) {
             case Event.Checked(var situation) -> check(situation, nowMillis);
             case Event.VoteGranted(var voter, long epoch) -> count(voter, epoch);
+            case Event.EpochClaimed(var master, long epoch) -> giveUpIfOvertaken(master, epoch);
         };
     }
 
@@ -76,6 +81,19 @@ public final class Election {
             state = votes.with(voter);
         }
         return List.of();
+    }
+
+    private List<Effect> giveUpIfOvertaken(Name master, long claimed) {
+        long own =
+                switch (state) {
+                    case AwaitingVotes votes -> votes.epoch();
+                    case Expired expired -> expired.epoch();
+                    case Idle idle -> 0;
+                    case Delayed delayed -> 0;
+                };
+        if (own == 0 || claimed < own || !rules.isOvertakenElectionRepeated()) return List.of();
+        state = new Idle();
+        return List.of(new Effect.Diary(new Happening.ElectionOvertaken(own, master, claimed)));
     }
 
     private List<Effect> check(Situation now, long nowMillis) {
@@ -134,7 +152,8 @@ public final class Election {
         if (nowMillis < startsAt) {
             effects.addAll(stalled(Obstacle.WAITING_DELAY, 0, now, nowMillis));
         } else if (nowMillis - startsAt > timeoutMillis(now)) {
-            effects.addAll(expire(startsAt + 2 * timeoutMillis(now), 0, now, nowMillis));
+            effects.addAll(
+                    expire(new Expired(startsAt + 2 * timeoutMillis(now), 0, 0), now, nowMillis));
         } else {
             effects.addAll(requestVotes(startsAt, now));
         }
@@ -154,7 +173,8 @@ public final class Election {
     private List<Effect> waitForVotes(AwaitingVotes votes, Situation now, long nowMillis) {
         int received = votes.voters().size();
         if (nowMillis > votes.expiresAtMillis()) {
-            return expire(votes.retryAtMillis(), received, now, nowMillis);
+            return expire(
+                    new Expired(votes.retryAtMillis(), votes.epoch(), received), now, nowMillis);
         }
         if (!rules.isElected(received, now.quorum())) {
             return stalled(Obstacle.WAITING_VOTES, received, now, nowMillis);
@@ -164,8 +184,7 @@ public final class Election {
                 new Effect.Diary(new Happening.ElectionWon()), new Effect.Promote(votes.epoch()));
     }
 
-    private List<Effect> expire(long retryAtMillis, int votes, Situation now, long nowMillis) {
-        var expired = new Expired(retryAtMillis, votes);
+    private List<Effect> expire(Expired expired, Situation now, long nowMillis) {
         state = expired;
         return waitForRetry(expired, now, nowMillis);
     }

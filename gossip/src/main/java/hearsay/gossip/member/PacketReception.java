@@ -142,6 +142,7 @@ final class PacketReception {
         if (header.configEpoch() > sender.configEpoch()) {
             sender.setConfigEpoch(header.configEpoch());
             core.out.saveSoonSync();
+            if (header.master() == null) epochClaimed(sender);
         }
         sender.setOffset(header.offset());
         if (header.has(Header.PAUSED)
@@ -151,6 +152,15 @@ final class PacketReception {
             core.out.due(Chore.CHECK_MANUAL_FAILOVER);
             core.out.diary(new Happening.PausedOffsetHeard(sender.offset()));
             core.out.add(new Effect.AwaitOffset(sender.offset()));
+        }
+    }
+
+    private void epochClaimed(Node master) {
+        if (!core.self().isReplica()) return;
+        var claim = new Election.Event.EpochClaimed(master.name(), master.configEpoch());
+        for (var effect : core.election.on(claim, core.now)) {
+            if (effect instanceof Election.Effect.Diary(var happening)) core.out.diary(happening);
+            core.out.due(Chore.CHECK_FAILOVER);
         }
     }
 

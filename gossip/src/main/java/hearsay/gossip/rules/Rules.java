@@ -139,6 +139,13 @@ public class Rules {
         return true;
     }
 
+    /// Whether a candidate begins anew as soon as another master has taken the epoch of its
+    /// election, or a later one. In Redis it goes on waiting for votes that cannot come, and tries
+    /// again after 4 node timeouts.
+    public boolean isOvertakenElectionRepeated() {
+        return false;
+    }
+
     // ---- How masters vote ("Masters reply to replica vote request"). ----
 
     /// A request of an epoch that is over is void.

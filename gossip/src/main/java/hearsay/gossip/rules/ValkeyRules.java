@@ -48,6 +48,12 @@ public class ValkeyRules extends Rules {
             return step(nodeTimeoutMillis);
         }
 
+        /// Source: valkey-io/valkey#1009.
+        @Override
+        public boolean isOvertakenElectionRepeated() {
+            return true;
+        }
+
         /// As with [RuleName#REFUSALS_EXPLAINED].
         @Override
         public boolean isRefusalExplained() {

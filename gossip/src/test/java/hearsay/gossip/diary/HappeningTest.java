@@ -44,7 +44,8 @@ class HappeningTest {
                             List.of(
                                     new Happening.ElectionScheduled(742, 1, -1),
                                     new Happening.RankGrew(2, 1_000),
-                                    new Happening.ElectionStarted(7)),
+                                    new Happening.ElectionStarted(7),
+                                    new Happening.ElectionOvertaken(7, ANNA, 8)),
                             all(Obstacle.values(), Happening.ElectionStalled::new),
                             List.of(
                                     new Happening.VotesMissing(2, 1),

@@ -2,6 +2,7 @@ package hearsay.gossip.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.gossip.diary.Name;
 import hearsay.gossip.failover.Election.Effect;
 import hearsay.gossip.failover.Election.Effect.AnnounceOffset;
 import hearsay.gossip.failover.Election.Effect.Promote;
@@ -76,6 +77,23 @@ class ElectionTest {
         at(0);
         assertThat(at(5 * (T / 30) - 1)).isEmpty();
         assertThat(at(6 * (T / 30) + 1)).containsExactly(new RequestVotes(7));
+    }
+
+    @Test
+    void a_replica_of_valkey_stands_again_at_once_when_another_master_has_taken_its_epoch() {
+        election = new Election(new SplittableRandom(1), ValkeyRules.SINCE_9_0);
+        start();
+        claim(6);
+        assertThat(at(1_100)).isEmpty();
+        claim(7);
+        assertThat(at(1_200)).containsExactly(new AnnounceOffset());
+    }
+
+    @Test
+    void a_replica_of_redis_goes_on_waiting_for_votes_when_another_master_has_taken_its_epoch() {
+        start();
+        claim(7);
+        assertThat(at(1_200)).isEmpty();
     }
 
     @Test
@@ -208,6 +226,10 @@ class ElectionTest {
             if (effect instanceof Effect.Diary(var happening)) said.add(happening.line());
         }
         return effects.stream().filter(effect -> !(effect instanceof Effect.Diary)).toList();
+    }
+
+    private void claim(long epoch) {
+        var unused = election.on(new Election.Event.EpochClaimed(new Name(B, ""), epoch), START);
     }
 
     private void vote(NodeId voter, long epoch) {

@@ -51,6 +51,7 @@ public final class EventNames {
                     "plans-election",
                     "ranks-lower",
                     ASKS_FOR_VOTES,
+                    "is-overtaken",
                     "waits",
                     "lacks-votes",
                     "gets-vote",
@@ -109,6 +110,7 @@ public final class EventNames {
             case Happening.ElectionScheduled it       -> "plans-election";
             case Happening.RankGrew it                -> "ranks-lower";
             case Happening.ElectionStarted it         -> ASKS_FOR_VOTES;
+            case Happening.ElectionOvertaken it       -> "is-overtaken";
             case Happening.ElectionStalled it         -> "waits";
             case Happening.VotesMissing it            -> "lacks-votes";
             case Happening.VoteReceived it            -> "gets-vote";

@@ -58,6 +58,9 @@ final class Sentences {
                     "lets better replicas go first: rank %s, %s ms later"
                             .formatted(it.rank(), it.addedMillis());
             case Happening.ElectionStarted it -> "asks for votes in epoch " + it.epoch();
+            case Happening.ElectionOvertaken it ->
+                    "gives up its election in epoch %s: %s has taken epoch %s"
+                            .formatted(it.epoch(), it.claimant().id(), it.claimed());
             case Happening.ElectionStalled it -> obstacle(it.reason());
             case Happening.VotesMissing it ->
                     "has %s of the %s votes it needs".formatted(it.received(), it.needed());

@@ -48,6 +48,7 @@ final class Words {
                     "plans-election",
                     "ranks-lower",
                     "asks-for-votes",
+                    "is-overtaken",
                     "waits",
                     "lacks-votes",
                     "gets-vote",
