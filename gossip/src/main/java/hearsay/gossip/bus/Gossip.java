@@ -35,7 +35,15 @@ public final class Gossip extends AbstractList<GossipEntry> {
     /// Of all stretches, by rank. Their seconds may be any.
     private @Nullable GossipEntry[] placed = {};
 
+    /// Of those among the [#loose] that have failed, the rank plus one; null while none has.
+    private char @Nullable [] failedRanks;
+
+    /// They follow all that is in the columns.
+    private @Nullable Suspects suspects;
+
+    /// Of the columns.
     private int size;
+
     private int complaints;
     private long knowledge;
 
@@ -82,6 +90,27 @@ public final class Gossip extends AbstractList<GossipEntry> {
         loose[size++] = entry;
     }
 
+    /// Speaks of a node that has failed, of the same roster as all stretches.
+    ///
+    /// @param entry its own seconds do not matter
+    /// @param heard as [#time] writes it
+    public void tellFailed(Roster among, int rank, GossipEntry entry, int askedSeconds, int heard) {
+        grow(1);
+        roster = among;
+        complaints++;
+        if (askedSeconds != 0) pings()[size] = askedSeconds;
+        pongs[size] = heard;
+        if (loose == null) loose = new @Nullable GossipEntry[pongs.length];
+        if (failedRanks == null) failedRanks = new char[pongs.length];
+        failedRanks[size] = (char) (rank + 1);
+        loose[size++] = entry;
+    }
+
+    /// Speaks of those that its sender suspects, and of nothing after them.
+    public void endWith(Suspects all) {
+        if (all.size() > 0) suspects = all;
+    }
+
     /// Speaks of nodes that have not failed and follow each other in a roster, the same in each
     /// call. Their times are to be written to [#pongs] and, if one of them owes an answer,
     /// [#pings].
@@ -125,6 +154,7 @@ public final class Gossip extends AbstractList<GossipEntry> {
         pongs = Arrays.copyOf(pongs, capacity);
         if (pings != null) pings = Arrays.copyOf(pings, capacity);
         if (loose != null) loose = Arrays.copyOf(loose, capacity);
+        if (failedRanks != null) failedRanks = Arrays.copyOf(failedRanks, capacity);
     }
 
     /// Its sender suspects no node.
@@ -141,7 +171,7 @@ public final class Gossip extends AbstractList<GossipEntry> {
 
     // ---- Stretches. ----
 
-    /// By which the stretches are; null if there are none.
+    /// By which the ranks are; null if there are none.
     public @Nullable Roster roster() {
         return roster;
     }
@@ -152,7 +182,7 @@ public final class Gossip extends AbstractList<GossipEntry> {
 
     /// Whether it speaks of nodes that are in no stretch.
     public boolean isLoose() {
-        return loose != null;
+        return loose != null || suspects != null;
     }
 
     /// The rank of its first node.
@@ -188,20 +218,35 @@ public final class Gossip extends AbstractList<GossipEntry> {
 
     // ---- Entries. ----
 
+    /// The last entries, null if there are none of this kind.
+    public @Nullable Suspects suspects() {
+        return suspects;
+    }
+
+    /// How many entries stand before the [#suspects].
+    public int beforeSuspects() {
+        return size;
+    }
+
+    /// The rank of an entry that [#tellFailed] has added, -1 for any other.
+    public int rankOfFailed(int i) {
+        return failedRanks == null || i >= size ? -1 : failedRanks[i] - 1;
+    }
+
     /// Unix time, see [GossipEntry#pongReceivedSeconds].
     public long pongReceivedSeconds(int i) {
-        return seconds(pongs[Objects.checkIndex(i, size)]);
+        return i < size ? seconds(pongs[i]) : told(i).pongReceivedSeconds();
     }
 
     /// Likewise, see [GossipEntry#pingSentSeconds].
     public long pingSentSeconds(int i) {
-        Objects.checkIndex(i, size);
+        if (i >= size) return told(i).pingSentSeconds();
         return pings == null ? 0 : Integer.toUnsignedLong(pings[i]);
     }
 
     /// Whether it complains of no node.
     public boolean isAllWell() {
-        return complaints == 0;
+        return complaints == 0 && suspects == null;
     }
 
     @Override
@@ -211,7 +256,9 @@ public final class Gossip extends AbstractList<GossipEntry> {
 
     /// An entry without a copy: its times are in [#pingSentSeconds] and [#pongReceivedSeconds].
     public GossipEntry told(int i) {
-        var entry = loose == null ? null : loose[Objects.checkIndex(i, size)];
+        Objects.checkIndex(i, size());
+        if (suspects != null && i >= size) return suspects.get(i - size);
+        var entry = loose == null ? null : loose[i];
         return entry != null ? entry : Objects.requireNonNull(placed[rankOf(i)]);
     }
 
@@ -223,6 +270,6 @@ public final class Gossip extends AbstractList<GossipEntry> {
 
     @Override
     public int size() {
-        return size;
+        return suspects == null ? size : size + suspects.size();
     }
 }

@@ -49,16 +49,18 @@ public final class FailureDetector {
     public static boolean failOnQuorum(
             ClusterView view, Node node, long nowMillis, long nodeTimeoutMillis) {
         if (!node.isSuspected()) return false;
-        int reports = reports(node, nowMillis, nodeTimeoutMillis);
-        if (view.self().isMaster()) reports++;
-        if (reports < view.rules.suspicionsNeeded(view.size)) return false;
+        if (reports(node, nowMillis, nodeTimeoutMillis) < reportsNeeded(view)) return false;
         node.fail(nowMillis);
         return true;
     }
 
+    /// Of other masters, about a node that I suspect myself.
+    public static int reportsNeeded(ClusterView view) {
+        return view.rules.suspicionsNeeded(view.size) - (view.self().isMaster() ? 1 : 0);
+    }
+
     public static int reports(Node node, long nowMillis, long nodeTimeoutMillis) {
-        if (!node.isAccused()) return 0;
-        return node.reports().count(nowMillis, REPORT_VALIDITY * nodeTimeoutMillis);
+        return node.reports(nowMillis, REPORT_VALIDITY * nodeTimeoutMillis);
     }
 
     /// What a PONG from a node that I thought dead changes.

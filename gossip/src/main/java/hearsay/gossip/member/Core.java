@@ -45,6 +45,9 @@ final class Core {
     /// Whether my data has ever come from there.
     boolean hasReachedMaster;
 
+    /// See [Member#beTerse].
+    boolean isTerse;
+
     /// Nodes in PFAIL at the last tick: every heartbeat speaks of them.
     final List<Node> suspects = new ArrayList<>();
 

@@ -91,6 +91,7 @@ final class Cron {
         var nodes = core.view.nodes;
         suspicions = nodes.suspicions();
         core.suspects.clear();
+        heartbeats.suspectsListed();
         for (int i = nodes.nextSuspected(0); i >= 0; i = nodes.nextSuspected(i + 1)) {
             var node = nodes.get(i);
             if (!node.isMyself() && !node.hasNoAddress()) core.suspects.add(node);

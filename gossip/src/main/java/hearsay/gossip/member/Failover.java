@@ -26,6 +26,11 @@ final class Failover {
 
     private boolean wasOkAtLook;
 
+    /// See [#failedMastersBefore]: it is asked for with each vote.
+    private int failedBefore;
+
+    private int changesAtCount = -1;
+
     Failover(Core core, Heartbeats heartbeats) {
         this.core = core;
         this.heartbeats = heartbeats;
@@ -124,7 +129,7 @@ final class Failover {
                 core.view.rules.votesNeeded(core.view.size),
                 core.view.currentEpoch,
                 core.settings.nodeTimeoutMillis(),
-                delayForOthersMillis(self));
+                wanted ? delayForOthersMillis(self) : 0);
     }
 
     /// For how long I have heard nothing from my master.
@@ -140,12 +145,22 @@ final class Failover {
     private long delayForOthersMillis(Node self) {
         long each = core.view.rules.delayPerFailedMaster(core.settings.nodeTimeoutMillis());
         if (each == 0) return 0;
-        long before = 0;
-        for (Node node : core.view.nodes) {
-            boolean isWaitedFor = node.isMaster() && node.isFailed() && !node.slots().isEmpty();
+        if (changesAtCount != core.view.nodes.changes()) {
+            changesAtCount = core.view.nodes.changes();
+            failedBefore = failedMastersBefore(self);
+        }
+        return failedBefore * each;
+    }
+
+    private int failedMastersBefore(Node self) {
+        var nodes = core.view.nodes;
+        int before = 0;
+        for (int i = nodes.nextFailed(0); i >= 0; i = nodes.nextFailed(i + 1)) {
+            var node = nodes.get(i);
+            boolean isWaitedFor = node.isMaster() && !node.slots().isEmpty();
             if (isWaitedFor && node.shardId().compareTo(self.shardId()) < 0) before++;
         }
-        return before * each;
+        return before;
     }
 
     /// How many of my siblings, of those that may stand, have more data than I.

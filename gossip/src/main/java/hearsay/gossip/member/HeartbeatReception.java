@@ -10,6 +10,7 @@ import hearsay.gossip.bus.Extensions;
 import hearsay.gossip.bus.Gossip;
 import hearsay.gossip.bus.GossipEntry;
 import hearsay.gossip.bus.Header;
+import hearsay.gossip.bus.Suspects;
 import hearsay.gossip.diary.Happening;
 import hearsay.gossip.diary.Happening.Excuse;
 import hearsay.gossip.failure.FailureDetector;
@@ -338,7 +339,25 @@ final class HeartbeatReception {
             hearOfTroubled(sender, gossip, stretch, credible);
             heard = first + gossip.length(stretch);
         }
-        while (heard < gossip.size()) hearEntry(sender, gossip, heard++, credible);
+        while (heard < gossip.beforeSuspects()) hearEntry(sender, gossip, heard++, credible);
+        var suspects = gossip.suspects();
+        if (suspects == null) return;
+        if (core.view.nodes.isAmongSame(suspects.roster())) hearSuspects(sender, suspects);
+        else while (heard < gossip.size()) hearEntry(sender, gossip, heard++, credible);
+    }
+
+    private void hearSuspects(@Nullable Node sender, Suspects suspects) {
+        if (sender == null || !isBelieved(sender)) return;
+        int needed = FailureDetector.reportsNeeded(core.view);
+        for (int i = 0; i < suspects.size(); i++) hearComplaint(sender, suspects.rank(i), needed);
+    }
+
+    /// @param needed see [FailureDetector#reportsNeeded]
+    private void hearComplaint(Node sender, int rank, int needed) {
+        var nodes = core.view.nodes;
+        if (core.isTerse && nodes.noteFurtherReport(sender, rank, needed, core.now)) return;
+        var node = nodes.ranked(rank);
+        if (!node.isMyself()) hearReport(sender, node, true);
     }
 
     private void hearOfTroubled(@Nullable Node sender, Gossip gossip, int stretch, long credible) {
@@ -352,6 +371,12 @@ final class HeartbeatReception {
     }
 
     private void hearEntry(@Nullable Node sender, Gossip gossip, int i, long credible) {
+        int rank = gossip.rankOfFailed(i);
+        if (rank >= 0 && core.view.nodes.isAmongSame(gossip.roster())) {
+            if (sender == null || !isBelieved(sender)) return;
+            hearComplaint(sender, rank, FailureDetector.reportsNeeded(core.view));
+            return;
+        }
         var entry = gossip.told(i);
         long seconds = gossip.pongReceivedSeconds(i);
         boolean failing = (entry.flags() & NodeFlags.FAILING) != 0;
@@ -388,7 +413,7 @@ final class HeartbeatReception {
                 core.out.diary(new Happening.ReportHeard(sender.name(), node.name()));
             }
             failOnQuorum(node);
-        } else if (node.isAccused() && node.reports().remove(sender.index())) {
+        } else if (node.clearedBy(sender)) {
             core.out.diary(new Happening.ReportWithdrawn(sender.name(), node.name()));
         }
     }

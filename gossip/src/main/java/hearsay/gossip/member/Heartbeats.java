@@ -9,6 +9,7 @@ import hearsay.gossip.bus.Extensions;
 import hearsay.gossip.bus.Gossip;
 import hearsay.gossip.bus.Header;
 import hearsay.gossip.bus.Profile;
+import hearsay.gossip.bus.Suspects;
 import hearsay.gossip.view.Node;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,11 @@ final class Heartbeats {
     private final BitSet spoken = new BitSet();
 
     private boolean isBrief;
+
+    /// What the last heartbeat ended with, and [hearsay.gossip.view.KnownNodes#suspicions] then.
+    private @Nullable Suspects suspects;
+
+    private int suspicions;
 
     Heartbeats(Core core) {
         this.core = core;
@@ -187,7 +193,7 @@ final class Heartbeats {
         int wanted = Math.min(core.view.rules.toldByChance(nodes.size()), fresh);
         boolean areSuspectsTold = core.view.rules.areAllSuspectsTold();
         if (wanted <= 0 && core.suspects.isEmpty()) return Gossip.NONE;
-        var gossip = new Gossip(Math.max(wanted, 0) + core.suspects.size());
+        var gossip = new Gossip(Math.max(wanted, 0));
         int together = Math.max(1, wanted / GROUPS);
         int tries = wanted * 3;
         while (fresh > 0 && gossip.size() < wanted && tries-- > 0) {
@@ -203,8 +209,22 @@ final class Heartbeats {
             if (areSuspectsTold) continue;
             for (int i = from; i < to; i++) tellSuspect(nodes.ranked(i % nodes.size()), gossip);
         }
-        if (areSuspectsTold) for (Node node : core.suspects) tellSuspect(node, gossip);
+        if (areSuspectsTold && !core.suspects.isEmpty()) gossip.endWith(suspects());
         return gossip;
+    }
+
+    private Suspects suspects() {
+        var nodes = core.view.nodes;
+        if (suspects == null || suspicions != nodes.suspicions()) {
+            suspicions = nodes.suspicions();
+            suspects = nodes.suspects(core.suspects.stream().filter(Heartbeats::isTold).toList());
+        }
+        return suspects;
+    }
+
+    /// [Core#suspects] are other ones.
+    void suspectsListed() {
+        suspects = null;
     }
 
     // Behind the last rank follows the first, so that none is told more often than others.
@@ -234,8 +254,11 @@ final class Heartbeats {
     }
 
     private static void tellSuspect(Node node, Gossip gossip) {
-        if (node.isSuspected() && !node.isInHandshake() && !node.hasNoAddress())
-            gossip.tell(node.gossip());
+        if (isTold(node)) gossip.tell(node.gossip());
+    }
+
+    private static boolean isTold(Node suspect) {
+        return suspect.isSuspected() && !suspect.isInHandshake() && !suspect.hasNoAddress();
     }
 
     private Extensions extensions() {

@@ -166,6 +166,13 @@ public final class Member {
         isKept = true;
     }
 
+    /// From now on the diary hears of the first report about a node, and of those that may make it
+    /// fail, but not of all between: where hundreds of masters die, there are hundreds of
+    /// thousands.
+    public void beTerse() {
+        core.isTerse = true;
+    }
+
     /// What heartbeats without packets change.
     public Ease ease() {
         return view.nodes.ease(view.rules.toldByChance(view.nodes.size()), core.random);

@@ -32,6 +32,9 @@ final class HeardTimes {
     /// By position.
     private final char[] ranks;
 
+    /// By rank.
+    private final char[] positions;
+
     /// When each was last heard by any node, as far as I know.
     private final int[] heard;
 
@@ -51,6 +54,12 @@ final class HeardTimes {
 
     /// Those of whom it says nothing.
     private final BitSet untold = new BitSet();
+
+    /// Those of them of whom there is nothing to say until they change.
+    private final BitSet passedOver = new BitSet();
+
+    /// What I say of those that have failed, whatever its times; of no length before one has.
+    private @Nullable GossipEntry[] toldOfFailed = {};
 
     /// Those that are suspected or failed, or of whom a master complains: of them each word counts.
     private final BitSet troubled = new BitSet();
@@ -76,9 +85,11 @@ final class HeardTimes {
         ease.doubts = 0;
         ease.knowledge = Ease.mix(roster.hashCode());
         ranks = new char[nodes.length];
+        positions = new char[nodes.length];
         for (int rank = 0; rank < nodes.length; rank++) {
             nodes[rank].rank = rank;
             ranks[nodes[rank].position] = (char) rank;
+            positions[rank] = (char) nodes[rank].position;
             heard(nodes[rank]);
         }
     }
@@ -105,6 +116,14 @@ final class HeardTimes {
         return ranks[position];
     }
 
+    int position(int rank) {
+        return positions[rank];
+    }
+
+    Roster roster() {
+        return roster;
+    }
+
     /// Whether a node, by its position, is well, owes no answer and was heard after that time.
     boolean isHeardAfter(int position, int time) {
         int last = heard[ranks[position]];
@@ -121,6 +140,8 @@ final class HeardTimes {
     /// Something about a node has changed, but not when I heard it.
     void changed(Node node) {
         if (!untold.get(node.rank)) note(node.rank, null);
+        passedOver.clear(node.rank);
+        if (toldOfFailed.length > 0) toldOfFailed[node.rank] = null;
         pinged(node);
     }
 
@@ -215,7 +236,7 @@ final class HeardTimes {
         return first >= 0 && first < from + gossip.length(stretch);
     }
 
-    private boolean isAmongSame(@Nullable Roster other) {
+    boolean isAmongSame(@Nullable Roster other) {
         if (roster == other) return true;
         if (other == null || !roster.equals(other)) return false;
         roster = roster.kept(other);
@@ -254,10 +275,24 @@ final class HeardTimes {
 
     /// Finds out what to say of a node; of one that has failed it is said at once.
     private void prepare(int rank, Gossip gossip) {
-        var node = nodes[rank];
-        if (node.isMyself() || node.isSuspected() || !node.isWorthTelling()) return;
-        if (node.isFailed()) gossip.tell(node.gossip());
-        else note(rank, node.gossip());
+        if (passedOver.get(rank)) return;
+        var entry = toldOfFailed.length == 0 ? null : toldOfFailed[rank];
+        if (entry == null) entry = lookAt(nodes[rank]);
+        if (entry != null) gossip.tellFailed(roster, rank, entry, asked[rank], heardBefore[rank]);
+    }
+
+    /// @return what is to be said of it if it has failed
+    private @Nullable GossipEntry lookAt(Node node) {
+        if (node.isMyself() || node.isSuspected() || !node.isWorthTelling()) {
+            passedOver.set(node.rank);
+        } else if (node.isFailed()) {
+            if (toldOfFailed.length == 0) toldOfFailed = new @Nullable GossipEntry[nodes.length];
+            toldOfFailed[node.rank] = node.gossip();
+            return toldOfFailed[node.rank];
+        } else {
+            note(node.rank, node.gossip());
+        }
+        return null;
     }
 
     private void tellWell(int rank, int count, Gossip gossip) {

@@ -2,6 +2,8 @@ package hearsay.gossip.view;
 
 import hearsay.gossip.bus.Gossip;
 import hearsay.gossip.bus.GossipEntry;
+import hearsay.gossip.bus.Roster;
+import hearsay.gossip.bus.Suspects;
 import hearsay.gossip.model.Health;
 import hearsay.gossip.model.NodeId;
 import hearsay.gossip.rules.Rules;
@@ -24,7 +26,7 @@ public final class KnownNodes implements Iterable<Node> {
 
     private final Positions positions = new Positions();
     private final List<Node> all = new ArrayList<>();
-    private final BitSet indexes = new BitSet();
+    final FailureReports reports = new FailureReports();
 
     /// Null since nodes came or went, until it is asked for.
     private @Nullable HeardTimes times;
@@ -44,6 +46,7 @@ public final class KnownNodes implements Iterable<Node> {
     private final BitSet refused = new BitSet();
 
     private final BitSet suspected = new BitSet();
+    private final BitSet failed = new BitSet();
 
     /// How often anything has changed about a suspected node, or one has become or was one.
     private int suspicions;
@@ -89,27 +92,18 @@ public final class KnownNodes implements Iterable<Node> {
         lookAtOnce(node);
     }
 
-    int nextIndex() {
-        int index = indexes.nextClearBit(0);
-        indexes.set(index);
-        return index;
-    }
-
     void remove(Node node) {
         endHearsay();
         newEdition();
         node.nodes = null;
         all.remove(node.position);
-        if (node.index >= 0) {
-            for (Node other : all) if (other.isAccused()) other.reports().remove(node.index);
-            indexes.clear(node.index);
-            node.index = -1;
-        }
+        reports.forget(node.position);
         lookouts.clear();
         positions.clear();
         quiet.clear();
         refused.clear();
         suspected.clear();
+        failed.clear();
         census.clear();
         for (int position = 0; position < all.size(); position++) {
             var other = all.get(position);
@@ -186,6 +180,11 @@ public final class KnownNodes implements Iterable<Node> {
         return suspected.nextSetBit(from);
     }
 
+    /// Likewise of a node in FAIL.
+    public int nextFailed(int from) {
+        return failed.nextSetBit(from);
+    }
+
     /// Another number after anything has changed about those in PFAIL, or of who they are.
     public int suspicions() {
         return suspicions;
@@ -193,6 +192,7 @@ public final class KnownNodes implements Iterable<Node> {
 
     private void noteHealth(Node node) {
         census.changed(node.position);
+        failed.set(node.position, node.isFailed());
         if (!node.isSuspected() && !suspected.get(node.position)) return;
         suspected.set(node.position, node.isSuspected());
         suspicions++;
@@ -214,6 +214,7 @@ public final class KnownNodes implements Iterable<Node> {
         if (times == null) return;
         times.end();
         times = null;
+        if (!suspected.isEmpty()) suspicions++; // They get other ranks.
         for (int i = quiet.nextSetBit(0); i >= 0; i = quiet.nextSetBit(i + 1))
             lookouts.plan(i, AT_ONCE);
     }
@@ -226,6 +227,7 @@ public final class KnownNodes implements Iterable<Node> {
     }
 
     void pinged(Node node) {
+        if (node.isSuspected()) suspicions++;
         if (times != null) times.pinged(node);
         lookAtOnce(node);
     }
@@ -233,6 +235,7 @@ public final class KnownNodes implements Iterable<Node> {
     /// It answered: it has to be looked at when it is silent again, unless that goes on at every
     /// tick.
     void heard(Node node) {
+        if (node.isSuspected()) suspicions++;
         if (times != null) times.heard(node);
         if (lookouts.at(node.position) > node.pongReceived) lookWhenQuiet(node, quietMillis);
     }
@@ -284,6 +287,32 @@ public final class KnownNodes implements Iterable<Node> {
         return position >= 0 && times().hear(position, entry, seconds, credible);
     }
 
+    /// Whether ranks by that roster mean the same nodes to me.
+    public boolean isAmongSame(@Nullable Roster roster) {
+        return times().isAmongSame(roster);
+    }
+
+    /// Notes a master's report about the node of a rank, if nothing can follow from it: others have
+    /// accused it before, and it is not suspected here or too few have. No [Node] is touched.
+    ///
+    /// @param needed how many reports make a suspected node fail
+    /// @return false if nothing was noted
+    public boolean noteFurtherReport(Node reporter, int rank, int needed, long nowMillis) {
+        int accused = times().position(rank);
+        int kept = reports.kept(accused);
+        if (kept == 0 || (kept + 1 >= needed && suspected.get(accused))) return false;
+        reports.add(reporter.position, accused, nowMillis);
+        return true;
+    }
+
+    /// What heartbeats say of these nodes.
+    public Suspects suspects(List<Node> nodes) {
+        var roster = times().roster();
+        var ranks = new char[nodes.size()];
+        for (int i = 0; i < ranks.length; i++) ranks[i] = (char) nodes.get(i).rank;
+        return new Suspects(roster, nodes.stream().map(Node::gossip).toList(), ranks);
+    }
+
     /// The place of the node at a position in the order of all ids.
     public int rank(int position) {
         return times().rank(position);
@@ -326,7 +355,7 @@ public final class KnownNodes implements Iterable<Node> {
         for (int rank = known.nextSilent(0, now);
                 rank >= 0;
                 rank = known.nextSilent(rank + 1, now)) {
-            int position = known.node(rank).position;
+            int position = known.position(rank);
             if (quiet.get(position)) lookouts.plan(position, AT_ONCE);
         }
     }

@@ -24,9 +24,6 @@ public final class Node {
 
     NodeId id;
 
-    /// See [#index]; -1 until it is asked for.
-    int index = -1;
-
     /// Among whom it is known, and where there; null before and after.
     @Nullable KnownNodes nodes;
 
@@ -58,7 +55,7 @@ public final class Node {
     private long configEpoch;
     SlotSet slots = SlotSet.EMPTY;
     @Nullable Node master;
-    final List<Node> replicas = new ArrayList<>();
+    final List<Node> replicas = new ArrayList<>(0);
 
     /// Replication offset as it last told us.
     private long offset;
@@ -69,9 +66,6 @@ public final class Node {
     long pongReceived;
     private long dataReceived = NEVER;
     private long failedAt = NEVER;
-
-    /// There is none before a master complains, which is rare.
-    private @Nullable FailureReports reports;
 
     /// What heartbeats said of it last, null since it changed.
     private @Nullable GossipEntry told;
@@ -94,13 +88,6 @@ public final class Node {
 
     public NodeId id() {
         return id;
-    }
-
-    /// A small number of its own among the nodes that have been asked for theirs: those that report
-    /// others.
-    public int index() {
-        if (index < 0 && nodes != null) index = nodes.nextIndex();
-        return index;
     }
 
     public boolean isMyself() {
@@ -172,14 +159,14 @@ public final class Node {
         return health;
     }
 
-    public FailureReports reports() {
-        if (reports == null) reports = new FailureReports();
-        return reports;
-    }
-
     /// Whether any master complains of it, or did so too long ago to count.
     public boolean isAccused() {
-        return reports != null && !reports.isEmpty();
+        return nodes != null && nodes.reports.isAccused(position);
+    }
+
+    /// How many masters have complained of it within that time; older reports are dropped.
+    public int reports(long nowMillis, long validityMillis) {
+        return nodes == null ? 0 : nodes.reports.count(position, nowMillis, validityMillis);
     }
 
     public long failedAt() {
@@ -427,10 +414,17 @@ public final class Node {
 
     /// A master says that it cannot reach it; returns whether that is new.
     public boolean reportedBy(Node reporter, long nowMillis) {
+        if (nodes == null || reporter.nodes != nodes) return false;
         boolean isFirst = !isAccused();
-        boolean isNew = reports().add(reporter.index(), nowMillis);
+        boolean isNew = nodes.reports.add(reporter.position, position, nowMillis);
         if (isFirst) changed();
         return isNew;
+    }
+
+    /// A master says that it reaches it; returns whether it had said the opposite.
+    public boolean clearedBy(Node reporter) {
+        if (nodes == null || reporter.nodes != nodes) return false;
+        return nodes.reports.remove(reporter.position, position);
     }
 
     void setMaster(@Nullable Node master) {

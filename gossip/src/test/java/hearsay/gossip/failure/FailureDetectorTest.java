@@ -63,11 +63,11 @@ class FailureDetectorTest {
     @DisplayName("26: fails when a majority of the masters with slots reported it, myself included")
     void a_node_fails_when_a_majority_of_masters_reports_it() {
         silent.setHealth(Health.PFAIL);
-        silent.reports().add(other.index(), NOW);
+        silent.reportedBy(other, NOW);
         assertThat(fails(NOW)).isFalse();
-        silent.reports().add(other.index(), NOW);
+        silent.reportedBy(other, NOW);
         assertThat(fails(NOW)).isFalse();
-        silent.reports().add(third.index(), NOW);
+        silent.reportedBy(third, NOW);
         assertThat(fails(NOW + 5)).isTrue();
         assertThat(silent.failedAt()).isEqualTo(NOW + 5);
     }
@@ -77,38 +77,38 @@ class FailureDetectorTest {
     void the_opinion_of_a_replica_does_not_count() {
         silent.setHealth(Health.PFAIL);
         view.size = 3;
-        silent.reports().add(other.index(), NOW);
+        silent.reportedBy(other, NOW);
         view.setReplica(me);
         assertThat(fails(NOW)).isFalse();
-        silent.reports().add(third.index(), NOW);
+        silent.reportedBy(third, NOW);
         assertThat(fails(NOW)).isTrue();
     }
 
     @Test
     @DisplayName("26: never fails while I can reach it")
     void a_node_that_answers_never_fails_by_reports_alone() {
-        for (Node reporter : view.nodes) silent.reports().add(reporter.index(), NOW);
+        for (Node reporter : view.nodes) silent.reportedBy(reporter, NOW);
         assertThat(fails(NOW)).isFalse();
     }
 
     @Test
     @DisplayName("26, 30: reports count for 2 T")
     void failure_reports_count_for_two_timeouts() {
-        silent.reports().add(other.index(), NOW);
-        silent.reports().add(third.index(), NOW + 500);
+        silent.reportedBy(other, NOW);
+        silent.reportedBy(third, NOW + 500);
         assertThat(FailureDetector.reports(silent, NOW + 2 * T, T)).isEqualTo(2);
         assertThat(FailureDetector.reports(silent, NOW + 2 * T + 1, T)).isEqualTo(1);
-        silent.reports().add(other.index(), NOW + 2 * T + 2);
+        silent.reportedBy(other, NOW + 2 * T + 2);
         assertThat(FailureDetector.reports(silent, NOW + 2 * T + 501, T)).isEqualTo(1);
     }
 
     @Test
     @DisplayName("26: a report can be taken back, and goes with the node that made it")
     void failure_reports_can_be_taken_back() {
-        silent.reports().add(other.index(), NOW);
-        silent.reports().add(third.index(), NOW);
-        assertThat(silent.reports().remove(other.index())).isTrue();
-        assertThat(silent.reports().remove(other.index())).isFalse();
+        silent.reportedBy(other, NOW);
+        silent.reportedBy(third, NOW);
+        assertThat(silent.clearedBy(other)).isTrue();
+        assertThat(silent.clearedBy(other)).isFalse();
         view.remove(third);
         assertThat(FailureDetector.reports(silent, NOW, T)).isZero();
     }

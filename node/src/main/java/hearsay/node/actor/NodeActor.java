@@ -135,6 +135,11 @@ public final class NodeActor {
             return false;
         }
 
+        /// See [Member#beTerse].
+        default boolean wantsTerseLog() {
+            return false;
+        }
+
         /// The node is born: for tests that look inside, on the node's own thread. Called once,
         /// before anything else.
         default void born(Parts parts) {}
@@ -179,6 +184,7 @@ public final class NodeActor {
     private boolean storageGoesOn;
     private boolean announced;
     private boolean isAtRest;
+    private boolean isServerAsked;
     private int restedTicks;
     private boolean over;
 
@@ -272,6 +278,7 @@ public final class NodeActor {
                         rules(clustered),
                         server.now());
         if (owner.keepsNodesConf()) member.beKept();
+        if (owner.wantsTerseLog()) member.beTerse();
         var part =
                 new Membership(
                         member,
@@ -322,7 +329,10 @@ public final class NodeActor {
         if (restedTicks > 0) server.rested(restedTicks);
         restedTicks = 0;
         switch (message) {
-            case OnBus(Event event) -> onBus(event); // Most are of this kind.
+            // Most are of this kind.
+            case OnBus(Event event) -> {
+                if (!onBus(event)) return Behaviors.same();
+            }
             case Signal signal -> on(signal);
             case Kept(var answer) -> kept(answer);
             case Done(var then) -> then.run();
@@ -338,7 +348,7 @@ public final class NodeActor {
             self.accept(Signal.SNAPSHOT);
         }
         isAtRest = membership != null && owner.letsRest() && membership.isAtRest();
-        if (isAtRest) isAtRest = server.isAtRest();
+        isServerAsked = false;
         return Behaviors.same();
     }
 
@@ -360,6 +370,9 @@ public final class NodeActor {
     /// In a large cluster without clients hardly any tick has more to do than to look when the
     /// other nodes were heard last.
     private boolean rests() {
+        // Once for a tick, not for each of the thousand packets that may come between two.
+        if (isAtRest && !isServerAsked) isAtRest = server.isAtRest();
+        isServerAsked = true;
         if (!isAtRest || membership == null) return false;
         if (!membership.rest(server.environment().clock().millis())) return false;
         restedTicks++;
@@ -387,8 +400,15 @@ public final class NodeActor {
         membership.tick(server.nowMillis());
     }
 
-    private void onBus(Event event) {
-        if (membership != null) membership.on(event, server.nowMillis());
+    /// @return whether the turn has an end: not where the server rests and has noticed nothing
+    private boolean onBus(Event event) {
+        if (membership == null) return true;
+        int orders = membership.orders();
+        membership.on(event, server.nowMillis());
+        return !isAtRest
+                || !isServerAsked
+                || orders != membership.orders()
+                || !membership.isAtRest();
     }
 
     private void kept(ConfigWriter.Answer answer) {

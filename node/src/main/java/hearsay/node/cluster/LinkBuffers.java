@@ -73,7 +73,7 @@ public final class LinkBuffers {
     }
 
     void closed(long link) {
-        opening.remove(link);
+        if (!opening.isEmpty()) opening.remove(link);
     }
 
     boolean isLimited() {

@@ -57,6 +57,7 @@ public final class Membership {
     private boolean pausedForOffset;
     private boolean savedIsAwaited;
     private boolean isLoading;
+    private int orders;
 
     public Membership(Member member, Bus bus, NodesConfWriter keeper, Hands hands, Log log) {
         this.member = member;
@@ -149,6 +150,11 @@ public final class Membership {
         if (!member.isAtRest()) return false;
         perform(member.rest(nowMillis));
         return true;
+    }
+
+    /// Another number whenever the member has done more than to send packets and to log.
+    public int orders() {
+        return orders;
     }
 
     /// Hears a PING and answers it within this call, see [Member#answer]; null if it has to be told
@@ -286,6 +292,7 @@ public final class Membership {
 
     /// Whether a save was begun.
     private boolean carryOut(Effect effect) {
+        if (!(effect instanceof Effect.Send || effect instanceof Effect.Diary)) orders++;
         switch (effect) {
             case Effect.OpenLink(long link, var address) -> {
                 buffers.opens(link);

@@ -298,7 +298,7 @@ public final class HostedNode implements NodeActor.Owner {
         if (parts == null) return;
         parts.replication().leaveMaster();
         var server = parts.server();
-        for (var session : List.copyOf(server.sessions().all())) server.close(session, false);
+        for (var session : server.sessions().all()) server.close(session, false);
     }
 
     /// Completes when the node has ended by itself: with true if it had to give up.

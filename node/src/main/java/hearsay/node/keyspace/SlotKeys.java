@@ -3,7 +3,6 @@ package hearsay.node.keyspace;
 import hearsay.gossip.model.Slot;
 import hearsay.gossip.routing.HashSlot;
 import hearsay.node.encoding.Heap;
-import java.util.Arrays;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -12,8 +11,13 @@ public final class SlotKeys {
 
     static final long MEMORY = Heap.references(Slot.COUNT) + Heap.bytes(4 * Slot.COUNT);
 
-    private final Entry.@Nullable InSlot[] first = new Entry.InSlot[Slot.COUNT];
-    private final int[] counts = new int[Slot.COUNT];
+    /// Shared by all that have no key, and never written: a world may have thousands of nodes.
+    private static final Entry.@Nullable InSlot[] NO_KEYS = new Entry.InSlot[Slot.COUNT];
+
+    private static final int[] NO_COUNTS = new int[Slot.COUNT];
+
+    private Entry.@Nullable InSlot[] first = NO_KEYS;
+    private int[] counts = NO_COUNTS;
 
     public int count(int slot) {
         return counts[slot];
@@ -29,6 +33,10 @@ public final class SlotKeys {
     }
 
     void add(Entry.InSlot entry) {
+        if (counts == NO_COUNTS) {
+            first = new Entry.InSlot[Slot.COUNT];
+            counts = new int[Slot.COUNT];
+        }
         int slot = HashSlot.of(entry.key(), 0, entry.key().length);
         var head = first[slot];
         entry.nextInSlot = head;
@@ -53,7 +61,7 @@ public final class SlotKeys {
     }
 
     void clear() {
-        Arrays.fill(first, null);
-        Arrays.fill(counts, 0);
+        first = NO_KEYS;
+        counts = NO_COUNTS;
     }
 }

@@ -151,7 +151,7 @@ public final class Limits {
         if (second == lastSecond) return;
         lastSecond = second;
         int timeout = network().timeoutSeconds();
-        for (var session : List.copyOf(sessions.all())) {
+        for (var session : sessions.all()) {
             if (timeout > 0 && isIdle(session, second - timeout)) {
                 log.verbose("Closing idle client");
                 sessions.cutOff(session);

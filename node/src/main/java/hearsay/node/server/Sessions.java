@@ -3,8 +3,6 @@ package hearsay.node.server;
 import hearsay.node.link.Link;
 import hearsay.node.resp.Buffers;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,12 +16,17 @@ public final class Sessions {
     private final Map<Long, Session> all = new LinkedHashMap<>();
     private final Map<Link, Session> byLink = new java.util.IdentityHashMap<>();
     private final List<Session> unflushed = new ArrayList<>();
+
+    /// Null since a session came or went. Each tick goes through it several times.
+    private @Nullable List<Session> listed;
+
     private long lastId;
 
     /// A session over this link, whichever side opened it.
     public Session open(Link link, long nowMillis) {
         var session = new Session(++lastId, link, buffers, nowMillis);
         all.put(session.id(), session);
+        listed = null;
         byLink.put(link, session);
         return session;
     }
@@ -36,6 +39,7 @@ public final class Sessions {
     /// The session is over; its link too.
     public void remove(Session session) {
         all.remove(session.id());
+        listed = null;
         byLink.remove(session.link());
         session.replies().clear();
         session.requests().discard();
@@ -46,9 +50,10 @@ public final class Sessions {
         buffers.limit(hasRoomFor);
     }
 
-    /// In the order in which they came.
-    public Collection<Session> all() {
-        return Collections.unmodifiableCollection(all.values());
+    /// In the order in which they came. Sessions that come and go later do not change the list.
+    public List<Session> all() {
+        if (listed == null) listed = List.copyOf(all.values());
+        return listed;
     }
 
     public @Nullable Session get(long id) {

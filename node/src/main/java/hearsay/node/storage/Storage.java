@@ -398,7 +398,7 @@ public final class Storage implements TurnPart {
 
     /// What has changed cannot be kept: no client is told that it has.
     private void giveUp(String why) {
-        for (var session : List.copyOf(server.sessions().all())) {
+        for (var session : server.sessions().all()) {
             if (session.isReplica()) server.close(session, true);
             else server.sessions().cutOff(session);
         }

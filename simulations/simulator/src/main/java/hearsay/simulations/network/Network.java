@@ -38,7 +38,7 @@ public final class Network {
     private final Nat nat = new Nat();
 
     /// The kernel of the process that is plugged in, or was, by the number of its machine.
-    private final Map<Integer, Kernel> kernels = new LinkedHashMap<>();
+    private final List<@Nullable Kernel> kernels = new ArrayList<>();
 
     private final List<Rule> lasting = new ArrayList<>();
     private final List<Rule> rules = new ArrayList<>();
@@ -59,7 +59,7 @@ public final class Network {
         var place = place(ip);
         if (kernel(place) != null) throw new IllegalStateException(ip + " is plugged in already");
         var kernel = new Kernel(place, agenda, deliveries, this::kernel);
-        kernels.put(place.number(), kernel);
+        kernels.set(place.number(), kernel);
         place.plugged();
         return new Station(kernel, nat, to -> path(place, place(to)));
     }
@@ -280,6 +280,7 @@ public final class Network {
         added.bandwidth(machineBandwidth);
         places.put(ip, added);
         numbered.add(added);
+        kernels.add(null);
         return added;
     }
 

@@ -10,11 +10,11 @@ import java.util.Locale;
 /// the square of its nodes.
 public final class MemoryNeed {
 
-    /// What a settled world keeps, and nearly half as much for garbage and for the reports that
-    /// nodes keep when many others fail.
+    /// What a settled world keeps, half as much for the reports that nodes keep when many others
+    /// fail, and as much again for garbage.
     private static final long BYTES_PER_NODE = 270_000;
 
-    private static final long BYTES_PER_PAIR = 1_900;
+    private static final long BYTES_PER_PAIR = 1_500;
     private static final double GIGABYTE = 1L << 30;
 
     private final long availableBytes;

@@ -135,6 +135,11 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
     }
 
     @Override
+    public boolean wantsTerseLog() {
+        return network.areExchangesDirect();
+    }
+
+    @Override
     public void born(Parts inside) {
         parts = inside;
         var membership = inside.membership();

@@ -22,8 +22,8 @@ class MemoryNeedTest {
         assertThatThrownBy(() -> new MemoryNeed(4 * GIGABYTE).worlds(of(1000)))
                 .isInstanceOf(BadStory.class)
                 .hasMessage(
-                        "large: 2000 nodes need about 7.6 GB, and this JVM has 4.0 GB; expected at most"
-                                + " 1434 nodes, or more memory: HEARSAY_JAVA_OPTS=-Xmx8g");
+                        "large: 2000 nodes need about 6.1 GB, and this JVM has 4.0 GB; expected at most"
+                                + " 1604 nodes, or more memory: HEARSAY_JAVA_OPTS=-Xmx7g");
         assertThat(new MemoryNeed(8 * GIGABYTE).worlds(of(1000))).isEqualTo(1);
     }
 
