@@ -15,13 +15,14 @@ public final class ProgramVersion {
 
     /// For instance `0.1.0, commit 1ec3aaf7`.
     public static String text() {
-        String number =
-                Optional.ofNullable(
-                                ProgramVersion.class
-                                        .getClassLoader()
-                                        .getDefinedPackage(PACKAGE_OF_MAIN_CLASS))
-                        .map(Package::getImplementationVersion)
-                        .orElse("(not from a jar)");
-        return number + ", commit " + System.getProperty(COMMIT, "unknown");
+        return number() + ", commit " + System.getProperty(COMMIT, "unknown");
+    }
+
+    /// For instance `0.1.0`.
+    public static String number() {
+        var main = ProgramVersion.class.getClassLoader().getDefinedPackage(PACKAGE_OF_MAIN_CLASS);
+        return Optional.ofNullable(main)
+                .map(Package::getImplementationVersion)
+                .orElse("(not from a jar)");
     }
 }

@@ -1,6 +1,6 @@
 package hearsay.simulations.page;
 
-import java.util.Optional;
+import hearsay.simulations.console.ProgramVersion;
 
 /// Who made a page, on which machine: reports are compared, and figures depend on it.
 final class Maker {
@@ -8,13 +8,10 @@ final class Maker {
     private Maker() {}
 
     static String text() {
-        String version =
-                Optional.ofNullable(Maker.class.getPackage().getImplementationVersion())
-                        .orElse("(not from a jar)");
         String commit = System.getProperty("hearsay.commit", "");
         return "Hearsay %s%s, JDK %s, %s cores, %s %s"
                 .formatted(
-                        version,
+                        ProgramVersion.number(),
                         commit.isEmpty() ? "" : " (" + commit + ")",
                         Runtime.version(),
                         Runtime.getRuntime().availableProcessors(),
