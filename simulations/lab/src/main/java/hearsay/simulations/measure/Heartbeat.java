@@ -1,7 +1,10 @@
 package hearsay.simulations.measure;
 
 import hearsay.simulations.console.Refusal;
+import java.io.BufferedReader;
+import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -11,15 +14,15 @@ import org.jspecify.annotations.Nullable;
 /// Asks a node for a PONG every millisecond, and remembers the longest that it had to wait.
 final class Heartbeat implements AutoCloseable {
 
-    private static final byte[] PING = "PING\r\n".getBytes(StandardCharsets.US_ASCII);
-    private static final int PONG_LENGTH = 7;
+    static final byte[] PING = "PING\r\n".getBytes(StandardCharsets.US_ASCII);
     private static final long EVERY_NANOS = 1_000_000;
 
     private final Socket socket = new Socket();
     private final Thread thread;
     private volatile boolean over;
     private long longestNanos;
-    private volatile @Nullable IOException failure;
+    private long lastAskedNanos = System.nanoTime();
+    private @Nullable IOException failure;
 
     Heartbeat(int port) {
         try {
@@ -40,6 +43,17 @@ final class Heartbeat implements AutoCloseable {
         return longest;
     }
 
+    /// The same when a PING of after this call was answered: the wait that is under way counts.
+    synchronized double takeLongestMillisAfterNextPong() {
+        long now = System.nanoTime();
+        try {
+            while (failure == null && lastAskedNanos - now < 0) wait();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return takeLongestMillis();
+    }
+
     @Override
     public void close() {
         over = true;
@@ -55,21 +69,32 @@ final class Heartbeat implements AutoCloseable {
 
     private void beat() {
         try {
-            var in = socket.getInputStream();
+            var in =
+                    new BufferedReader(
+                            new InputStreamReader(
+                                    socket.getInputStream(), StandardCharsets.US_ASCII));
             var out = socket.getOutputStream();
             while (!over) {
                 long asked = System.nanoTime();
                 out.write(PING);
-                if (in.readNBytes(PONG_LENGTH).length < PONG_LENGTH) return;
-                waited(System.nanoTime() - asked);
+                // While a long script runs the answer is BUSY.
+                if (in.readLine() == null) throw new EOFException("connection closed");
+                answered(asked);
                 LockSupport.parkNanos(EVERY_NANOS);
             }
         } catch (IOException e) {
-            if (!over) failure = e;
+            if (!over) failed(e);
         }
     }
 
-    private synchronized void waited(long nanos) {
-        longestNanos = Math.max(longestNanos, nanos);
+    private synchronized void answered(long askedNanos) {
+        longestNanos = Math.max(longestNanos, System.nanoTime() - askedNanos);
+        lastAskedNanos = askedNanos;
+        notifyAll();
+    }
+
+    private synchronized void failed(IOException reason) {
+        failure = reason;
+        notifyAll();
     }
 }

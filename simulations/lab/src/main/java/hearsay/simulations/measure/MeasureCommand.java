@@ -22,11 +22,12 @@ import picocli.CommandLine.Spec;
         header = "Measures memory, speed and pauses, ours beside redis-server's.",
         description = {
             "Puts the same data into one of our nodes and into the redis-server on the PATH, one after the other,"
-                    + " and shows side by side what it takes. By TLS both are asked in turn.",
+                    + " and shows side by side what it takes. By TLS, and by a greedy client, both are asked in turn.",
             "",
             "  memory     what a million small values and 10,000 scripts take (used_memory)",
             "  ranks      how long ZADD and ZRANK take in sorted sets of 10,000 members and more",
             "  pauses     the longest wait for a PONG while millions of keys come and go",
+            "  greedy     the longest wait of others for what one client can send: a large value, a long script …",
             "  scripts    how many scripts run in a second, by redis-benchmark",
             "  tls        how many requests and connections a node answers in a second by TLS",
             "  aof        how many SETs are answered in a second with an append-only file",
@@ -41,6 +42,7 @@ public final class MeasureCommand implements Callable<Integer> {
         MEMORY,
         RANKS,
         PAUSES,
+        GREEDY,
         SCRIPTS,
         TLS,
         AOF,
@@ -52,6 +54,8 @@ public final class MeasureCommand implements Callable<Integer> {
             return name().toLowerCase(Locale.ROOT);
         }
     }
+
+    private static final String GROWS = "grows";
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -72,7 +76,10 @@ public final class MeasureCommand implements Callable<Integer> {
             names = "--heap",
             paramLabel = "SIZE",
             defaultValue = "6g",
-            description = "The heap of our node's JVM (default: ${DEFAULT-VALUE}).")
+            description =
+                    "The heap of our node's JVM (default: ${DEFAULT-VALUE}); "
+                            + GROWS
+                            + ": with its data, as that of a node without --heap.")
     private String heap = "6g";
 
     @Option(
@@ -101,6 +108,11 @@ public final class MeasureCommand implements Callable<Integer> {
                 case MEMORY -> show(out, "Memory", new MemoryTable(percent));
                 case RANKS -> show(out, "Ranks", new RankTable(percent));
                 case PAUSES -> show(out, "Pauses", new PauseTable(percent));
+                case GREEDY ->
+                        show(
+                                out,
+                                "One greedy client, " + heapText(),
+                                new GreedyClientTable(percent));
                 case SCRIPTS -> {
                     show(out, "New scripts", new NewScriptTable());
                     show(out, "Scripts", new ScriptTable(percent));
@@ -144,8 +156,13 @@ public final class MeasureCommand implements Callable<Integer> {
         }
     }
 
+    private String heapText() {
+        return heap.equals(GROWS) ? "a heap that grows" : "a heap of " + heap;
+    }
+
     private MeasuredNode start(String kind) {
-        var options = new ArrayList<>(HeapSize.options(heap));
+        var options = new ArrayList<String>();
+        if (!heap.equals(GROWS)) options.addAll(HeapSize.options(heap));
         options.addAll(jvmOptions);
         return MeasuredNode.start(NodeKind.named(kind), options);
     }

@@ -33,7 +33,7 @@ final class MeasuredNode implements AutoCloseable {
 
     /// @param jvmOptions for ours only
     static MeasuredNode start(NodeKind kind, List<String> jvmOptions) {
-        var node = LoneNode.start(kind, "save \"\"\n", jvmOptions);
+        var node = LoneNode.start(kind, "save \"\"\nenable-debug-command local\n", jvmOptions);
         try {
             return new MeasuredNode(kind, node, node.awaitConnection());
         } catch (InterruptedException e) {

@@ -1,0 +1,87 @@
+package hearsay.simulations.measure;
+
+import hearsay.simulations.console.Refusal;
+import hearsay.simulations.program.RespConnection;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// How long other clients wait for what one client can send.
+///
+/// An error is an answer too, and is shown. A node that does not serve afterwards ends the
+/// measurement.
+final class GreedyClientTable implements Comparison {
+
+    private static final int ROUNDS = 3;
+
+    private final int percent;
+
+    GreedyClientTable(int percent) {
+        this.percent = percent;
+    }
+
+    @Override
+    public String title() {
+        return "the longest wait of another client in ms while one client sends this; medians of "
+                + ROUNDS;
+    }
+
+    @Override
+    public List<String> rows() {
+        return Arrays.stream(GreedyRequest.values()).map(each -> each.describe(percent)).toList();
+    }
+
+    @Override
+    public List<List<Double>> of(List<MeasuredNode> subjects, Consumer<String> progress) {
+        List<List<Double>> columns = new ArrayList<>();
+        for (var subject : subjects) {
+            subject.call("CONFIG", "SET", "maxclients", "10100");
+            columns.add(new ArrayList<>());
+        }
+        for (var request : GreedyRequest.values()) {
+            var waits = new double[subjects.size()][ROUNDS];
+            for (int round = 0; round < ROUNDS; round++) {
+                for (int i = 0; i < subjects.size(); i++)
+                    waits[i][round] = longestWait(subjects.get(i), request, progress);
+            }
+            progress.accept(request.describe(percent) + ": " + inTurn(subjects, waits));
+            for (int i = 0; i < subjects.size(); i++) {
+                Arrays.sort(waits[i]);
+                columns.get(i).add(waits[i][ROUNDS / 2]);
+            }
+        }
+        return columns;
+    }
+
+    private double longestWait(
+            MeasuredNode subject, GreedyRequest request, Consumer<String> progress) {
+        double longest;
+        try (var client = RespConnection.to("127.0.0.1", subject.port(), 0)) {
+            var sending = request.prepare(client, subject.port(), percent);
+            try (var heartbeat = new Heartbeat(subject.port())) {
+                try {
+                    sending.send();
+                } catch (IOException refused) {
+                    progress.accept(subject.kind() + " refuses it: " + refused.getMessage());
+                }
+                longest = heartbeat.takeLongestMillisAfterNextPong();
+            }
+        } catch (IOException lost) {
+            throw new Refusal(subject.kind() + " takes no data: " + lost.getMessage());
+        }
+        subject.call("FLUSHALL");
+        return longest;
+    }
+
+    /// Each round by itself: the first is the slowest where a JVM has not compiled the command yet.
+    private static String inTurn(List<MeasuredNode> subjects, double[][] waits) {
+        var parts = new ArrayList<String>();
+        for (int i = 0; i < subjects.size(); i++) {
+            var rounded = Arrays.stream(waits[i]).mapToObj(Math::round).toList();
+            parts.add(subjects.get(i).kind() + " " + rounded);
+        }
+        return String.join(", ", parts);
+    }
+}

@@ -1,0 +1,122 @@
+package hearsay.simulations.measure;
+
+import hearsay.simulations.program.RespConnection;
+import java.io.IOException;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.Locale;
+
+/// What one client can send that keeps a node busy, or fills its memory.
+enum GreedyRequest {
+    VALUE("a value of %,d kB", 100_000),
+    SCRIPT("a script that adds %,d members", 1_000_000),
+    TRANSACTION("a transaction of %,d SETs", 1_000_000),
+    PIPELINE("a pipeline of %,d SETs", 1_000_000),
+    UNREAD_REPLIES("%,d GETs of 10 kB, read at the end", 20_000),
+    CONNECTIONS("%,d connections, each with a PING", 10_000),
+    SORT("SORT … STORE of %,d members", 300_000),
+    UNION("SUNIONSTORE of %,d members", 300_000),
+    COPY("COPY of %,d members", 300_000),
+    POPULATE("DEBUG POPULATE of %,d keys", 3_000_000);
+
+    private static final String KILOBYTE = "x".repeat(1_000);
+    private static final int DEPTH = 1_000;
+
+    private final String text;
+    private final int fullSize;
+
+    GreedyRequest(String text, int fullSize) {
+        this.text = text;
+        this.fullSize = fullSize;
+    }
+
+    String describe(int percent) {
+        return String.format(Locale.ROOT, text, size(percent));
+    }
+
+    private int size(int percent) {
+        return Math.max(1, fullSize / 100 * percent);
+    }
+
+    /// A request that is ready to be sent.
+    interface Sending {
+
+        /// Returns when all of it was answered.
+        ///
+        /// @throws IOException the node has answered with an error, or closed the connection
+        void send() throws IOException;
+    }
+
+    /// Stores the data that the request is about, and makes what is to be sent: neither counts.
+    Sending prepare(RespConnection client, int port, int percent) throws IOException {
+        int size = size(percent);
+        return switch (this) {
+            case VALUE -> call(client, "SET", "value", KILOBYTE.repeat(size));
+            case SCRIPT ->
+                    call(
+                            client,
+                            "EVAL",
+                            "for i = 1, ARGV[1] do redis.call('SADD', KEYS[1], 'member:' .. i) end",
+                            "1",
+                            "set",
+                            Integer.toString(size));
+            case TRANSACTION ->
+                    () -> {
+                        client.call("MULTI");
+                        setKeys(client, size);
+                        call(client, "EXEC").send();
+                    };
+            case PIPELINE -> () -> setKeys(client, size);
+            case UNREAD_REPLIES -> {
+                client.call("SET", "value", KILOBYTE.repeat(10));
+                yield () -> {
+                    for (int i = 0; i < size; i++) client.write("GET", "value");
+                    client.skip(size);
+                };
+            }
+            case CONNECTIONS -> () -> connect(port, size);
+            case SORT -> call(withSet(client, size), "SORT", "set", "ALPHA", "STORE", "sorted");
+            case UNION -> call(withSet(client, size), "SUNIONSTORE", "union", "set", "other");
+            case COPY -> call(withSet(client, size), "COPY", "set", "copy");
+            case POPULATE -> call(client, "DEBUG", "POPULATE", Integer.toString(size));
+        };
+    }
+
+    private static Sending call(RespConnection client, String... words) {
+        return () -> {
+            client.write(words);
+            client.skip(1);
+        };
+    }
+
+    /// Reads no reply before all is sent.
+    private static void setKeys(RespConnection client, int count) throws IOException {
+        for (int i = 0; i < count; i++) client.write("SET", "key:" + i, "value:" + i);
+        client.skip(count);
+    }
+
+    private static RespConnection withSet(RespConnection client, int members) throws IOException {
+        for (int i = 1; i <= members; i++) {
+            client.write("SADD", "set", "member:" + i);
+            if (i % DEPTH == 0) client.skip(DEPTH);
+        }
+        client.skip(members % DEPTH);
+        return client;
+    }
+
+    private static void connect(int port, int count) throws IOException {
+        var open = new ArrayList<Socket>();
+        try {
+            for (int i = 0; i < count; i++) {
+                var socket = new Socket("127.0.0.1", port);
+                open.add(socket);
+                socket.getOutputStream().write(Heartbeat.PING);
+                if (socket.getInputStream().read() != '+')
+                    throw new IOException("connection " + open.size() + " is turned away");
+                socket.getInputStream().skipNBytes("PONG\r\n".length());
+            }
+        } finally {
+            for (var socket : open) socket.close();
+        }
+    }
+}
