@@ -2,11 +2,11 @@ package hearsay.simulations.experiment;
 
 import hearsay.gossip.bus.BusMessage;
 import hearsay.node.bus.WireSize;
+import hearsay.simulations.answer.Published;
 import hearsay.simulations.network.Tap;
 import hearsay.simulations.world.World;
 import hearsay.simulations.world.WorldPlan;
 import java.util.List;
-import java.util.Locale;
 import picocli.CommandLine.Command;
 
 /// `hearsay experiment gossip-cost`: what the bus carries while nothing happens.
@@ -24,31 +24,39 @@ import picocli.CommandLine.Command;
         })
 final class GossipCostCommand extends SizesCommand {
 
+    private static final String PINGS = "pings/s of a node";
+
     @Override
-    List<String> head() {
-        return List.of(
-                "pings/s of a node",
-                "by the specification",
-                "packets/s of a node",
-                "bytes of a packet",
-                "kB/s of a node");
+    String about() {
+        return "What do the nodes of a cluster tell each other while nothing happens?";
     }
 
     @Override
-    List<String> measure(WorldPlan plan, long seed) {
+    List<Column> columns() {
+        return List.of(
+                Column.measured(PINGS, 1),
+                new Column(
+                        "by the specification",
+                        1,
+                        PINGS,
+                        "the specification",
+                        Published.SPECIFICATION),
+                Column.measured("packets/s of a node", 1),
+                Column.measured("bytes of a packet", 0),
+                Column.measured("kB/s of a node", 1));
+    }
+
+    @Override
+    List<Double> measure(WorldPlan plan, long seed) {
         var cost = Cost.of(plan, seed);
         double each = cost.seconds * plan.nodes();
         double timeout = plan.nodeTimeout().toMillis() / 1000.0;
         return List.of(
-                number(cost.pings / each),
-                number((plan.nodes() - 1) / (timeout / 2)),
-                number(cost.packets / each),
-                "%s".formatted(cost.bytes / Math.max(1, cost.packets)),
-                number(cost.bytes / each / 1000));
-    }
-
-    private static String number(double number) {
-        return String.format(Locale.ROOT, "%.1f", number);
+                cost.pings / each,
+                (plan.nodes() - 1) / (timeout / 2),
+                cost.packets / each,
+                (double) Math.floorDiv(cost.bytes, Math.max(1, cost.packets)),
+                cost.bytes / each / 1000);
     }
 
     /// What was delivered within one node timeout, in which each pair of nodes has its turn.
@@ -80,6 +88,11 @@ final class GossipCostCommand extends SizesCommand {
             packets++;
             bytes += WireSize.of(message);
             if (message instanceof BusMessage.Ping) pings++;
+        }
+
+        @Override
+        public boolean weighsPackets() {
+            return true;
         }
 
         @Override

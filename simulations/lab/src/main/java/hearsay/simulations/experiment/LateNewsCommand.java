@@ -1,8 +1,8 @@
 package hearsay.simulations.experiment;
 
+import hearsay.simulations.answer.Published;
 import hearsay.simulations.world.WorldPlan;
 import java.util.List;
-import java.util.Locale;
 import picocli.CommandLine.Command;
 
 /// `hearsay experiment late-news`: how long a large cluster takes to know of a small change.
@@ -20,19 +20,35 @@ import picocli.CommandLine.Command;
         })
 final class LateNewsCommand extends SizesCommand {
 
+    private static final String SECONDS = "seconds until the change is known";
+
     @Override
-    List<String> head() {
-        return List.of("half know it after, s", "all know it after, s", "at worst, s");
+    String about() {
+        return "A replica follows another master: how long until the other nodes know it?";
     }
 
     @Override
-    List<String> measure(WorldPlan plan, long seed) {
+    List<Column> columns() {
+        return List.of(
+                new Column("half know it after, s", 1, SECONDS, "to half of the nodes", ""),
+                new Column("all know it after, s", 1, SECONDS, "to all", ""),
+                new Column("at worst, s", 1, SECONDS, "to all, at worst", ""),
+                new Column(
+                        "by the specification",
+                        1,
+                        SECONDS,
+                        "to all, by the specification",
+                        Published.SPECIFICATION));
+    }
+
+    /// By the specification each node pings every other one within half of the node timeout.
+    @Override
+    List<Double> measure(WorldPlan plan, long seed) {
         var news = News.of(plan, seed);
         return List.of(
-                seconds(news.medianOfHalf()), seconds(news.medianOfAll()), seconds(news.worst()));
-    }
-
-    private static String seconds(double nanos) {
-        return Double.isInfinite(nanos) ? "never" : String.format(Locale.ROOT, "%.1f", nanos / 1e9);
+                news.medianOfHalf() / 1e9,
+                news.medianOfAll() / 1e9,
+                news.worst() / 1e9,
+                plan.nodeTimeout().toMillis() / 2e3);
     }
 }

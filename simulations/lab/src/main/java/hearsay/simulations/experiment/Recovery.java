@@ -3,14 +3,12 @@ package hearsay.simulations.experiment;
 import hearsay.gossip.member.Member;
 import hearsay.gossip.model.Slot;
 import hearsay.node.version.ServerVersion;
-import hearsay.simulations.check.Figure;
 import hearsay.simulations.diary.EventNames;
 import hearsay.simulations.world.Host;
 import hearsay.simulations.world.World;
 import hearsay.simulations.world.WorldPlan;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 
@@ -31,7 +29,6 @@ final class Recovery {
     private final int dead;
     private final WorldPlan plan;
     private final long seed;
-    private long halfNanos = -1;
     private long allNanos = -1;
     private long suspectedNanos;
 
@@ -51,19 +48,17 @@ final class Recovery {
             for (int i = 0; i < dead; i++) {
                 masters.remove(chance.nextInt(masters.size())).crash();
             }
-            int left = served(world);
             long killed = world.nanos();
             long latest = killed + TIMEOUTS_TO_WAIT * plan.nodeTimeout().toNanos();
             for (long looks = 1; allNanos < 0 && world.nanos() < latest; looks++) {
                 world.runFor(LOOK);
                 int served = served(world);
                 long took = world.nanos() - killed;
-                if (halfNanos < 0 && served >= (left + Slot.COUNT) / 2) halfNanos = took;
                 if (served == Slot.COUNT && isKnownToAll(world)) allNanos = took;
                 if (allNanos >= 0 || looks % LOOKS_PER_WORD == 0)
                     progress.accept(
                             "after %s s %s of %s slots are served"
-                                    .formatted(seconds(took), served, Slot.COUNT));
+                                    .formatted(text(took / 1e9), served, Slot.COUNT));
             }
             suspectedNanos = firstSuspicion(world, killed) - killed;
         }
@@ -93,31 +88,17 @@ final class Recovery {
         return true;
     }
 
-    /// How long it took until every slot was served and all knew it.
-    String inSeconds() {
-        return allNanos < 0 ? "never" : seconds(allNanos);
+    /// How long it took until every slot was served and all knew it; infinite if that never was.
+    double seconds() {
+        return allNanos < 0 ? Double.POSITIVE_INFINITY : allNanos / 1e9;
     }
 
     /// Of that the part after some node had first suspected a dead master.
-    String inSecondsSinceSuspicion() {
-        return allNanos < 0 ? "never" : seconds(allNanos - suspectedNanos);
+    double secondsSinceSuspicion() {
+        return seconds() - suspectedNanos / 1e9;
     }
 
-    List<Figure> figures() {
-        var figures = new ArrayList<Figure>();
-        if (allNanos >= 0) figures.add(new Figure("all slots served", allNanos / 1e6, "ms"));
-        if (allNanos >= 0)
-            figures.add(
-                    new Figure(
-                            "all slots served, from the first suspicion",
-                            (allNanos - suspectedNanos) / 1e6,
-                            "ms"));
-        if (halfNanos >= 0) figures.add(new Figure("half of them served", halfNanos / 1e6, "ms"));
-        figures.add(Figure.count("dead masters", dead));
-        return figures;
-    }
-
-    private static String seconds(long nanos) {
-        return String.format(Locale.ROOT, "%.1f", nanos / 1e9);
+    static String text(double seconds) {
+        return Double.isInfinite(seconds) ? "never" : String.format(Locale.ROOT, "%.1f", seconds);
     }
 }

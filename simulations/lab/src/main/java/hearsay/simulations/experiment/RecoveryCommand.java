@@ -1,9 +1,12 @@
 package hearsay.simulations.experiment;
 
 import hearsay.node.version.ServerVersion;
-import hearsay.simulations.check.Figure;
 import hearsay.simulations.console.Refusal;
 import hearsay.simulations.console.Table;
+import hearsay.simulations.experiment.worlds.Together;
+import hearsay.simulations.page.CurvesData;
+import hearsay.simulations.page.CurvesData.Curve;
+import hearsay.simulations.page.CurvesData.Plot;
 import hearsay.simulations.page.ReportOption;
 import hearsay.simulations.story.BadStory;
 import hearsay.simulations.story.MemoryNeed;
@@ -11,10 +14,13 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -33,7 +39,9 @@ import picocli.CommandLine.Spec;
                     + " measured until every slot is served again and every node that lives knows it.",
             "",
             "This is the question that Valkey answered in 2025 on 2,000 rented machines"
-                    + " (https://valkey.io/blog/1-billion-rps). Its seconds, which count from the first suspicion, stand in the last column.",
+                    + " ("
+                    + RecoveryCommand.ARTICLE
+                    + "). Its seconds, which count from the first suspicion, stand in the last column.",
             ""
         })
 final class RecoveryCommand implements Callable<Integer> {
@@ -41,8 +49,13 @@ final class RecoveryCommand implements Callable<Integer> {
     /// Seconds from the first suspicion until all slots were served, by the percentage of dead
     /// masters: Valkey 9.0 on 2,000 machines, node timeout 15 s, read off the picture in the
     /// article.
-    private static final Map<Double, String> MEASURED =
-            Map.of(0.1, "9", 10.0, "11", 25.0, "14", 33.0, "24", 50.0, "52");
+    private static final Map<Double, Integer> MEASURED =
+            Map.of(0.1, 9, 10.0, 11, 25.0, 14, 33.0, 24, 50.0, 52);
+
+    static final String ARTICLE = "https://valkey.io/blog/1-billion-rps";
+
+    /// @param percent of the masters die
+    private record Point(double percent, int dead, List<Recovery> byVersion) {}
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -60,7 +73,7 @@ final class RecoveryCommand implements Callable<Integer> {
             split = ",",
             defaultValue = "1,5,10,25,50",
             description =
-                    "Which shares of them die, one after the other (default: ${DEFAULT-VALUE}).")
+                    "Which shares of them die, each in a world of its own (default: ${DEFAULT-VALUE}).")
     private List<Double> shares = List.of();
 
     @Option(
@@ -88,52 +101,79 @@ final class RecoveryCommand implements Callable<Integer> {
     @Mixin private ReportOption page = new ReportOption();
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
         var speaking = versions.stream().map(RecoveryCommand::version).toList();
         check();
         PrintWriter out = spec.commandLine().getOut();
-        var measured =
-                new MeasuredPage(
-                        "Many masters die at once: how long until every slot is served again?",
-                        spec);
-        var deaths = new LinkedHashMap<Integer, Double>();
-        for (double share : shares) deaths.putIfAbsent(dead(share), share);
-        var rows = new ArrayList<List<String>>();
-        for (int dead : deaths.keySet()) rows.add(new ArrayList<>(List.of(Integer.toString(dead))));
-        for (var version : speaking) {
-            var figures = new ArrayList<List<Figure>>();
-            var row = rows.iterator();
-            for (int dead : deaths.keySet()) {
-                var recovery = measure(version, dead, out);
-                row.next()
-                        .addAll(List.of(recovery.inSeconds(), recovery.inSecondsSinceSuspicion()));
-                figures.add(recovery.figures());
+        var points = new TreeMap<Integer, Point>();
+        var runs = new ArrayList<Callable<Recovery>>();
+        var timeout = Duration.ofMillis(nodeTimeoutMillis);
+        for (double share : shares) {
+            var point = new Point(share, dead(share), new ArrayList<>());
+            if (points.putIfAbsent(point.dead, point) != null) continue;
+            for (var version : speaking) {
+                var recovery = new Recovery(masters, point.dead, version, timeout, seed);
+                point.byVersion.add(recovery);
+                var name = "%s, %s of %s masters: ".formatted(version.word(), point.dead, masters);
+                runs.add(() -> run(recovery, name, out));
             }
-            measured.add("virtual", version.word(), figures);
         }
+        // A logger that several threads ask for first complains that it is not ready yet.
+        LoggerFactory.getILoggerFactory();
+        var unused =
+                Together.run(Math.min(worlds(), Runtime.getRuntime().availableProcessors()), runs);
+        out.println();
+        out.print(table(speaking, points.values()));
+        out.flush();
+        page.write(curves(speaking, points.values()), out);
+        return 0;
+    }
+
+    private static Recovery run(Recovery recovery, String name, PrintWriter out) {
+        recovery.run(text -> {
+            out.println(name + text);
+            out.flush();
+        });
+        return recovery;
+    }
+
+    private Table table(List<ServerVersion> speaking, Collection<Point> points) {
         var head = new ArrayList<>(List.of("dead masters of " + masters));
         for (var version : speaking)
             head.addAll(List.of(version.word() + ", s", "from the first suspicion"));
         head.add("Valkey's own");
-        var last = rows.iterator();
-        for (double share : deaths.values()) last.next().add(MEASURED.getOrDefault(share, ""));
         var table = new Table(head.toArray(String[]::new));
-        for (var row : rows) table.row(row.toArray(String[]::new));
-        out.println();
-        out.print(table);
-        out.flush();
-        measured.write(page, out);
-        return 0;
+        for (var point : points) {
+            var row = new ArrayList<>(List.of(Integer.toString(point.dead)));
+            for (var recovery : point.byVersion) {
+                row.add(Recovery.text(recovery.seconds()));
+                row.add(Recovery.text(recovery.secondsSinceSuspicion()));
+            }
+            row.add(Objects.toString(MEASURED.get(point.percent), ""));
+            table.row(row.toArray(String[]::new));
+        }
+        return table;
     }
 
-    private Recovery measure(ServerVersion version, int dead, PrintWriter out) {
-        var timeout = Duration.ofMillis(nodeTimeoutMillis);
-        var recovery = new Recovery(masters, dead, version, timeout, seed);
-        recovery.run(text -> {
-            out.println("%s, %s of %s masters: %s".formatted(version.word(), dead, masters, text));
-            out.flush();
-        });
-        return recovery;
+    private CurvesData curves(List<ServerVersion> speaking, Collection<Point> points) {
+        var curves = new ArrayList<Curve>();
+        for (int i = 0; i < speaking.size(); i++) {
+            var seconds = new TreeMap<Double, Double>();
+            for (var point : points)
+                seconds.put(point.percent, point.byVersion.get(i).secondsSinceSuspicion());
+            var name =
+                    "%s, %s nodes in virtual time".formatted(speaking.get(i).word(), 2 * masters);
+            curves.add(new Curve(name, "", seconds));
+        }
+        var published = new TreeMap<Double, Double>();
+        MEASURED.forEach((percent, seconds) -> published.put(percent, (double) seconds));
+        curves.add(new Curve("Valkey 9.0 on 2000 machines", ARTICLE, published));
+        return new CurvesData(
+                spec.name(),
+                "Many masters die at once: how long until every slot is served again?",
+                ExperimentPage.command(spec),
+                "dead masters, %",
+                List.of(new Plot("seconds from the first suspicion", curves)));
     }
 
     /// At least one, and so few that a majority lives: without it no replica is elected.
@@ -160,8 +200,12 @@ final class RecoveryCommand implements Callable<Integer> {
                                 .formatted(share));
         }
         if (!page.mistake().isEmpty()) throw new Refusal(page.mistake());
+    }
+
+    /// How many fit into the memory side by side.
+    private int worlds() {
         try {
-            MemoryNeed.inThisJvm().worlds("recovery", 2L * masters);
+            return MemoryNeed.inThisJvm().worlds("recovery", 2L * masters);
         } catch (BadStory tooLarge) {
             throw new Refusal(BadStory.EXIT_CODE, String.valueOf(tooLarge.getMessage()));
         }

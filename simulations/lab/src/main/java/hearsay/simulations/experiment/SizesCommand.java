@@ -2,19 +2,32 @@ package hearsay.simulations.experiment;
 
 import hearsay.simulations.console.Refusal;
 import hearsay.simulations.console.Table;
+import hearsay.simulations.page.CurvesData;
+import hearsay.simulations.page.CurvesData.Curve;
+import hearsay.simulations.page.CurvesData.Plot;
+import hearsay.simulations.page.ReportOption;
 import hearsay.simulations.story.BadStory;
 import hearsay.simulations.story.MemoryNeed;
 import hearsay.simulations.world.WorldPlan;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/// A question to clusters of several sizes in virtual time: one row of a table for each.
+/// A question to clusters of several sizes in virtual time: one row of a table for each, and curves
+/// on a page.
 @Command
 abstract class SizesCommand implements Callable<Integer> {
 
@@ -43,37 +56,87 @@ abstract class SizesCommand implements Callable<Integer> {
             description = "Decides all that chance decides (default: ${DEFAULT-VALUE}).")
     private long seed;
 
-    abstract List<String> head();
+    @Mixin private ReportOption page = new ReportOption();
+
+    /// A figure that is measured for each size.
+    ///
+    /// @param head of its column
+    /// @param plot the figure with its unit, as the page has it; columns of the same one share it
+    /// @param curve its name there
+    /// @param source the address of its publication; empty for what is measured here
+    record Column(String head, int decimals, String plot, String curve, String source) {
+
+        static Column measured(String head, int decimals) {
+            return new Column(head, decimals, head, "virtual time", "");
+        }
+
+        private String text(double number) {
+            if (Double.isInfinite(number)) return "never";
+            return String.format(Locale.ROOT, "%." + decimals + "f", number);
+        }
+    }
+
+    /// The question, in one sentence.
+    abstract String about();
+
+    abstract List<Column> columns();
 
     /// @param plan of as many masters as replicas
-    /// @return the row without the number of nodes
-    abstract List<String> measure(WorldPlan plan, long seed);
+    /// @return a number for each column
+    abstract List<Double> measure(WorldPlan plan, long seed);
 
     @Override
-    public final Integer call() {
+    public final Integer call() throws IOException {
         check();
         PrintWriter out = spec.commandLine().getOut();
-        var table = new Table(with("nodes", head()));
-        for (int nodes : sizes) {
+        var rows = new TreeMap<Integer, List<Double>>();
+        for (int nodes : new TreeSet<>(sizes)) {
             out.println(nodes + " nodes");
             out.flush();
             var plan = WorldPlan.of(nodes / 2, 1, Duration.ofMillis(nodeTimeoutMillis));
-            table.row(with(Integer.toString(nodes), measure(plan, seed)));
+            rows.put(nodes, measure(plan, seed));
         }
         out.println();
-        out.print(table);
+        out.print(table(rows));
         out.flush();
+        page.write(curves(rows), out);
         return 0;
     }
 
-    private static String[] with(String first, List<String> others) {
-        var all = new String[1 + others.size()];
-        all[0] = first;
-        for (int i = 0; i < others.size(); i++) all[i + 1] = others.get(i);
-        return all;
+    private Table table(Map<Integer, List<Double>> rows) {
+        var head = new ArrayList<>(List.of("nodes"));
+        for (var column : columns()) head.add(column.head());
+        var table = new Table(head.toArray(String[]::new));
+        rows.forEach((nodes, numbers) -> {
+            var cells = new ArrayList<>(List.of(nodes.toString()));
+            for (int i = 0; i < numbers.size(); i++)
+                cells.add(columns().get(i).text(numbers.get(i)));
+            table.row(cells.toArray(String[]::new));
+        });
+        return table;
+    }
+
+    private CurvesData curves(Map<Integer, List<Double>> rows) {
+        var plots = new LinkedHashMap<String, Plot>();
+        for (int i = 0; i < columns().size(); i++) {
+            var points = new TreeMap<Double, Double>();
+            for (var row : rows.entrySet())
+                points.put((double) row.getKey(), row.getValue().get(i));
+            var column = columns().get(i);
+            plots.computeIfAbsent(column.plot(), figure -> new Plot(figure, new ArrayList<>()))
+                    .curves()
+                    .add(new Curve(column.curve(), column.source(), points));
+        }
+        return new CurvesData(
+                spec.name(),
+                about(),
+                ExperimentPage.command(spec),
+                "nodes",
+                List.copyOf(plots.values()));
     }
 
     private void check() {
+        if (!page.mistake().isEmpty()) throw new Refusal(page.mistake());
         if (nodeTimeoutMillis < 1) throw new Refusal("--node-timeout is at least 1.");
         for (int nodes : sizes) {
             if (nodes < 6 || nodes % 2 != 0)

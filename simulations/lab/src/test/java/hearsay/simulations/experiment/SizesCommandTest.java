@@ -25,6 +25,13 @@ class SizesCommandTest {
         assertThat(cost.bytes / cost.packets).isGreaterThan(2256);
     }
 
+    /// A header has 2,256 bytes, and an entry 104.
+    @Test
+    void heartbeats_of_a_hundred_nodes_are_weighed_with_their_gossip_of_ten() {
+        var cost = GossipCostCommand.Cost.of(WorldPlan.of(50, 1, TIMEOUT), 1);
+        assertThat(cost.bytes / cost.packets).isGreaterThanOrEqualTo(2256 + 10 * 104);
+    }
+
     @Test
     void all_nodes_learn_in_the_end_whom_a_replica_follows() {
         var news = News.of(WorldPlan.of(10, 1, TIMEOUT), 1);

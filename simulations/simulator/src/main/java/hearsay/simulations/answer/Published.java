@@ -16,8 +16,10 @@ import java.util.function.Predicate;
 /// @param source an address
 public record Published(String figure, double from, double to, String says, String source) {
 
-    private static final String SPECIFICATION =
+    /// Of Redis Cluster.
+    public static final String SPECIFICATION =
             "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/";
+
     private static final String SENTINEL =
             "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/";
 

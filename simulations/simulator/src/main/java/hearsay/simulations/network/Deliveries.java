@@ -102,6 +102,11 @@ final class Deliveries {
         return taps;
     }
 
+    /// See [Tap#weighsPackets].
+    boolean arePacketsWeighed() {
+        return tap != null && tap.weighsPackets();
+    }
+
     @Nullable Tap tap() {
         return tap;
     }

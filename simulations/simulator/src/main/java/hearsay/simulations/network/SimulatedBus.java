@@ -83,7 +83,8 @@ final class SimulatedBus implements Bus, Kernel.Door, LinkOwner {
         if (way == null || other == null) return null;
         var socket = new BusSocket(this, kernel, way, linkId, 0);
         links.add(socket);
-        if (!isAtEase() || !socket.greet(other)) socket.openFor(other);
+        boolean mayBeBrief = isAtEase() && !kernel.deliveries().arePacketsWeighed();
+        if (!mayBeBrief || !socket.greet(other)) socket.openFor(other);
         return socket;
     }
 
@@ -161,7 +162,8 @@ final class SimulatedBus implements Bus, Kernel.Door, LinkOwner {
 
     @Override
     public boolean exchange(long linkId) {
-        if (!kernel.deliveries().areExchangesDirect()) return false;
+        var deliveries = kernel.deliveries();
+        if (!deliveries.areExchangesDirect() || deliveries.arePacketsWeighed()) return false;
         var socket = socket(linkId);
         return socket != null && socket.exchange();
     }

@@ -19,6 +19,12 @@ public interface Tap {
     /// for who does not want to hear [repetitions][#hearsRepetitions].
     default void repeated(long arrivedNanos, String fromIp, String toIp) {}
 
+    /// Whether it needs each heartbeat with all of its gossip, so that none is exchanged without
+    /// packets.
+    default boolean weighsPackets() {
+        return false;
+    }
+
     /// It will never arrive: dropped, or its link ended before it was there.
     void lost(long sentNanos, String fromIp, String toIp, BusMessage message);
 }

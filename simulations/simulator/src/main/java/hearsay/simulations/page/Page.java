@@ -36,6 +36,7 @@ public final class Page {
                     "workers",
                     "overview",
                     "charts",
+                    "curves",
                     "places",
                     "timers",
                     "pace",

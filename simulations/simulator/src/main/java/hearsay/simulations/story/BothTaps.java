@@ -19,6 +19,11 @@ record BothTaps(Tap one, Tap other) implements Tap {
     }
 
     @Override
+    public boolean weighsPackets() {
+        return one.weighsPackets() || other.weighsPackets();
+    }
+
+    @Override
     public void repeated(long arrivedNanos, String fromIp, String toIp) {
         one.repeated(arrivedNanos, fromIp, toIp);
         other.repeated(arrivedNanos, fromIp, toIp);

@@ -66,7 +66,7 @@ export function details(run, moment) {
 export function showFoot(run, box) {
   const command = make("code", {}, run.command ?? "");
   const copy = make("button", { type: "button", onclick: () => navigator.clipboard?.writeText(run.command).then(() => (copy.textContent = "Copied")) }, "Copy");
-  const keys = run.kind === "many" ? "" : "Keys: space plays, ← → go from event to event, + − zoom, 0 shows all, Esc gives the eyes back.";
+  const keys = ["many", "curves"].includes(run.kind) ? "" : "Keys: space plays, ← → go from event to event, + − zoom, 0 shows all, Esc gives the eyes back.";
   box.replaceChildren(
     make("p", {}, "The same again: ", command, " ", copy, run.hash ? ` (hash ${run.hash})` : ""),
     make("p", { className: "hint" }, `${run.made ?? ""}. ${keys}`),

@@ -5,6 +5,7 @@ import { forgetWidths, toX, widthOf } from "hearsay/axis";
 import { Beliefs } from "hearsay/beliefs";
 import { Charts } from "hearsay/charts";
 import { Cluster } from "hearsay/cluster";
+import { Curves } from "hearsay/curves";
 import { Events } from "hearsay/events";
 import { Lanes } from "hearsay/lanes";
 import { Live, listen } from "hearsay/live";
@@ -23,7 +24,7 @@ import { WhatIf } from "hearsay/whatif";
 import { Workers } from "hearsay/workers";
 
 const FORMAT = 1;
-const KINDS = ["run", "many", "live"];
+const KINDS = ["run", "many", "curves", "live"];
 const box = (id) => document.getElementById(id);
 
 function notice(text) {
@@ -113,18 +114,23 @@ function show(data) {
 }
 
 function showMany(data) {
-  const many = new Many(data, box("seeds"));
-  const toggleTheme = beginTheme(() => many.draw());
+  const made = [...new Set([data.made, ...data.worlds.map((world) => world.software)])].filter(Boolean).join(", ");
+  showPlots(new Many(data, box("seeds")), { ...headline(data), figures: [], made });
+}
+
+// Plots in the place of a run.
+function showPlots(plots, data) {
+  const toggleTheme = beginTheme(() => plots.draw());
   document.querySelector("main").hidden = true;
   box("seeds").hidden = false;
-  showAnswer({ ...headline(data), figures: [] }, null, box("answer"), toggleTheme);
-  showFoot({ ...data, made: [...new Set([data.made, ...data.worlds.map((world) => world.software)])].filter(Boolean).join(", ") }, box("foot"));
-  many.draw();
+  showAnswer(data, null, box("answer"), toggleTheme);
+  showFoot(data, box("foot"));
+  plots.draw();
   let width = box("seeds").clientWidth;
   new ResizeObserver(() => {
     if (box("seeds").clientWidth === width) return;
     width = box("seeds").clientWidth;
-    many.draw();
+    plots.draw();
   }).observe(box("seeds"));
 }
 
@@ -136,7 +142,8 @@ if (data) {
     addEventListener("hashchange", () => opened(data)?.among.address !== run?.among.address && location.reload());
     if (run) show(run);
     else showMany(data);
-  } else if (data.kind !== "live") show(data);
+  } else if (data.kind === "curves") showPlots(new Curves(data, box("seeds")), data);
+  else if (data.kind !== "live") show(data);
   else {
     let add = () => {};
     listen((first) => (add = show({ ...data, ...first })), (more) => add(more), notice);

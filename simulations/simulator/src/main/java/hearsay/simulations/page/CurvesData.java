@@ -1,0 +1,75 @@
+package hearsay.simulations.page;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
+import java.util.List;
+import java.util.SortedMap;
+
+/// How figures depend on one setting, such as the number of nodes, as the page's data: our curves,
+/// and beside them those that others have published.
+///
+/// @param about the question, in one sentence
+/// @param command repeats all runs
+/// @param setting what the horizontal axis counts
+public record CurvesData(
+        String title, String about, String command, String setting, List<Plot> plots)
+        implements PageData {
+
+    /// Curves of one figure.
+    ///
+    /// @param figure what the vertical axis counts, with its unit
+    public record Plot(String figure, List<Curve> curves) {}
+
+    /// @param source the address of its publication; empty for one of ours
+    /// @param points the figure by the setting; infinite where it never came about
+    public record Curve(String name, String source, SortedMap<Double, Double> points) {}
+
+    @Override
+    public String summary() {
+        return "%s\n%s\n\nA browser that runs scripts shows the curves. The same again: %s"
+                .formatted(title, about, command);
+    }
+
+    @Override
+    public String json() {
+        return JsonText.of(json -> {
+            json.writeStartObject();
+            json.writeNumberField("format", RunData.FORMAT);
+            json.writeStringField("kind", "curves");
+            json.writeStringField("title", title);
+            json.writeStringField("about", about);
+            json.writeStringField("command", command);
+            json.writeStringField("made", RunData.maker());
+            json.writeStringField("setting", setting);
+            json.writeArrayFieldStart("plots");
+            for (Plot plot : plots) write(plot, json);
+            json.writeEndArray();
+            json.writeEndObject();
+        });
+    }
+
+    private static void write(Plot plot, JsonGenerator json) throws IOException {
+        json.writeStartObject();
+        json.writeStringField("figure", plot.figure());
+        json.writeArrayFieldStart("curves");
+        for (Curve curve : plot.curves()) write(curve, json);
+        json.writeEndArray();
+        json.writeEndObject();
+    }
+
+    private static void write(Curve curve, JsonGenerator json) throws IOException {
+        json.writeStartObject();
+        json.writeStringField("name", curve.name());
+        json.writeStringField("source", curve.source());
+        json.writeArrayFieldStart("x");
+        for (double setting : curve.points().keySet()) json.writeNumber(setting);
+        json.writeEndArray();
+        json.writeArrayFieldStart("y");
+        for (double figure : curve.points().values()) {
+            if (Double.isFinite(figure)) json.writeNumber(figure);
+            else json.writeNull();
+        }
+        json.writeEndArray();
+        json.writeEndObject();
+    }
+}
