@@ -23,8 +23,11 @@ final class Recovery {
     private static final long LOOK = SECOND / 10;
     private static final long LOOKS_PER_WORD = 100;
 
-    /// A replica that was not elected may try again after 4 node timeouts.
-    private static final int TIMEOUTS_TO_WAIT = 40;
+    /// A replica that has not heard its master for 11 node timeouts and 10 seconds stands for no
+    /// election any more (`cluster-replica-validity-factor`): nothing changes after that.
+    private static final int TIMEOUTS_TO_WAIT = 12;
+
+    private static final long LONGER = 20 * SECOND;
 
     private final int dead;
     private final WorldPlan plan;
@@ -49,7 +52,7 @@ final class Recovery {
                 masters.remove(chance.nextInt(masters.size())).crash();
             }
             long killed = world.nanos();
-            long latest = killed + TIMEOUTS_TO_WAIT * plan.nodeTimeout().toNanos();
+            long latest = killed + TIMEOUTS_TO_WAIT * plan.nodeTimeout().toNanos() + LONGER;
             for (long looks = 1; allNanos < 0 && world.nanos() < latest; looks++) {
                 world.runFor(LOOK);
                 int served = served(world);
@@ -60,6 +63,10 @@ final class Recovery {
                             "after %s s %s of %s slots are served"
                                     .formatted(text(took / 1e9), served, Slot.COUNT));
             }
+            if (allNanos < 0)
+                progress.accept(
+                        "%s slots stay without a master: no replica stands for election any more"
+                                .formatted(Slot.COUNT - served(world)));
             suspectedNanos = firstSuspicion(world, killed) - killed;
         }
     }
