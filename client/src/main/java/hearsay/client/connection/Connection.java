@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// A connection to one Redis: any number of requests may be on their way, replies come in order.
 ///
 /// May be used by all threads. Requests of one thread are sent in the order of its calls, those of
-/// several are mixed; whoever needs a transaction or a blocking command takes a connection alone.
-/// Replies are completed on the connection's thread, which must not be blocked.
+/// several are mixed; a caller that needs a transaction or a blocking command takes a connection
+/// alone. Replies are completed on the connection's thread, which must not be blocked.
 ///
 /// Every request ends: with a reply, which may be an error, or with a [ConnectionFailure]. Commands
 /// that are answered by pushes (SUBSCRIBE in RESP3) are told, not sent; those that are answered by
@@ -133,7 +133,7 @@ public final class Connection implements AutoCloseable {
     /// Sends what is answered by pushes, or by nothing: SUBSCRIBE in RESP3. To be called on the
     /// loop.
     public void tell(byte[]... words) {
-        assert loop.inLoop() : "nobody else may tell";
+        assert loop.inLoop() : "only the loop may tell";
         conversation.write(words);
     }
 
@@ -150,7 +150,7 @@ public final class Connection implements AutoCloseable {
         return unanswered.get();
     }
 
-    /// Completed, never failed, when the connection is over, whoever ended it.
+    /// Completed, never failed, when the connection is over, whichever side ended it.
     public CompletionStage<Void> closed() {
         return conversation.over();
     }
@@ -181,7 +181,7 @@ public final class Connection implements AutoCloseable {
         conversation.end(new ConnectionFailure(Kind.CLOSED, true, closed));
     }
 
-    /// A loop that was shut down takes no work: nobody must hang for it.
+    /// A loop that was shut down takes no work: no caller must hang for it.
     private void wake() {
         try {
             loop.execute(this::drain);
@@ -229,7 +229,7 @@ public final class Connection implements AutoCloseable {
         return loop.schedule(TimeUnit.MILLISECONDS.toNanos(millis), this::close);
     }
 
-    /// Nobody waits for the replies.
+    /// No caller waits for the replies.
     private void introduce() {
         tellLibrary("LIB-NAME", settings.library());
         tellLibrary("LIB-VER", settings.libraryVersion());

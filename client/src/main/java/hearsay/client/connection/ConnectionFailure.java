@@ -5,7 +5,7 @@ import java.io.IOException;
 /// Why a request got no reply.
 ///
 /// The question that matters to the caller is [#maybeExecuted]: if the request may have reached the
-/// server, nobody knows whether it was done.
+/// server, it is unknown whether it was done.
 public final class ConnectionFailure extends IOException {
 
     /// What went wrong.
@@ -20,7 +20,7 @@ public final class ConnectionFailure extends IOException {
         BROKEN,
         /// No reply within the command timeout. The connection stays; a late reply is dropped.
         TIMEOUT,
-        /// The server sent bytes that are not RESP, or a reply that nobody had asked for.
+        /// The server sent bytes that are not RESP, or a reply to no request.
         MALFORMED,
         /// Too many requests are waiting for their replies.
         OVERLOAD,

@@ -30,7 +30,7 @@ public record ConnectionSettings(
         int ownMax,
         Consumer<Reply.Push> onPush) {
 
-    /// RESP3, nobody to authenticate, a second to connect, two for a reply.
+    /// RESP3, no user to authenticate, a second to connect, two for a reply.
     public static final ConnectionSettings DEFAULT =
             new ConnectionSettings(3, "", "", "", "", "", 1_000, 2_000, 1 << 18, 64, push -> {});
 

@@ -61,7 +61,7 @@ public sealed interface Reply {
         }
     }
 
-    /// A string of any bytes. Whoever takes the bytes must not change them.
+    /// A string of any bytes. A caller that takes the bytes must not change them.
     final class Bulk implements Reply {
         private final byte[] bytes;
 

@@ -69,7 +69,7 @@ public final class Settings {
         };
     }
 
-    /// @throws IllegalArgumentException something was set that nobody has read
+    /// @throws IllegalArgumentException something was set that was never read
     public void refuseOthers() {
         for (var name : values.keySet())
             if (!known.contains(name))

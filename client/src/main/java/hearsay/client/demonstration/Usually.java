@@ -3,7 +3,7 @@ package hearsay.client.demonstration;
 import java.util.List;
 import java.util.Map;
 
-/// What holds most of the time, and nobody promises: a run tells when it did not.
+/// What holds most of the time, and is not promised: a run tells when it did not.
 public record Usually(Promise promise) implements Promise {
 
     @Override

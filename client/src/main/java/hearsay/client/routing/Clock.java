@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 /// The loop's time in milliseconds, since some beginning.
 record Clock(Loop loop) {
 
-    /// As far away as nobody waits, and near enough to count with.
+    /// Further away than any caller waits, and near enough to count with.
     static final long NEVER = Long.MAX_VALUE / 4_000_000;
 
     long nowMillis() {

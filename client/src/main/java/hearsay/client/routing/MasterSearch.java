@@ -7,8 +7,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// How a client finds the master that sentinels agree on: asks one sentinel after the other, and
-/// asks whoever is named whether it sees itself as a master. Who answered comes first the next
-/// time. After a round in vain it waits, longer each time.
+/// asks the node that is named whether it sees itself as a master. Who answered comes first the
+/// next time. After a round in vain it waits, longer each time.
 ///
 /// ```
 ///  Resting ──wanted──> Asking ──named──> Checking ──is master──> Resting
@@ -28,7 +28,7 @@ final class MasterSearch {
 
         /// What a sentinel says.
         ///
-        /// @param master null if this sentinel knows nobody of that name
+        /// @param master null if this sentinel knows no master of that name
         /// @param replicas those that it takes for usable
         record Named(Endpoint sentinel, @Nullable Endpoint master, List<Endpoint> replicas)
                 implements Event {}
@@ -60,7 +60,8 @@ final class MasterSearch {
 
         /// A round was in vain.
         ///
-        /// @param hopeless nobody has named anybody: to wait for the end of a failover is no use
+        /// @param hopeless no sentinel has named a master: to wait for the end of a failover is no
+        ///   use
         record InVain(String reason, boolean hopeless) implements Effect {}
     }
 
@@ -164,7 +165,7 @@ final class MasterSearch {
         return List.of(new Effect.Use(of, usable));
     }
 
-    /// The old master will be a replica when it comes back, but nobody knows when.
+    /// The old master will be a replica when it comes back, but it is unknown when.
     private List<Effect> switched(Endpoint next) {
         if (next.equals(master) && state instanceof State.Resting) return List.of();
         var others = new ArrayList<>(replicas);

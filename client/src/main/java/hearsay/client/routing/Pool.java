@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
 /// Connections for those who need one alone: a command that blocks, a transaction that watches.
 ///
 /// A connection that is given back in order, with no reply to come, waits for the next who needs
-/// one; the others are closed. To one node there are [ConnectionSettings#ownMax] at most: whoever
-/// wants one more is told that there are too many, and may come again.
+/// one; the others are closed. To one node there are [ConnectionSettings#ownMax] at most: a caller
+/// that wants one more is told that there are too many, and may come again.
 final class Pool implements ConnectionSource {
 
-    /// That many are kept for each node while nobody needs them.
+    /// That many are kept for each node while no caller needs them.
     private static final int IDLE_MAX = 8;
 
     private final ConnectionSettings settings;

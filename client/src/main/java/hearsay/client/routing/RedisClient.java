@@ -9,16 +9,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/// What all clients can do, whoever tells them where the master is: each request asynchronously, as
-/// a [CompletionStage] or an [Outcome], or blocking.
+/// What all clients can do, however they find the master: each request asynchronously, as a
+/// [CompletionStage] or an [Outcome], or blocking.
 ///
 /// A caller gets one of two: the server's reply, which may be an error such as WRONGTYPE, or one
 /// [RequestFailed].
 ///
-/// **A write that was sent on a connection which then broke, or timed out, is not repeated.**
-/// Nobody knows whether it was done. It fails, and [RequestFailed#maybeExecuted] says so; unless
-/// the caller had said that it is idempotent ([RequestOptions#asIdempotent]). Commands that only
-/// read are repeated. A write that a node *refused* is repeated, since refused is not done.
+/// **A write that was sent on a connection which then broke, or timed out, is not repeated.** It is
+/// unknown whether it was done. It fails, and [RequestFailed#maybeExecuted] says so; unless the
+/// caller had said that it is idempotent ([RequestOptions#asIdempotent]). Commands that only read
+/// are repeated. A write that a node *refused* is repeated, since refused is not done.
 ///
 /// There is one connection to each master, shared by all callers, on which requests are pipelined.
 /// Commands that block (BLPOP, XREAD with BLOCK) get a connection of their own for as long as they

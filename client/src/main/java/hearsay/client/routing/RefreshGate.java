@@ -51,7 +51,7 @@ final class RefreshGate {
                 : Effect.Nothing.NOTHING;
     }
 
-    /// The map has come, or nobody gave one.
+    /// The map has come, or no node gave one.
     ///
     /// What was wanted while it was on its way may have been a newer one.
     Effect answered(long nowMillis) {

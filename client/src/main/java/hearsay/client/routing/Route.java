@@ -73,7 +73,7 @@ record Route(int slot, boolean readOnly, long blockMillis) {
         return new Route(slot, command.is(Flag.READONLY), block);
     }
 
-    /// Whoever answers a command that we do not know will say MOVED, if it has keys.
+    /// A node that gets a command that we do not know will say MOVED, if it has keys.
     private static Route ofUnknown(byte[] name) {
         var text = new String(name, StandardCharsets.UTF_8).toLowerCase(Locale.ROOT);
         if (BOUND.contains(text)) throw bound(name);

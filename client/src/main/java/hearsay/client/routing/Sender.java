@@ -197,7 +197,7 @@ final class Sender {
                 outcome);
     }
 
-    /// When nobody waits any longer for the reply to a request that is sent now.
+    /// When the caller waits no longer for the reply to a request that is sent now.
     long deadline(byte[]... words) {
         return deadline(null, Blocking.millis(words));
     }

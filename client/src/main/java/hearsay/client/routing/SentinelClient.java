@@ -9,12 +9,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 
-/// A client of a master that sentinels watch over: every request goes to whoever they say is the
-/// master now, and waits out a failover within a time limit. In production prefer Lettuce or Jedis,
-/// which know Sentinel too; see [ClusterClient] for why.
+/// A client of a master that sentinels watch over: every request goes to the node that they say is
+/// the master now, and waits out a failover within a time limit. In production prefer Lettuce or
+/// Jedis, which know Sentinel too; see [ClusterClient] for why.
 ///
 /// It asks the sentinels when it is opened, when a connection to the master breaks, and when a
-/// write is answered with READONLY; and it hears `+switch-master` from all of them. Nobody is used
+/// write is answered with READONLY; and it hears `+switch-master` from all of them. No node is used
 /// as a master who does not say himself that he is one.
 ///
 /// Source: Redis documentation, "Guidelines for Redis clients with support for Redis Sentinel".

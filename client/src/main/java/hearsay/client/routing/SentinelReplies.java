@@ -17,7 +17,7 @@ final class SentinelReplies {
 
     private SentinelReplies() {}
 
-    /// Null if nobody is known by that name.
+    /// Null if no master is known by that name.
     static @Nullable Endpoint address(Reply reply) {
         if (!(reply instanceof Reply.Array(List<Reply> items)) || items.size() != 2) return null;
         return endpoint(items.get(0).text(), items.get(1).text());

@@ -100,7 +100,7 @@ final class SentinelTopology implements Topology {
         return endpoint.equals(master) || replicas.contains(endpoint);
     }
 
-    /// Here nobody serves but the master.
+    /// Here only the master serves.
     @Override
     public void learn(int slot, Endpoint unused) {}
 
@@ -212,7 +212,7 @@ final class SentinelTopology implements Topology {
                         ports,
                         opened -> {
                             opened.tell(SUBSCRIBE);
-                            // What was announced before we listened nobody will repeat.
+                            // What was announced before we listened no sentinel will repeat.
                             if (pauses > 0) refresh(null);
                         },
                         this::heard,

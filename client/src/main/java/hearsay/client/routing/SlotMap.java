@@ -98,7 +98,7 @@ public final class SlotMap {
         throw new IllegalStateException("not a number: " + reply.pretty());
     }
 
-    /// The slot's master, or null if nobody is known to serve it.
+    /// The slot's master, or null if no node is known to serve it.
     public @Nullable Endpoint master(int slot) {
         int number = slots.of(slot);
         return number == 0 ? null : numbered.get(number - 1).master();

@@ -6,7 +6,8 @@ import hearsay.client.connection.ConnectionFailure;
 import hearsay.client.connection.Reply;
 import org.jspecify.annotations.Nullable;
 
-/// The journey of MULTI, some requests and EXEC, sent together so that nobody comes in between.
+/// The journey of MULTI, some requests and EXEC, sent together so that no other request comes in
+/// between.
 ///
 /// It is refused as a whole, by the first request that is refused, and then nothing has been done.
 /// ASKING would hold for MULTI alone, so while its slot moves a transaction waits.

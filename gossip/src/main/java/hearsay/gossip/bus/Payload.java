@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// Bytes of a client that pass through the bus unread. Whoever makes one gives the array away.
+/// Bytes of a client that pass through the bus unread. Its maker gives the array away.
 public final class Payload {
 
     private final byte[] bytes;

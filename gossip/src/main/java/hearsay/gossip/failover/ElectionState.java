@@ -40,7 +40,7 @@ sealed interface ElectionState {
         }
     }
 
-    /// Nobody won in time, or it was never begun in time; not again before `retryAtMillis`.
+    /// No replica won in time, or it was never begun in time; not again before `retryAtMillis`.
     ///
     /// @param epoch of the election; 0 if it was never begun
     record Expired(long retryAtMillis, long epoch, int votes) implements ElectionState {}

@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A replica whose own master has failed stays: it may be the one to replace it.
 ///
-/// Nobody is asked: each replica looks around and finds out whether it is the one. It is if its
-/// master has more working replicas than all others, or as many, and among the replicas of such
+/// No other node is asked: each replica looks around and finds out whether it is the one. It is if
+/// its master has more working replicas than all others, or as many, and among the replicas of such
 /// masters none has a smaller name. (Those that are dead are counted here, as in Redis: while one
-/// of them has the smallest name, nobody moves.) Two replicas that see things differently may move
-/// both, which does no harm.
+/// of them has the smallest name, no replica moves.) Two replicas that see things differently may
+/// move both, which does no harm.
 ///
 /// Source: Redis Cluster specification, "Replica migration", "Replica migration algorithm".
 public final class ReplicaMigration {

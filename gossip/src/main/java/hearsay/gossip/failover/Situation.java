@@ -28,7 +28,7 @@ public record Situation(
         long nodeTimeoutMillis,
         long delayForOthersMillis) {
 
-    /// The time that it took to find the master dead is nobody's fault and does not count.
+    /// The time that it took to find the master dead is not the replica's fault and does not count.
     long countedDataAgeMillis() {
         return dataAgeMillis > nodeTimeoutMillis
                 ? dataAgeMillis - nodeTimeoutMillis

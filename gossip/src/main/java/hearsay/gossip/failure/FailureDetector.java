@@ -13,7 +13,7 @@ import hearsay.gossip.view.Node;
 ///      OK ─────────────────▶ PFAIL ─────────────────▶ FAIL
 ///       ▲        a PONG        │                        │  a PONG from a replica or a master
 ///       ◀──────────────────────┘                        │  without slots; from a master with
-///       ◀───────────────────────────────────────────────┘  slots only after 2 T in which nobody
+///       ◀───────────────────────────────────────────────┘  slots only after 2 T in which no node
 ///                                                          took them
 /// ```
 ///
@@ -26,7 +26,7 @@ public final class FailureDetector {
     /// Reports count for this many node timeouts.
     private static final int REPORT_VALIDITY = 2;
 
-    /// A master that nobody replaced gets this many node timeouts before it may come back.
+    /// A master that no replica replaced gets this many node timeouts before it may come back.
     private static final int UNDO_AFTER = 2;
 
     private FailureDetector() {}
@@ -71,7 +71,7 @@ public final class FailureDetector {
         UNSUSPECTED,
         REPLICA,
         MASTER_WITHOUT_SLOTS,
-        /// Nobody serves its slots after some time: better it than nobody.
+        /// No other node serves its slots after some time: better it than none.
         MASTER_NOT_REPLACED
     }
 

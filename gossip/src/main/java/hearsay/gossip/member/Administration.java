@@ -28,7 +28,7 @@ final class Administration {
         this.failover = failover;
     }
 
-    /// MEET: shakes hands with whoever is at this address. Asking twice for one is no error.
+    /// MEET: shakes hands with the node at this address. Asking twice for one is no error.
     void meet(String ip, long port, boolean tls, long busPort) {
         var normal = Ip.normalise(ip);
         if (normal == null || !isPort(port) || !isPort(busPort)) {
@@ -214,8 +214,8 @@ final class Administration {
         saveAndUpdate();
     }
 
-    /// At the start of a master: keys in slots that are nobody's make them mine; keys in slots that
-    /// are another's are noted as half taken over, for redis-cli to repair.
+    /// At the start of a master: keys in slots that have no owner make them mine; keys in slots
+    /// that are another's are noted as half taken over, for redis-cli to repair.
     void adoptKeys(SlotSet populated) {
         if (!core.self().isMaster()) return;
         var unassigned = new SlotSet.Builder();

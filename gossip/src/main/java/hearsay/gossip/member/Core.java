@@ -133,7 +133,7 @@ final class Core {
     /// is a new one.
     ///
     /// Redis is content with the greatest, shared or not. But an import that ends under an epoch
-    /// that the giver has too is a claim that nobody believes, and is undone if it is the giver
+    /// that the giver has too is a claim that no node believes, and is undone if it is the giver
     /// that leaves the collision by a greater epoch.
     boolean bumpEpoch() {
         long mine = self().configEpoch();

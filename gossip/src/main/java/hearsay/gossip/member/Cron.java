@@ -199,7 +199,7 @@ final class Cron {
     }
 
     /// My master was told that its last slot is another's, and I with it: it follows that one now,
-    /// and nobody will ever claim anything of it that would tell me so. I must have heard it from
+    /// and no node will ever claim anything of it that would tell me so. I must have heard it from
     /// my master: one that I follow since a moment ago may have been a replica when I fell asleep.
     private void followGrandmaster() {
         var master = core.self().master();

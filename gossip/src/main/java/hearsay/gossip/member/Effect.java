@@ -53,13 +53,13 @@ public sealed interface Effect {
     /// A message of another node's client, for the subscribers here.
     record Publish(Payload channel, Payload message, boolean sharded) implements Effect {}
 
-    /// These slots changed hands, or became anybody's or nobody's: clients that are blocked on keys
-    /// or subscribed to sharded channels in them may have to go elsewhere.
+    /// These slots changed hands, got an owner or lost it: clients that are blocked on keys or
+    /// subscribed to sharded channels in them may have to go elsewhere.
     record SlotsChanged(SlotSet slots) implements Effect {}
 
     /// `cluster_state` changed.
     record StateChanged(boolean ok) implements Effect {}
 
-    /// Something to tell: for the log, and for whoever else listens.
+    /// Something to tell: for the log, and for other listeners.
     record Diary(Happening happening) implements Effect {}
 }

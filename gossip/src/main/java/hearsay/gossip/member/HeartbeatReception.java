@@ -448,7 +448,7 @@ final class HeartbeatReception {
         node.setNoAddress(false);
     }
 
-    /// No PING to it is pending and nobody complains of it.
+    /// No PING to it is pending and no master complains of it.
     private boolean isWithoutDoubt(Node node) {
         if (node.pingSent() != 0) return false;
         return FailureDetector.reports(node, core.now, core.settings.nodeTimeoutMillis()) == 0;

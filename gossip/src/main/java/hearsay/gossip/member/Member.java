@@ -68,7 +68,8 @@ public final class Member {
     /// The reply to CLUSTER BUMPEPOCH, and what it brings about.
     public record BumpedEpoch(String reply, List<Effect> effects) {}
 
-    /// An election that was asked for is scheduled, begun and, if nobody else votes, won in one go.
+    /// An election that was asked for is scheduled, begun and, if no other master votes, won in one
+    /// go.
     private static final int MAX_FAILOVER_STEPS = 4;
 
     private final Core core;
@@ -485,7 +486,7 @@ public final class Member {
         return self.isMaster();
     }
 
-    /// Whom I replicate, null if nobody or if I do not know it.
+    /// Whom I replicate, null if no node or if I do not know it.
     public @Nullable NodeId master() {
         return reports.master();
     }
@@ -521,7 +522,7 @@ public final class Member {
         return view.ok;
     }
 
-    /// Who owns a slot, null if nobody.
+    /// The owner of a slot, null if it has none.
     public @Nullable NodeId ownerOf(int slot) {
         var owner = view.slots.owner(slot);
         return owner == null ? null : owner.id();

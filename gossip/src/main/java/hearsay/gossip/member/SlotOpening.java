@@ -17,7 +17,7 @@ import java.util.List;
 /// ```
 ///
 /// The taker ends its import first, and under a new epoch: from then on its claim outranks the
-/// giver's wherever the two are heard. An epoch costs an election otherwise; here nobody can have
+/// giver's wherever the two are heard. An epoch costs an election otherwise; here no node can have
 /// claimed the slot meanwhile but the giver, and two takers that pick the same epoch are told apart
 /// later, as any two masters with one epoch are.
 ///

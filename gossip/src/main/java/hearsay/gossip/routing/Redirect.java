@@ -1,7 +1,7 @@
 package hearsay.gossip.routing;
 
 /// What becomes of a command whose keys live in a slot: it is served, or its client is told where
-/// to go, or why nobody can help now.
+/// to go, or why no node can help now.
 ///
 /// The texts are Redis', without the leading `-` of an error reply.
 ///
@@ -55,7 +55,7 @@ public sealed interface Redirect {
         }
     }
 
-    /// Nobody serves this now.
+    /// No node serves this now.
     record Down(Reason reason) implements Redirect {
         public enum Reason {
             UNBOUND("CLUSTERDOWN Hash slot not served"),

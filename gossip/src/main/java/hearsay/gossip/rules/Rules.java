@@ -134,7 +134,7 @@ public class Rules {
     /// stand again, having been replaced meanwhile.
     ///
     /// In Redis it does, with its votes. For 2 node timeouts from then on a new attempt "wins" with
-    /// the old votes and the old epoch, which nobody else accepts; for as long again it waits.
+    /// the old votes and the old epoch, which no other node accepts; for as long again it waits.
     public boolean isWonAttemptKept() {
         return true;
     }
@@ -184,8 +184,8 @@ public class Rules {
         return claimedEpoch > ownersEpoch;
     }
 
-    /// A slot that its owner no longer claims is free for whoever claims it, by whatever epoch; and
-    /// nobody is told that it is the owner's.
+    /// A slot that its owner no longer claims is free for any master that claims it, by whatever
+    /// epoch; and no node is told that it is the owner's.
     public boolean isGivenUpSlotFree() {
         return true;
     }
@@ -213,7 +213,7 @@ public class Rules {
 
     // ---- Who serves ("Availability", "Manual failover", "Replica migration"). ----
 
-    /// What a paused master says of its offset is one, also if it is 0 since nobody has ever
+    /// What a paused master says of its offset is one, also if it is 0 since no client has ever
     /// written there.
     public boolean isOffset(long told) {
         return true;

@@ -81,7 +81,8 @@ public final class ClusterView {
         return true;
     }
 
-    /// A master says it is a replica now: what it owned is nobody's. Returns whether that was news.
+    /// A master says it is a replica now: what it owned has no owner. Returns whether that was
+    /// news.
     public boolean setReplica(Node node) {
         if (node.isReplica()) return false;
         if (node.isMaster()) {

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /// Slots on their way from one master to another: those that I give away, and those that I take in.
 ///
 /// A slot changes its owner in one moment, its keys cannot. While they travel both sides keep the
-/// slot open: the giver still owns it and sends whoever wants a key that has left to the taker; the
-/// taker serves those who were sent, and nobody else. Nobody but the two sides knows, and only an
+/// slot open: the giver still owns it and sends a client that wants a key that has left to the
+/// taker; the taker serves those who were sent, and no others. Only the two sides know, and only an
 /// operator opens and closes.
 ///
 /// Source: Redis Cluster specification, "Live reconfiguration", "ASK redirection".
@@ -38,12 +38,12 @@ public final class OpenSlots {
         return importing.containsKey(slot);
     }
 
-    /// To whom I give this slot, null if to nobody.
+    /// To whom I give this slot, null if to no node.
     public @Nullable Node target(int slot) {
         return migrating.get(slot);
     }
 
-    /// From whom I take this slot, null if from nobody.
+    /// From whom I take this slot, null if from no node.
     public @Nullable Node source(int slot) {
         return importing.get(slot);
     }
@@ -97,7 +97,7 @@ public final class OpenSlots {
         count();
     }
 
-    /// Whoever gave me slots or took mine was replaced: its heir goes on with it.
+    /// A master that gave me slots or took mine was replaced: its heir goes on with it.
     ///
     /// @return whether there was any
     public boolean inherit(Node former, Node heir) {

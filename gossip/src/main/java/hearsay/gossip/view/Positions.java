@@ -18,7 +18,7 @@ final class Positions {
     private static final int SMALLEST = 16;
     private static final int HASH_BITS = 16;
 
-    /// Position plus one, by hash; 0 where nobody is.
+    /// Position plus one, by hash; 0 where no node is.
     private char[] table = new char[SMALLEST];
 
     private @Nullable NodeId[] ids = new @Nullable NodeId[SMALLEST / 2];

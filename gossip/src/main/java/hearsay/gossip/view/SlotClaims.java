@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /// How a master's claim to slots changes my view, and what that means for me.
 ///
 /// "Last failover wins": a slot goes to who claims it with the greater config epoch, or to who
-/// claims it at all if nobody does. A slot that I am importing is left to the operator, unless its
+/// claims it at all if no node does. A slot that I am importing is left to the operator, unless its
 /// owner is replaced within its shard (as in Valkey; Redis 7.2 leaves that to the operator too). A
 /// slot that its owner stops claiming stays bound to it, because an outdated answer redirects a
 /// client once while no answer is an outage, but I do not spread it any more.

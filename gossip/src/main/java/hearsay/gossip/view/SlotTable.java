@@ -27,12 +27,12 @@ public final class SlotTable {
         return notClaimed;
     }
 
-    /// Free for whoever claims it: unbound, or its owner does not want it any more.
+    /// Free for any master that claims it: unbound, or its owner does not want it any more.
     public boolean isUnclaimed(int slot) {
         return owners[slot] == null || notClaimed.contains(slot);
     }
 
-    /// Gives slots to a node, whoever had them.
+    /// Gives slots to a node, whichever had them.
     ///
     /// @param mastersHaveReplicas whether any master has one: then a master with its first slot is
     ///   promised replicas too (Redis issue 3043)
@@ -45,7 +45,7 @@ public final class SlotTable {
         changed = changed.union(slots);
     }
 
-    /// Takes slots from whoever has them.
+    /// Takes slots from their owners.
     public void unbind(SlotSet slots) {
         var losers = new ArrayList<Node>();
         Node last = null;

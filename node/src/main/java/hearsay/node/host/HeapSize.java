@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// How large the heap of a JVM with nodes must be, and which collector goes with it. Whoever starts
+/// How large the heap of a JVM with nodes must be, and which collector goes with it. What starts
 /// such a JVM asks here: the launcher's script for `hearsay node`, and `hearsay up` for each of its
 /// JVMs.
 ///

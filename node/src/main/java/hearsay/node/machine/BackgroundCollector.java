@@ -28,7 +28,7 @@ final class BackgroundCollector {
     /// The least that was used since the last collection, in bytes.
     private volatile long least;
 
-    /// Without a reader; the JVM would not make what nobody can see.
+    /// Without a reader; the JVM would not make what is never read.
     @SuppressWarnings("unused")
     private volatile byte @Nullable [] garbage;
 

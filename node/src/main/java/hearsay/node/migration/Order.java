@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// @param replace whether the target is to replace keys that it has
 /// @param user for AUTH, null for the default one
 /// @param password for AUTH, null for none
-@SuppressWarnings("ArrayRecordComponent") // nobody compares orders
+@SuppressWarnings("ArrayRecordComponent") // orders are never compared
 public record Order(
         String host,
         String port,

@@ -81,7 +81,7 @@ final class PartsReader {
 
     /// The value that was built, null if it is a collection of nothing.
     @Nullable Value value() {
-        if (builder == null) throw new IllegalStateException("nobody builds");
+        if (builder == null) throw new IllegalStateException("no value is being built");
         try {
             return builder.value();
         } catch (InvalidValue unsound) {

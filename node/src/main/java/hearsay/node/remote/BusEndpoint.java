@@ -194,7 +194,7 @@ final class BusEndpoint extends AbstractActorWithTimers {
     private void asked(Connection connection) {
         var opener = getSender();
         if (opener.equals(getContext().getSystem().deadLetters())) {
-            complain("an Open from nobody");
+            complain("an Open without a sender");
             return;
         }
         var known = inbound.get(connection);

@@ -175,7 +175,7 @@ public final class Server {
 
     /// Runs requests; there are none before [#runWith].
     public RequestRunner runner() {
-        if (runner == null) throw new IllegalStateException("nobody runs requests yet");
+        if (runner == null) throw new IllegalStateException("there is no runner of requests yet");
         return runner;
     }
 

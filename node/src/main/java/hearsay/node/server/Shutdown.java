@@ -157,7 +157,7 @@ public final class Shutdown implements Part {
         over = true;
         server.log().warning(program + " is now ready to exit, bye bye...");
         server.flush();
-        Objects.requireNonNull(exit, "nobody has said how to stop this node").run();
+        Objects.requireNonNull(exit, "this node was not told how to stop").run();
     }
 
     /// A Sentinel has nothing to save.

@@ -40,7 +40,7 @@ public final class PendingEntry extends Identified {
 
     /// Whom it was delivered to last.
     public Consumer owner() {
-        if (owner == null) throw new IllegalStateException("pending for nobody");
+        if (owner == null) throw new IllegalStateException("pending for no consumer");
         return owner;
     }
 

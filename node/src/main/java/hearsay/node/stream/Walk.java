@@ -4,7 +4,7 @@ import hearsay.node.encoding.Listpack;
 import hearsay.node.resp.Replies;
 import org.jspecify.annotations.Nullable;
 
-/// A walk over the entries of a stream between two ids, both included, in one direction. Nobody
+/// A walk over the entries of a stream between two ids, both included, in one direction. No command
 /// changes the stream meanwhile.
 ///
 ///     var walk = entries.forward(from, to);

@@ -35,7 +35,7 @@ import java.util.function.Consumer;
 /// [Server], for a Sentinel is a Redis with another table of commands.
 ///
 /// Like Redis it stands still while sentinel.conf is written: what comes meanwhile is heard
-/// afterwards, in its order, and nobody hears of what is not yet on disk.
+/// afterwards, in its order, and no client hears of what is not yet on disk.
 ///
 /// ```
 ///   IS-MASTER-DOWN-BY-ADDR … epoch 7   →  vote, Save  →  [ everything else waits ]  →  reply, +vote-for-leader …

@@ -5,7 +5,7 @@ import hearsay.node.parts.Parts;
 import hearsay.sentinel.member.Sentinel;
 import hearsay.sentinel.model.Milestone;
 
-/// Whoever runs a Sentinel. Called on the Sentinel's own thread.
+/// What runs a Sentinel. Called on the Sentinel's own thread.
 public interface SentinelOwner {
 
     /// The Sentinel is born: for who wants to look inside, on its own thread. Called once, before

@@ -35,7 +35,7 @@ public final class SentinelCommands {
     /// No option of Redis: peers that a partition on purpose keeps from this Sentinel.
     private static final String CUT_OFF = "hearsay-cut-off";
 
-    /// Only to look names up: nobody is there to serve.
+    /// Only to look names up: no Sentinel is there to serve.
     private static final CommandTable NAMES = table(new Unbound(), List.of());
 
     private final SentinelApi desk;

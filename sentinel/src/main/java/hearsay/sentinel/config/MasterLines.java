@@ -156,8 +156,8 @@ final class MasterLines {
         if (!machine.isExecutable(path)) throw new Mistake(mistake);
     }
 
-    /// A name is taken only by who resolves names; that nobody knows it now is no reason to refuse
-    /// it then.
+    /// A name is taken only by who resolves names; that it is unknown now is no reason to refuse it
+    /// then.
     private void checkHost(String host) {
         if (!own.settings().resolveHostnames() && !isNumeric(host)) {
             throw new Mistake("Can't resolve instance hostname.");

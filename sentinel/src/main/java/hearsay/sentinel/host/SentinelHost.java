@@ -168,7 +168,7 @@ public final class SentinelHost implements SentinelOwner {
         process.end(failed);
     }
 
-    /// As Redis: no file is closed, nobody is told.
+    /// As Redis: no file is closed, no peer is told.
     @Override
     public void crashed(int exitStatus) {
         Runtime.getRuntime().halt(exitStatus);

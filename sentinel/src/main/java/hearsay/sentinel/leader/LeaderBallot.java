@@ -36,7 +36,7 @@ public final class LeaderBallot {
         return epoch;
     }
 
-    /// Whom the last vote was for, null if nobody knows.
+    /// Whom the last vote was for, null if that is unknown.
     public @Nullable String leader() {
         return leader;
     }

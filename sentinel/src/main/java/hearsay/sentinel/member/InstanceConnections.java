@@ -18,7 +18,7 @@ final class InstanceConnections {
 
     /// What a request was for, and so who reads its answer.
     enum Purpose {
-        /// Nobody reads it: what it did will show in the next INFO.
+        /// It is not read: what it did will show in the next INFO.
         DISCARD,
         PING,
         INFO,
@@ -254,7 +254,7 @@ final class InstanceConnections {
         core.outbox.add(new SentinelEffect.Send(connection, request, List.of(words)));
     }
 
-    /// What the answered request was for; null if nobody wants to know any more.
+    /// What the answered request was for; null if that no longer matters.
     @Nullable Pending answered(long id, long request) {
         var connection = connections.get(id);
         if (connection == null) return null;

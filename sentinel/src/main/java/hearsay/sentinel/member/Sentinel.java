@@ -194,7 +194,7 @@ public final class Sentinel {
 
     /// SENTINEL IS-MASTER-DOWN-BY-ADDR, a question and perhaps a request for a vote.
     ///
-    /// @param runId who wants the vote, `*` for nobody
+    /// @param runId who wants the vote, `*` for no Sentinel
     public OrderOutcome<MasterDown> isMasterDownByAddr(
             String ip, long port, long epoch, String runId, long nowMillis) {
         return order(nowMillis, () -> administration.isMasterDownByAddr(ip, port, epoch, runId));

@@ -68,8 +68,8 @@ final class SentinelCron {
     }
 
     /// On a busy machine the first ticks of a JVM may lie seconds apart, since it loads its classes
-    /// meanwhile. Nothing was seen before them that could be wrong now: nobody has been silent, for
-    /// nobody was listened to. In TILT a Sentinel that has just been started would replace no
+    /// meanwhile. Nothing was seen before them that could be wrong now: no node has been silent,
+    /// for no node was listened to. In TILT a Sentinel that has just been started would replace no
     /// master for thirty seconds.
     private void watchFromNow() {
         for (var master : core.masters.values()) {

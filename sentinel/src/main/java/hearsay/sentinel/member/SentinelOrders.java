@@ -33,8 +33,8 @@ final class SentinelOrders {
         this.failovers = failovers;
     }
 
-    /// By address, not by name: others may call the same master otherwise. In TILT nobody is down
-    /// for me, but I vote.
+    /// By address, not by name: others may call the same master otherwise. In TILT no master is
+    /// down for me, but I vote.
     MasterDown isMasterDownByAddr(String ip, long port, long epoch, String candidate) {
         var master = masterAt(ip, port);
         if (master == null) return new MasterDown(false, "*", 0);

@@ -38,8 +38,8 @@ final class Suspicions {
         }
     }
 
-    /// A master that answers, but as a replica for so long that nobody will put that right; or that
-    /// was restarted and has not come up again in time.
+    /// A master that answers, but as a replica for so long that no Sentinel will put that right; or
+    /// that was restarted and has not come up again in time.
     private boolean isMasterNoMore(Master master) {
         boolean demoted =
                 master.info.role() == ReportedRole.SLAVE

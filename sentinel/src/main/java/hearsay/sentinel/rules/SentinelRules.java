@@ -99,7 +99,7 @@ public class SentinelRules {
         return votes >= voters / 2 + 1 && votes >= quorum;
     }
 
-    /// Who was not elected promotes nobody, unless a person orders it.
+    /// A Sentinel that was not elected promotes no replica, unless a person orders it.
     public boolean mayPromote(boolean elected, boolean forced) {
         return elected || forced;
     }

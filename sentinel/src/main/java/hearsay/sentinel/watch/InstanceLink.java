@@ -66,7 +66,7 @@ public final class InstanceLink {
         users++;
     }
 
-    /// @return whether nobody is left who uses it
+    /// @return whether no instance is left that uses it
     public boolean release() {
         users--;
         return users == 0;

@@ -10,8 +10,8 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// A watched master, with its replicas and the other Sentinels that watch it: nobody of them is
-/// ever forgotten without SENTINEL RESET.
+/// A watched master, with its replicas and the other Sentinels that watch it: none of them is ever
+/// forgotten without SENTINEL RESET.
 public final class Master extends Instance {
 
     // ---- As configured. ----

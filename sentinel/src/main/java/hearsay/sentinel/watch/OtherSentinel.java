@@ -16,7 +16,7 @@ public final class OtherSentinel extends Instance {
     /// Whether it answered that the master is down for it.
     public boolean seesMasterDown;
 
-    /// Whom it says to have voted for, null for nobody or if that was long ago.
+    /// Whom it says to have voted for, null for no Sentinel or if that was long ago.
     public @Nullable Vote vote;
 
     /// The epoch of the last vote it told, kept when the vote itself is forgotten.

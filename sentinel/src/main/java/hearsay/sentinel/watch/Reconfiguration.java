@@ -9,7 +9,7 @@ public sealed interface Reconfiguration {
     /// Told, but it does not show in its INFO yet.
     record Sent(long atMillis) implements Reconfiguration {}
 
-    /// Told, and told again when that did not show in its INFO for too long. Nobody waits for it
+    /// Told, and told again when that did not show in its INFO for too long. No step waits for it
     /// any more, but it keeps its place among those that `parallel-syncs` counts.
     record Stubborn() implements Reconfiguration {}
 

@@ -14,7 +14,7 @@ import java.util.function.UnaryOperator;
 /// A cache whose readers renew a value before it expires, so that it never does while many want it.
 ///
 /// **It promises** that of many readers usually one loads the value again shortly before its time
-/// is up, while the others go on with the old one: nobody waits, and nothing is agreed upon.
+/// is up, while the others go on with the old one: no reader waits, and nothing is agreed upon.
 ///
 /// **What breaks it:** few readers, so that no one comes in time; and a load that suddenly takes
 /// much longer than the last one did. Then the value expires, and all load it. The first load of

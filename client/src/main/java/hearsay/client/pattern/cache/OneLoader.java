@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
 ///
 /// **What breaks it:** what breaks a [Lock]: a process that pauses for longer than the lock's time,
 /// or a failover. Then the value is loaded twice, which does no harm. But all others wait for the
-/// one that loads, and if it crashes, until its lock expires: [EarlyExpiry] lets nobody wait.
+/// one that loads, and if it crashes, until its lock expires: [EarlyExpiry] lets no reader wait.
 ///
 /// **How it works:** who gets the lock looks once more, since the one before may just have stored
 /// the value, and loads if there is still none.

@@ -20,9 +20,9 @@ import java.util.stream.Stream;
 /// **What breaks it:** a failover, which forgets the visitors that had not reached the replica. At
 /// midnight it is the clock of each process that decides about the day.
 ///
-/// **How it works:** a HyperLogLog for each day remembers nobody, only the rarest patterns among
-/// the hashes of all that it was shown. Two of them become one that has seen both, so a week is
-/// counted without counting anybody twice.
+/// **How it works:** a HyperLogLog for each day remembers no visitor, only the rarest patterns
+/// among the hashes of all that it was shown. Two of them become one that has seen both, so a week
+/// is counted without counting anybody twice.
 ///
 /// ```
 /// var visitors = new UniqueVisitors(client, "shop", 90);

@@ -4,7 +4,7 @@ import hearsay.client.connection.Reply;
 import hearsay.client.routing.RedisClient;
 import java.time.Duration;
 
-/// **Do not use this.** A lock that is released by DEL, whoever has it.
+/// **Do not use this.** A lock that is released by DEL, whichever worker holds it.
 ///
 /// A holder whose time has run out deletes the lock of the next one, and lets a third one in while
 /// the second still works. [hearsay.client.pattern.Lock] asks whose lock it is.

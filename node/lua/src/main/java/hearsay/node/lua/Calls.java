@@ -6,7 +6,7 @@ import hearsay.node.lua.text.LuaString;
 import org.jspecify.annotations.Nullable;
 
 /// How calls begin and end: functions in Java and in Lua, protected calls, coroutines. None of them
-/// waits for another on the JVM's stack, so whoever runs a program asks after each step which
+/// waits for another on the JVM's stack, so the code that runs a program asks after each step which
 /// coroutine goes on.
 final class Calls {
 
@@ -158,7 +158,7 @@ final class Calls {
 
     private static Coroutine back(Coroutine co) {
         var resumer = co.resumer;
-        if (resumer == null) throw new IllegalStateException("nobody has resumed it");
+        if (resumer == null) throw new IllegalStateException("no coroutine has resumed it");
         co.resumer = null;
         resumer.status = Status.RUNNING;
         co.lua.running = resumer;
@@ -199,7 +199,8 @@ final class Calls {
                     var ended = co;
                     ended.status = Status.DEAD;
                     var resumer = ended.resumer;
-                    if (resumer == null) throw new IllegalStateException("nobody has resumed it");
+                    if (resumer == null)
+                        throw new IllegalStateException("no coroutine has resumed it");
                     deliver(ended, 1);
                     ended.keepOnly(null);
                     co = resumer;

@@ -127,7 +127,7 @@ public abstract class LuaState {
         if (steps < 0) watch.look(used(), false);
     }
 
-    /// The same for work that ends soon: nobody looks before it has.
+    /// The same for work that ends soon: no watch looks before it has.
     public final void count(long more) {
         steps -= (int) Math.min(more, 1 << 20);
     }

@@ -340,7 +340,7 @@ public final class AclCommands {
                 "DRYRUN <username> <command> [<arg> ...]",
                 "Whether the user may run the command, which is not run.",
                 "GENPASS [<bits>]",
-                "A new password that nobody can guess, of 256 bits unless told otherwise.",
+                "A new password that cannot be guessed, of 256 bits unless told otherwise.",
                 "GETUSER <username>",
                 "What a user may do.",
                 "LIST",

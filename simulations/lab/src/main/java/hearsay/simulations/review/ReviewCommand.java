@@ -175,7 +175,7 @@ public final class ReviewCommand implements Callable<Integer> {
             throw new Refusal(WRONG, "Name a file or a port, not both.");
     }
 
-    /// Without the words that nobody but its user may read.
+    /// Without the words that only its user may read.
     private String command() {
         List<String> words = new ArrayList<>();
         boolean isSecret = false;

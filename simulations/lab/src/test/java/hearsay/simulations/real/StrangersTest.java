@@ -107,7 +107,7 @@ final class StrangersTest {
 
     @ParameterizedTest(name = "{0}: strangers {1}")
     @MethodSource("pairs")
-    void strangers_take_little_and_keep_nobody_out(Kind kind, Deed deed) throws Exception {
+    void strangers_take_little_and_keep_no_other_out(Kind kind, Deed deed) throws Exception {
         var port = ports.get(kind);
         for (int i = 0; i < STRANGERS; i++) {
             var stranger = port.connect();

@@ -25,7 +25,7 @@ interface Worker {
     }
 
     default byte[][] waitWords() {
-        throw new IllegalStateException("nobody is waited for");
+        throw new IllegalStateException("no replica is waited for");
     }
 
     void write(Operation operation);

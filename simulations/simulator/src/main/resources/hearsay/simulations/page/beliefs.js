@@ -4,7 +4,7 @@ import { explained, make, put } from "hearsay/dom";
 import { whenStill } from "hearsay/moment";
 import { WORLD } from "hearsay/run";
 
-// With more nodes than these a table of all pairs helps nobody.
+// With more nodes than these a table of all pairs helps no reader.
 const MOST_IN_TABLE = 16;
 const MOST_DISPUTES = 14;
 

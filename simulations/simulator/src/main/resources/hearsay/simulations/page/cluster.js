@@ -17,7 +17,7 @@ const SAYS = [
   ["MFSTART", "hand over"],
 ];
 
-// The badge of a node that serves nobody. Often all do at once: in words that would hide the picture.
+// The badge of a node that serves no client. Often all do at once: in words that would hide the picture.
 const REFUSES = "!";
 const WHY = "refuses clients: it cannot reach enough of the cluster, or slots have no master.";
 

@@ -91,7 +91,7 @@ export class Groups {
   }
 }
 
-// How many of the nodes were masters, were down, and served nobody, from each time on at which that changed.
+// How many of the nodes were masters, were down, and served no client, from each time on at which that changed.
 function stepsOf(run, members) {
   const changes = members.flatMap((node) => {
     return run.selvesOf[node].map(([time, state], at, rows) => [time, state, rows[at - 1]?.[1]]);

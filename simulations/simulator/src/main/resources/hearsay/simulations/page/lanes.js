@@ -59,7 +59,7 @@ export class Lanes {
     this.#reveal();
   }
 
-  // Whoever goes to an event sees the lane of its node.
+  // A reader who goes to an event sees the lane of its node.
   #reveal() {
     const event = this.#run.mattersAt(this.#moment.time, weightOf);
     if (event?.time !== this.#moment.time || event.node < 0) return;
@@ -252,7 +252,7 @@ export class Lanes {
     this.#drawCuts(draw, node, top, high);
   }
 
-  // When the node served nobody, because it held the cluster for broken.
+  // When the node served no client, because it held the cluster for broken.
   #drawRefusals(draw, node, top) {
     const rows = this.#run.selvesOf[node];
     const { from, to } = this.#moment;
@@ -357,7 +357,7 @@ export class Lanes {
     if (this.#row >= 20 && !row.members) this.#sayWhy(draw, row.node, marks);
   }
 
-  // Why a vote was refused, or nobody elected, beside its mark, as far as there is room until the next one.
+  // Why a vote was refused, or no replica elected, beside its mark, as far as there is room until the next one.
   #sayWhy(draw, node, marks) {
     const inOrder = [...marks].sort((a, b) => a.time - b.time);
     draw.font = "600 11px system-ui, sans-serif";

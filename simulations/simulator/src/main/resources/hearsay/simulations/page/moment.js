@@ -77,7 +77,7 @@ export class Moment {
     this.show(at - (at - this.from) * factor, at + (this.to - at) * factor);
   }
 
-  // Through whose eyes; the same again means: nobody's.
+  // Through whose eyes; the same again means: no node's.
   see(eyes) {
     this.eyes = eyes === this.eyes ? WORLD : eyes;
     this.#say("eyes");

@@ -32,7 +32,7 @@ function point(angle, distance) {
   return [Math.cos(angle) * distance, Math.sin(angle) * distance];
 }
 
-// Masters with their replicas, each at its angle; whoever has no slots stands where there is room.
+// Masters with their replicas, each at its angle; a node without slots stands where there is room.
 function groupsOf(run) {
   const owners = new Map(run.ownersAt(run.begin).map((owner) => [owner.node, owner]));
   const newcomers = run.newcomers();

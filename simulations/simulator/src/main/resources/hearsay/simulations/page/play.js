@@ -7,7 +7,7 @@ import { WORLD } from "hearsay/run";
 
 const SPEEDS = [0.01, 0.1, 0.5, 1, 2, 5, 10, 60];
 
-// Slow where something happens. Of a cluster that lives nobody knows what comes next.
+// Slow where something happens. Of a cluster that lives it is unknown what comes next.
 const SUITED = "suited";
 
 export class Player {

@@ -1,5 +1,5 @@
 // A run, as the page's data has it, with what is asked of it again and again found fast.
-// Times are milliseconds since the world began. A node is its place in `nodes`; WORLD is nobody.
+// Times are milliseconds since the world began. A node is its place in `nodes`; WORLD is no node.
 
 export const WORLD = -1;
 

@@ -20,7 +20,7 @@ final class CodeGenerator {
     /// Registers that locals have.
     int locals;
 
-    /// The first that nobody has.
+    /// The first that is free.
     int free;
 
     /// All that the function needs; two are there without being asked for.

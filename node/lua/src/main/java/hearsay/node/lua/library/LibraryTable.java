@@ -34,7 +34,7 @@ final class LibraryTable {
         return this;
     }
 
-    /// For something that whoever embeds Lua adds: the order of `pairs` shows when a key was new.
+    /// For something that the host program adds: the order of `pairs` shows when a key was new.
     LibraryTable keepPlace(String name) {
         table.put(LuaString.of(name), null);
         return this;

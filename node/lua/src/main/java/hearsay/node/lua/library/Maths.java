@@ -7,7 +7,7 @@ import hearsay.node.lua.LuaArguments;
 import java.util.function.DoubleBinaryOperator;
 import java.util.function.DoubleUnaryOperator;
 
-/// The table `math`, without chance, which whoever embeds Lua adds.
+/// The table `math`, without chance, which the host program adds.
 ///
 /// Source: the Lua 5.1 Reference Manual, "Mathematical Functions".
 public final class Maths {

@@ -2,8 +2,8 @@ package hearsay.node.lua.text;
 
 import org.jspecify.annotations.Nullable;
 
-/// An error of a program, on its way to whoever catches it with `pcall`.
-@SuppressWarnings("serial") // Nobody sends it.
+/// An error of a program, on its way to the function that catches it with `pcall`.
+@SuppressWarnings("serial") // It is never sent.
 public final class LuaError extends RuntimeException {
 
     private final @Nullable Object value;

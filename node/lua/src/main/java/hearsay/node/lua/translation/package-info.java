@@ -4,7 +4,7 @@
 /// in the registers of its coroutine, and before a call it notes in its frame where it will go on.
 /// So there is nothing to be saved when a program pauses, a coroutine yields, or recursion grows
 /// too deep for the stack of the JVM: the functions on it return `false`, one after the other, and
-/// whoever looks at the frames can go on with them, interpreted or translated. Errors are thrown
+/// code that looks at the frames can go on with them, interpreted or translated. Errors are thrown
 /// through them and find their `pcall` by the frames, too.
 ///
 /// ```
