@@ -6,6 +6,7 @@ import hearsay.node.config.CommandLine;
 import hearsay.node.config.DiskConfigFiles;
 import hearsay.node.config.LoadedConfig;
 import hearsay.node.config.RedisConf;
+import hearsay.node.host.FreePorts;
 import hearsay.node.host.NodeHost;
 import hearsay.node.host.StartFailure;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ public final class NodesOfThisJvm implements AutoCloseable {
     public NodesOfThisJvm(int count, Path folder, String... directives) {
         var configs = new ArrayList<LoadedConfig>();
         for (int i = 0; i < count; i++) {
-            var endpoint = new Endpoint("127.0.0.1", RealServers.freePort());
+            var endpoint = new Endpoint("127.0.0.1", FreePorts.oneWithBuses());
             endpoints.add(endpoint);
             configs.add(config(endpoint, folder, directives));
         }

@@ -5,11 +5,10 @@ import hearsay.client.connection.ConnectionSettings;
 import hearsay.client.connection.Endpoint;
 import hearsay.client.connection.NettyLoop;
 import hearsay.client.connection.Reply;
+import hearsay.node.host.FreePorts;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -92,14 +91,14 @@ public final class RealCluster implements AutoCloseable {
     private void start(Path program) throws IOException, InterruptedException {
         var directory = Files.createTempDirectory("real-cluster");
         directories.add(directory);
-        int port = freePort();
+        int port = FreePorts.one();
         var process =
                 new ProcessBuilder(
                                 program.toString(),
                                 "--port",
                                 Integer.toString(port),
                                 "--cluster-port",
-                                Integer.toString(freePort()),
+                                Integer.toString(FreePorts.one()),
                                 "--bind",
                                 "127.0.0.1",
                                 "--save",
@@ -173,12 +172,6 @@ public final class RealCluster implements AutoCloseable {
     /// The inverse of [#owner]: the smallest slot of a node.
     private int firstSlot(int node) {
         return (node * 16384 + nodes.size() - 1) / nodes.size();
-    }
-
-    private static int freePort() throws IOException {
-        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return free.getLocalPort();
-        }
     }
 
     private static void delete(Path directory) throws IOException {

@@ -1,12 +1,11 @@
 package hearsay.client;
 
 import hearsay.client.connection.Endpoint;
+import hearsay.node.host.FreePorts;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,8 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -28,9 +25,9 @@ public final class RealServers implements AutoCloseable {
     private static final int LOOK_EVERY_MILLIS = 20;
 
     /// Tests that run at the same time need different ones.
-    private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
 
     private final Map<Endpoint, Process> processes = new LinkedHashMap<>();
+
     private final List<Path> folders = new ArrayList<>();
 
     public static boolean isInstalled(String program) {
@@ -39,7 +36,7 @@ public final class RealServers implements AutoCloseable {
 
     /// Starts it on a free port and returns once it accepts connections.
     public Endpoint start(String program, String... arguments) {
-        int port = freePort();
+        int port = FreePorts.one();
         var all = new ArrayList<>(List.of(arguments));
         all.add("--port " + port);
         var endpoint = startUnreachable(program, port, all.toArray(String[]::new));
@@ -118,17 +115,6 @@ public final class RealServers implements AutoCloseable {
         for (var process : processes.values()) process.destroyForcibly();
         for (var process : processes.values()) process.onExit().join();
         for (var folder : folders) delete(folder);
-    }
-
-    /// One that no other server of this JVM was given.
-    public static int freePort() {
-        while (true) {
-            try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-                if (GIVEN.add(free.getLocalPort())) return free.getLocalPort();
-            } catch (IOException failed) {
-                throw new UncheckedIOException(failed);
-            }
-        }
     }
 
     private static Optional<Path> path(String program) {

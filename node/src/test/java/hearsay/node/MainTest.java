@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.disk.FileNames;
+import hearsay.node.host.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -48,7 +49,7 @@ class MainTest {
 
     @Test
     void a_password_and_a_folder_are_the_bytes_that_were_typed() throws Exception {
-        int port = freePort();
+        int port = FreePorts.oneWithBuses();
         start(
                 "mkdir " + GREEN + "; cd " + GREEN,
                 "--port " + port + " --cluster-enabled yes --requirepass " + GREEN);
@@ -72,7 +73,9 @@ class MainTest {
     void the_terminal_has_the_warnings_even_if_there_is_a_logfile() throws Exception {
         Files.writeString(
                 folder.resolve("redis.conf"),
-                "port " + freePort() + "\nlogfile node.log\nsyslog-enabled yes\ndaemonize yes\n");
+                "port "
+                        + FreePorts.oneWithBuses()
+                        + "\nlogfile node.log\nsyslog-enabled yes\ndaemonize yes\n");
         start("true", "redis.conf");
         awaitOutput("'daemonize' is accepted without effect");
         awaitOutput("'syslog-enabled' is accepted without effect");
@@ -80,7 +83,7 @@ class MainTest {
 
     @Test
     void a_logfile_that_cannot_be_opened_ends_it() throws Exception {
-        start("true", "--port " + freePort() + " --logfile missing/node.log");
+        start("true", "--port " + FreePorts.oneWithBuses() + " --logfile missing/node.log");
 
         assertThat(exitCode()).isEqualTo(1);
         assertThat(output()).contains("Can't open the log file: No such file or directory");
@@ -90,7 +93,10 @@ class MainTest {
     void a_cluster_config_file_that_the_jvm_cannot_name_ends_it_with_what_to_do() throws Exception {
         start(
                 "true",
-                "--port " + freePort() + " --cluster-enabled yes --cluster-config-file " + GREEN);
+                "--port "
+                        + FreePorts.oneWithBuses()
+                        + " --cluster-enabled yes --cluster-config-file "
+                        + GREEN);
 
         assertThat(exitCode()).isEqualTo(1);
         assertThat(output()).contains("start the node with LC_ALL=C.UTF-8");
@@ -122,7 +128,7 @@ class MainTest {
         Assumptions.assumeFalse(
                 isIgnored(ProcessHandle.current().pid(), INTERRUPT),
                 "whoever started this test ignores SIGINT");
-        int port = freePort();
+        int port = FreePorts.oneWithBuses();
         start(
                 "true",
                 "--port " + port + " --dbfilename taken.rdb --shutdown-on-sigint save --save ''");
@@ -140,7 +146,7 @@ class MainTest {
 
     @Test
     void it_outlives_the_terminal_that_it_was_started_from() throws Exception {
-        int port = freePort();
+        int port = FreePorts.oneWithBuses();
         start("true", "--port " + port + " --save ''");
         awaitOutput("Ready to accept connections");
 
@@ -151,7 +157,7 @@ class MainTest {
 
     @Test
     void a_node_that_cannot_save_goes_on_after_a_sigterm() throws Exception {
-        int port = freePort();
+        int port = FreePorts.oneWithBuses();
         start("true", "--port " + port + " --dbfilename taken.rdb --shutdown-on-sigterm save");
         awaitOutput("Ready to accept connections");
         // No file can take the place of a folder.
@@ -234,14 +240,6 @@ class MainTest {
                 b = socket.getInputStream().read();
             }
             return reply.toString();
-        }
-    }
-
-    private static int freePort() throws IOException {
-        while (true) {
-            try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-                if (free.getLocalPort() < 45_536) return free.getLocalPort();
-            }
         }
     }
 }

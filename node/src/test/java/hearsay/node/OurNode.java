@@ -6,6 +6,7 @@ import hearsay.node.command.Commands;
 import hearsay.node.config.CommandLine;
 import hearsay.node.config.DiskConfigFiles;
 import hearsay.node.config.RedisConf;
+import hearsay.node.host.FreePorts;
 import hearsay.node.host.NodeHost;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
@@ -13,7 +14,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,9 +29,8 @@ public final class OurNode implements AutoCloseable {
 
     /// @param arguments more of the command line, such as `--cluster-enabled`, `yes`
     public OurNode(Path folder, String... arguments) throws Exception {
-        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        boolean hasBus = List.of(arguments).contains("--cluster-enabled");
+        port = hasBus ? FreePorts.oneWithBuses() : FreePorts.one();
         var words = new ArrayList<>(List.of("--port", "" + port, "--bind", "127.0.0.1"));
         words.addAll(List.of("--dir", folder.toString()));
         words.addAll(List.of(arguments));

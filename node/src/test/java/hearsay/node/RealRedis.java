@@ -2,6 +2,7 @@ package hearsay.node;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import hearsay.node.host.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.File;
@@ -9,7 +10,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,9 +79,8 @@ public final class RealRedis implements AutoCloseable {
     private RealRedis(Path program, List<String> arguments)
             throws IOException, InterruptedException {
         directory = Files.createTempDirectory("real-redis");
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        boolean hasBus = arguments.contains("--cluster-enabled");
+        port = hasBus ? FreePorts.oneWithBuses() : FreePorts.one();
         List<String> command = new ArrayList<>(List.of(program.toString()));
         // A configuration file, if there is one, has to be the first argument.
         boolean file = !arguments.isEmpty() && !arguments.getFirst().startsWith("-");

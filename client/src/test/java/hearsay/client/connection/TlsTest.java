@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import hearsay.client.RealServers;
 import hearsay.client.routing.ClusterClient;
 import hearsay.client.routing.RetryPolicy;
+import hearsay.node.host.FreePorts;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import java.io.File;
@@ -40,7 +41,7 @@ class TlsTest {
         certify("authority", "/CN=authority", "");
         certify("server", "/CN=server", "subjectAltName=IP:127.0.0.1");
         certify("client", "/CN=client", "subjectAltName=IP:127.0.0.1");
-        int port = RealServers.freePort();
+        int port = FreePorts.one();
         redis =
                 servers.startUnreachable(
                         "redis-server",
@@ -52,7 +53,7 @@ class TlsTest {
                         "--tls-ca-cert-file " + file("authority.crt"),
                         "--cluster-enabled yes",
                         "--tls-cluster yes",
-                        "--cluster-port " + RealServers.freePort());
+                        "--cluster-port " + FreePorts.one());
         Assumptions.assumeTrue(
                 servers.awaitOutput("Ready to accept connections"),
                 "this redis-server was built without TLS: not tried");

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.client.NodesOfThisJvm;
-import hearsay.client.RealServers;
 import hearsay.client.connection.Endpoint;
 import hearsay.client.connection.Reply;
 import hearsay.client.routing.StandaloneClient;
+import hearsay.node.host.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -37,7 +37,7 @@ class RedlockTest {
         a = StandaloneClient.of(nodes.all().get(0));
         b = StandaloneClient.of(nodes.all().get(1));
         c = StandaloneClient.of(nodes.all().get(2));
-        down = StandaloneClient.of(new Endpoint("127.0.0.1", RealServers.freePort()));
+        down = StandaloneClient.of(new Endpoint("127.0.0.1", FreePorts.one()));
     }
 
     @AfterAll

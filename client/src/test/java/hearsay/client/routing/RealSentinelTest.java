@@ -9,6 +9,7 @@ import hearsay.client.connection.ConnectionSettings;
 import hearsay.client.connection.Endpoint;
 import hearsay.client.connection.NettyLoop;
 import hearsay.client.connection.Reply;
+import hearsay.node.host.FreePorts;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -136,7 +137,7 @@ class RealSentinelTest {
                 .hasCauseInstanceOf(RequestFailed.class)
                 .hasMessageContaining("no master named nobody: ")
                 .hasMessageContaining("knows no master of that name");
-        var none = List.of(new Endpoint("127.0.0.1", RealServers.freePort()));
+        var none = List.of(new Endpoint("127.0.0.1", FreePorts.one()));
         assertThatThrownBy(() -> await(opening(NAME, none)))
                 .hasCauseInstanceOf(RequestFailed.class)
                 .hasMessageContaining("cannot connect");

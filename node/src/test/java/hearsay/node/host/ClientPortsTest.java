@@ -42,7 +42,7 @@ class ClientPortsTest {
     @Test
     void config_set_port_moves_a_node_and_keeps_its_connections() throws Exception {
         start();
-        int next = freePort();
+        int next = FreePorts.one();
 
         assertThat(node.ask("CONFIG", "SET", "port", "" + next)).isEqualTo(OK);
 
@@ -158,12 +158,6 @@ class ClientPortsTest {
         try (var socket = new Socket(host, port)) {
             socket.getOutputStream().write("PING\r\n".getBytes(US_ASCII));
             return new String(socket.getInputStream().readNBytes(5), US_ASCII);
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return free.getLocalPort();
         }
     }
 }

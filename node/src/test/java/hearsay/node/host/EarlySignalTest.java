@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.node.config.CommandLine;
 import hearsay.node.config.DiskConfigFiles;
 import hearsay.node.config.RedisConf;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -24,13 +21,13 @@ class EarlySignalTest {
         var words =
                 List.of(
                         "--port",
-                        "" + freePort(),
+                        "" + FreePorts.one(),
                         "--dir",
                         folder.toString(),
                         "--cluster-enabled",
                         "yes",
                         "--cluster-port",
-                        "" + freePort(),
+                        "" + FreePorts.one(),
                         "--save",
                         "3600 1");
         var config =
@@ -45,12 +42,6 @@ class EarlySignalTest {
             assertThat(folder.resolve("dump.rdb")).exists();
         } finally {
             host.stop();
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return free.getLocalPort();
         }
     }
 }

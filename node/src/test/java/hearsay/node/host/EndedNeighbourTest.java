@@ -9,7 +9,6 @@ import hearsay.node.config.LoadedConfig;
 import hearsay.node.config.RedisConf;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,10 +25,10 @@ class EndedNeighbourTest {
     /// The process goes on as long as one of its nodes does.
     @Test
     void a_node_that_has_shut_down_is_failed_for_the_other_nodes_of_its_process() throws Exception {
-        int port = freePort();
-        int busPort = freePort();
-        int other = freePort();
-        var host = NodeHost.start(List.of(config(port, busPort), config(other, freePort())));
+        int port = FreePorts.one();
+        int busPort = FreePorts.one();
+        int other = FreePorts.one();
+        var host = NodeHost.start(List.of(config(port, busPort), config(other, FreePorts.one())));
         try {
             ask(other, "CLUSTER ADDSLOTSRANGE 0 16383");
             ask(other, "CLUSTER MEET 127.0.0.1 " + port + " " + busPort);
@@ -59,12 +58,6 @@ class EndedNeighbourTest {
                         "3000");
         return RedisConf.read(
                 CommandLine.parse(words), new DiskConfigFiles(folder, System.in), name -> true);
-    }
-
-    private static int freePort() throws IOException {
-        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return free.getLocalPort();
-        }
     }
 
     /// The replies to an inline command, up to the end of the connection.

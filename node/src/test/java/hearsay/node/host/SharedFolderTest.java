@@ -9,7 +9,6 @@ import hearsay.node.config.LoadedConfig;
 import hearsay.node.config.RedisConf;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,8 +23,8 @@ class SharedFolderTest {
 
     @Test
     void each_finds_its_own_data_after_a_restart() throws Exception {
-        int first = freePort();
-        int second = freePort();
+        int first = FreePorts.one();
+        int second = FreePorts.one();
         var host = NodeHost.start(List.of(config(first), config(second)));
         try {
             assertThat(ask(first, "SET who first\r\nSAVE")).isEqualTo("+OK\r\n+OK\r\n");
@@ -48,12 +47,6 @@ class SharedFolderTest {
         var words = List.of("--port", "" + port, "--bind", "127.0.0.1", "--dir", folder.toString());
         return RedisConf.read(
                 CommandLine.parse(words), new DiskConfigFiles(folder, System.in), name -> true);
-    }
-
-    private static int freePort() throws IOException {
-        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return free.getLocalPort();
-        }
     }
 
     private static String askWhenLoaded(int port, String command) throws IOException {

@@ -3,7 +3,6 @@ package hearsay.node.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.FollowedLog;
-import hearsay.node.FreePort;
 import hearsay.node.OurNode;
 import hearsay.node.RealRedis;
 import hearsay.node.TestCertificates;
@@ -25,11 +24,11 @@ class TlsClusterTest {
     void a_redis_server_follows_and_replaces_our_node_by_tls() throws Exception {
         RealRedis.programOrSkip();
         var certificates = TestCertificates.in(folder);
-        int oursTls = FreePort.next();
-        int realTls = FreePort.next();
-        int realBus = FreePort.next();
+        int oursTls = FreePorts.one();
+        int realTls = FreePorts.one();
+        int realBus = FreePorts.one();
         var log = folder.resolve("log");
-        var own = arguments(certificates, oursTls, FreePort.next(), "--logfile", "" + log);
+        var own = arguments(certificates, oursTls, FreePorts.one(), "--logfile", "" + log);
         try (var ours = new OurNode(folder, own);
                 var real = RealRedis.startOrSkip(arguments(certificates, realTls, realBus))) {
             var realLog = new FollowedLog(real.directory().resolve("log"));

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.node.FollowedLog;
-import hearsay.node.FreePort;
 import hearsay.node.OurNode;
 import hearsay.node.TestCertificates;
 import hearsay.node.certificate.Validity;
@@ -43,7 +42,7 @@ class TlsPortTest {
     void start() throws Exception {
         Assumptions.assumeTrue(isInstalled("redis-cli"), "redis-cli is missing: not tried");
         certificates = TestCertificates.in(folder);
-        port = FreePort.next();
+        port = FreePorts.one();
         log = folder.resolve("log");
         var arguments = certificates.arguments("--tls-port", "" + port, "--logfile", "" + log);
         node = new OurNode(folder, arguments);
@@ -119,7 +118,7 @@ class TlsPortTest {
         var arguments =
                 certificates.arguments(
                         "--tls-port",
-                        "" + FreePort.next(),
+                        "" + FreePorts.one(),
                         "--tls-cert-file",
                         certificates.file("expired.crt"),
                         "--logfile",

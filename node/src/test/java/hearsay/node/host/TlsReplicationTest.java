@@ -3,7 +3,6 @@ package hearsay.node.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.FollowedLog;
-import hearsay.node.FreePort;
 import hearsay.node.OurNode;
 import hearsay.node.RealRedis;
 import hearsay.node.TestCertificates;
@@ -36,8 +35,8 @@ class TlsReplicationTest {
     void start() throws Exception {
         RealRedis.programOrSkip();
         var certificates = TestCertificates.in(folder);
-        ourPort = "" + FreePort.next();
-        realPort = "" + FreePort.next();
+        ourPort = "" + FreePorts.one();
+        realPort = "" + FreePorts.one();
         var log = Stream.of("--logfile", "" + folder.resolve("log"));
         ours =
                 new OurNode(

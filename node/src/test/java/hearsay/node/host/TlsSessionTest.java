@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.node.FreePort;
 import hearsay.node.OurNode;
 import hearsay.node.TestCertificates;
 import java.io.IOException;
@@ -43,7 +42,7 @@ class TlsSessionTest {
     @BeforeEach
     void start() throws Exception {
         var certificates = TestCertificates.in(folder);
-        port = FreePort.next();
+        port = FreePorts.one();
         node =
                 new OurNode(
                         folder,

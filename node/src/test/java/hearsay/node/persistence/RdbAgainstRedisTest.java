@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import hearsay.node.host.FreePorts;
 import hearsay.node.keyspace.StringValue;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -12,7 +13,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -284,7 +284,7 @@ class RdbAgainstRedisTest {
         private final OutputStream out;
 
         Redis(Path dir, String... options) throws IOException {
-            int port = freePort();
+            int port = FreePorts.one();
             var command = new ArrayList<String>();
             command.addAll(List.of("redis-server", "--port", Integer.toString(port)));
             command.addAll(List.of("--bind", "127.0.0.1", "--save", "", "--appendonly", "no"));
@@ -295,12 +295,6 @@ class RdbAgainstRedisTest {
             socket = new Socket(InetAddress.getLoopbackAddress(), port);
             in = new BufferedInputStream(socket.getInputStream());
             out = new BufferedOutputStream(socket.getOutputStream());
-        }
-
-        private static int freePort() throws IOException {
-            try (var socket = new ServerSocket(0)) {
-                return socket.getLocalPort();
-            }
         }
 
         private void awaitReady() throws IOException {

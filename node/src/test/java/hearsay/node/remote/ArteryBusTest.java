@@ -16,6 +16,7 @@ import hearsay.gossip.bus.Payload;
 import hearsay.gossip.model.Address;
 import hearsay.gossip.model.NodeId;
 import hearsay.gossip.model.SlotSet;
+import hearsay.node.host.FreePorts;
 import hearsay.node.remote.BusEvents.Accepted;
 import hearsay.node.remote.BusEvents.Closed;
 import hearsay.node.remote.BusEvents.Opened;
@@ -191,10 +192,7 @@ class ArteryBusTest {
     @Test
     void where_no_jvm_listens_a_link_is_refused_before_the_second_is_over() throws Exception {
         var bus = start(HERE, 0).bus(7000, random, here);
-        int port;
-        try (var socket = new ServerSocket(0, 1, InetAddress.getByName(THERE))) {
-            port = socket.getLocalPort();
-        }
+        int port = FreePorts.one();
         closesWithin(700, bus, new Address(THERE, 7001, 0, port, ""));
     }
 

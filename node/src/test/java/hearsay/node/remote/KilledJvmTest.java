@@ -7,11 +7,10 @@ import hearsay.gossip.bus.Header;
 import hearsay.gossip.model.Address;
 import hearsay.gossip.model.NodeId;
 import hearsay.gossip.model.SlotSet;
+import hearsay.node.host.FreePorts;
 import hearsay.node.remote.BusEvents.Closed;
 import hearsay.node.remote.BusEvents.Opened;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
@@ -41,9 +40,7 @@ class KilledJvmTest {
         var options = Jvm.Options.clustered(SharedAuthority.in(authority), "127.0.0.1", 0);
         jvm = Jvm.start(options.surviving());
         bus = jvm.bus(7000, new SplittableRandom(5), events);
-        try (var free = new ServerSocket(0, 1, InetAddress.getByName(THERE))) {
-            address = new Address(THERE, 7001, 0, free.getLocalPort(), "");
-        }
+        address = new Address(THERE, 7001, 0, FreePorts.one(), "");
         process = EchoNode.start(authority, THERE, address.busPort(), address.port());
     }
 

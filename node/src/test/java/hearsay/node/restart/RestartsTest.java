@@ -3,9 +3,8 @@ package hearsay.node.restart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.RealRedis;
+import hearsay.node.host.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,12 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RestartsTest {
 
     private static final String SEEDS = System.getProperty("hearsay.restarts", "1-2");
-
-    /// Below those that a system gives to connections: one must not take the port of a server that
-    /// is off.
-    private static final int FIRST_PORT = Integer.getInteger("hearsay.restarts.port", 20_100);
-
-    private static final int LAST_PORT = 30_000;
 
     @TempDir Path folder;
 
@@ -59,7 +52,7 @@ class RestartsTest {
     private void compare(RestartSchedule schedule) throws Exception {
         RealRedis.programOrSkip();
         int ports = 2 * RestartSchedule.SERVERS;
-        int first = freePorts(FIRST_PORT, 2 * ports);
+        int first = FreePorts.row(2 * ports);
         try (var ours = new RestartGroup(schedule, first, folder("ours"), RestartMachine::ofOurs);
                 var redis =
                         new RestartGroup(
@@ -100,23 +93,5 @@ class RestartsTest {
         } catch (Exception failed) {
             throw new CompletionException(failed);
         }
-    }
-
-    private static int freePorts(int from, int count) {
-        for (int first = from; first + count < LAST_PORT; first += count) {
-            if (areFree(first, count)) return first;
-        }
-        throw new IllegalStateException("no free ports");
-    }
-
-    private static boolean areFree(int first, int count) {
-        for (int port = first; port < first + count; port++) {
-            try (var socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-                if (!socket.isBound()) return false;
-            } catch (IOException taken) {
-                return false;
-            }
-        }
-        return true;
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.client.OneNode;
-import hearsay.client.RealServers;
 import hearsay.client.connection.ConnectionSettings;
 import hearsay.client.connection.Endpoint;
 import hearsay.client.pattern.WorldByHand;
@@ -13,6 +12,7 @@ import hearsay.client.routing.RedisClient;
 import hearsay.client.routing.RetryPolicy;
 import hearsay.client.routing.StandaloneClient;
 import hearsay.client.routing.TimeLimit;
+import hearsay.node.host.FreePorts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.SplittableRandom;
@@ -56,7 +56,7 @@ class CachesTest {
 
     @Test
     void a_cache_whose_redis_is_down_asks_the_database() {
-        var nobody = new Endpoint("127.0.0.1", RealServers.freePort());
+        var nobody = new Endpoint("127.0.0.1", FreePorts.one());
         var hasty = new RetryPolicy(1, 1, 1, new TimeLimit(500));
         var random = new SplittableRandom(1);
         try (var down = StandaloneClient.of(nobody, ConnectionSettings.DEFAULT, hasty, random)) {

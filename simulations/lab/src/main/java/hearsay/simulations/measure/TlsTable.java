@@ -3,10 +3,9 @@ package hearsay.simulations.measure;
 import hearsay.node.certificate.Authority;
 import hearsay.node.certificate.CertificateFolder;
 import hearsay.node.certificate.Validity;
+import hearsay.node.host.FreePorts;
 import hearsay.simulations.console.Refusal;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -169,26 +168,21 @@ final class TlsTable implements Comparison {
 
     /// Returns the port where the node speaks TLS from now on.
     private static int listen(MeasuredNode subject, Path folder) {
-        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            int port = free.getLocalPort();
-            free.close();
-            subject.call(
-                    "CONFIG",
-                    "SET",
-                    "tls-cert-file",
-                    folder.resolve("node.crt").toString(),
-                    "tls-key-file",
-                    folder.resolve("node.key").toString(),
-                    "tls-ca-cert-file",
-                    folder.resolve("authority.crt").toString(),
-                    "tls-auth-clients",
-                    "no",
-                    "tls-port",
-                    "" + port);
-            return port;
-        } catch (IOException none) {
-            throw new Refusal("There is no free port: " + none.getMessage());
-        }
+        int port = FreePorts.one();
+        subject.call(
+                "CONFIG",
+                "SET",
+                "tls-cert-file",
+                folder.resolve("node.crt").toString(),
+                "tls-key-file",
+                folder.resolve("node.key").toString(),
+                "tls-ca-cert-file",
+                folder.resolve("authority.crt").toString(),
+                "tls-auth-clients",
+                "no",
+                "tls-port",
+                "" + port);
+        return port;
     }
 
     private static void delete(Path folder) {

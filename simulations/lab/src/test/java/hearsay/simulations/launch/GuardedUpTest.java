@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import hearsay.node.config.Directive.Trait;
 import hearsay.node.config.Directives;
+import hearsay.node.host.FreePorts;
 import hearsay.simulations.Launcher;
 import hearsay.simulations.live.LiveSite;
 import hearsay.simulations.process.ClusterSight;
@@ -39,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class GuardedUpTest {
 
-    private static final int PORT = Integer.getInteger("ports.from", 12_400) + 340;
+    private static final int PORT = FreePorts.rowWithBuses(10);
 
     /// Stands in all passwords here, so that it can be looked for.
     private static final String MARK = "m4rk3d";

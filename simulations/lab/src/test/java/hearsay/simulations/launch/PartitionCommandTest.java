@@ -2,6 +2,7 @@ package hearsay.simulations.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.node.host.FreePorts;
 import hearsay.simulations.Launcher;
 import hearsay.simulations.helpers.Eventually;
 import hearsay.simulations.program.RespConnection;
@@ -21,7 +22,7 @@ import redis.clients.jedis.Jedis;
 @DisplayName("hearsay partition and hearsay heal")
 class PartitionCommandTest {
 
-    private static final int MASTER = Integer.getInteger("ports.from", 12_400) + 60;
+    private static final int MASTER = FreePorts.rowWithBuses(20);
     private static final int REPLICA = MASTER + 3;
     private static final int WATCHED = MASTER + 8;
     private static final int FIRST_SENTINEL = MASTER + 12;

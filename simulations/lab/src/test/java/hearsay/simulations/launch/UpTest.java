@@ -3,6 +3,7 @@ package hearsay.simulations.launch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import hearsay.node.host.FreePorts;
 import hearsay.simulations.Launcher;
 import hearsay.simulations.process.LaunchedMember;
 import hearsay.simulations.process.StateFile;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("cluster")
 class UpTest {
 
-    private static final int FIRST_PORT = Integer.getInteger("ports.from", 12_400);
+    private static final int FIRST_PORT = FreePorts.rowWithBuses(30);
 
     @TempDir private Path temporary = Path.of("");
 

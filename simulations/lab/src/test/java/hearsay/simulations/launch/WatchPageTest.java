@@ -2,6 +2,7 @@ package hearsay.simulations.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.node.host.FreePorts;
 import hearsay.simulations.helpers.Browser;
 import hearsay.simulations.live.LiveSite;
 import hearsay.simulations.process.ClusterSight;
@@ -24,7 +25,7 @@ import org.openqa.selenium.Keys;
 @DisplayName("The page of a cluster that runs")
 class WatchPageTest {
 
-    private static final int FIRST_PORT = Integer.getInteger("ports.from", 12_400) + 50;
+    private static final int FIRST_PORT = FreePorts.rowWithBuses(40);
     private static final int OURS = FIRST_PORT + 30;
 
     /// Waits until the chart of operations says that there are some.

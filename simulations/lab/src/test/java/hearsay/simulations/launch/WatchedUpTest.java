@@ -3,6 +3,7 @@ package hearsay.simulations.launch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import hearsay.node.host.FreePorts;
 import hearsay.simulations.Launcher;
 import hearsay.simulations.helpers.Eventually;
 import hearsay.simulations.process.LaunchedMember;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("cluster")
 class WatchedUpTest {
 
-    private static final int FIRST_PORT = 12_430;
+    private static final int FIRST_PORT = FreePorts.rowWithBuses(20);
 
     @TempDir private Path temporary = Path.of("");
 

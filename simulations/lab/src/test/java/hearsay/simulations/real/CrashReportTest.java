@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.config.Directive.Trait;
 import hearsay.node.config.Directives;
+import hearsay.node.host.FreePorts;
 import hearsay.simulations.helpers.Eventually;
 import hearsay.simulations.program.Access;
 import java.nio.file.Files;
@@ -23,7 +24,7 @@ final class CrashReportTest {
 
     @Test
     void a_crash_report_shows_none_of_the_passwords_of_redis_conf() throws Exception {
-        int port = RealPorts.free();
+        int port = FreePorts.oneWithBuses();
         var lines = new ArrayList<String>();
         lines.add("port " + port);
         lines.add("user app on >" + MARK + " ~* &* +@all");

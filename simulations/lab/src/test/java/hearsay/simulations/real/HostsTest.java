@@ -2,6 +2,7 @@ package hearsay.simulations.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.node.host.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,8 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The commands as a user types them, on two addresses that are two machines to the agents. No
-/// other test uses these, so that the port behind a free one is free as well.
+/// The commands as a user types them, on two addresses that are two machines to the agents.
 @Tag("cluster")
 @DisplayName("hearsay host")
 class HostsTest {
@@ -45,7 +45,7 @@ class HostsTest {
     @Test
     void two_machines_run_a_campaign_with_the_report_of_one() throws Exception {
         Path story = Files.writeString(folder.resolve("short.conf"), STORY);
-        int port = RealPorts.free();
+        int port = FreePorts.row(2);
         commands.startElsewhere("first", "host", "--bind", "127.0.0.3", "--port", "" + port);
         List<String> second = new ArrayList<>(List.of("host"));
         second.addAll(List.of(commands.invitation("first")));

@@ -2,6 +2,7 @@ package hearsay.simulations.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.node.host.FreePorts;
 import hearsay.simulations.helpers.Eventually;
 import java.io.IOException;
 import java.net.URI;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LaunchOverHostsTest {
 
-    private static final int FIRST_PORT = Integer.getInteger("ports.from", 12_400) + 430;
+    private static final int FIRST_PORT = FreePorts.rowWithBuses(20);
     private static final Duration MINUTES = Duration.ofMinutes(3);
     private static final List<String> HOSTS = List.of("a", "b", "c");
     private static final List<String> ADDRESSES = List.of("127.0.0.2", "127.0.0.8", "127.0.0.9");
@@ -54,7 +55,7 @@ class LaunchOverHostsTest {
     private final TypedCommands commands;
     private final TypedCommands.User user;
     private final Map<String, Process> agents = new TreeMap<>();
-    private final String agentPort = Integer.toString(RealPorts.free());
+    private final String agentPort = Integer.toString(FreePorts.row(2));
 
     LaunchOverHostsTest(@TempDir Path folder) throws IOException {
         commands = new TypedCommands(folder);

@@ -2,6 +2,7 @@ package hearsay.simulations.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.node.host.FreePorts;
 import hearsay.simulations.helpers.Eventually;
 import hearsay.simulations.program.NodeKind;
 import java.io.IOException;
@@ -99,7 +100,7 @@ final class MonitoredTrio implements AutoCloseable {
 
     private void startNodes(List<Kind> kinds, List<String> more) throws Exception {
         for (var kind : kinds) {
-            int port = RealPorts.free();
+            int port = FreePorts.oneWithBuses();
             var lines = new ArrayList<>(List.of("port " + port, "bind " + HOST, "save \"\""));
             lines.addAll(List.of("repl-diskless-sync-delay 0", "repl-ping-replica-period 1"));
             lines.addAll(more);
@@ -115,7 +116,7 @@ final class MonitoredTrio implements AutoCloseable {
 
     private void startSentinels(List<Kind> kinds) throws Exception {
         for (var kind : kinds) {
-            int port = RealPorts.free();
+            int port = FreePorts.oneWithBuses();
             var monitor = NAME + " " + HOST + " " + nodes.getFirst().port + " 2";
             var lines =
                     List.of(

@@ -2,6 +2,7 @@ package hearsay.simulations.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.node.host.FreePorts;
 import hearsay.node.remote.Directory;
 import hearsay.node.remote.Jvm;
 import hearsay.node.remote.SharedAuthority;
@@ -28,14 +29,14 @@ final class ObservationTest {
         try (var node = RealNode.start(directives.toArray(String[]::new));
                 var talk = node.talk()) {
             int remoting = node.port() + 20_000;
-            assertThat(RealPorts.isFree(remoting)).isTrue();
+            assertThat(FreePorts.isFree(remoting)).isTrue();
             var address = "127.0.0.1:" + remoting;
             assertThat(talk.call("CONFIG", "SET", SEEDS, address).text()).isEqualTo("OK");
-            Eventually.holds(() -> assertThat(RealPorts.isFree(remoting)).isFalse());
+            Eventually.holds(() -> assertThat(FreePorts.isFree(remoting)).isFalse());
             expectToBeFound(node.port(), address);
 
             assertThat(talk.call("CONFIG", "SET", SEEDS, "").text()).isEqualTo("OK");
-            Eventually.holds(() -> assertThat(RealPorts.isFree(remoting)).isTrue());
+            Eventually.holds(() -> assertThat(FreePorts.isFree(remoting)).isTrue());
             assertThat(talk.text("PING")).isEqualTo("PONG");
         }
     }

@@ -3,6 +3,7 @@ package hearsay.simulations.real;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.config.LoadedConfig;
+import hearsay.node.host.FreePorts;
 import hearsay.node.host.NodeHost;
 import hearsay.simulations.helpers.Eventually;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ final class OneJvmCluster implements AutoCloseable {
         var ports = new ArrayList<Integer>();
         var folders = new ArrayList<Path>();
         for (int i = 0; i < nodes; i++) {
-            ports.add(RealPorts.free());
+            ports.add(FreePorts.oneWithBuses());
             folders.add(RealNode.newFolder());
         }
         var words = new ArrayList<String>();

@@ -14,6 +14,7 @@ import hearsay.gossip.wire.PacketWriter;
 import hearsay.node.certificate.Authority;
 import hearsay.node.certificate.CertificateFolder;
 import hearsay.node.certificate.Validity;
+import hearsay.node.host.FreePorts;
 import hearsay.node.remote.ArteryBus;
 import hearsay.node.remote.Jvm;
 import hearsay.node.remote.SharedAuthority;
@@ -150,7 +151,7 @@ final class PortsForStrangers implements AutoCloseable {
                         Optional.of(folder.resolve("node.crt")),
                         Optional.of(folder.resolve("node.key")),
                         false);
-        int tlsPort = RealPorts.free();
+        int tlsPort = FreePorts.oneWithBuses();
         var node =
                 node(
                         "--cluster-enabled yes",

@@ -2,6 +2,7 @@ package hearsay.simulations.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.node.host.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -54,11 +55,11 @@ final class ProcessEndTest {
 
     @Test
     void SHUTDOWN_ends_a_node_with_0_and_frees_both_ports() throws Exception {
-        int port = RealPorts.free();
+        int port = FreePorts.oneWithBuses();
         try (var node = clustered(port).awaitServing();
                 var talk = Talk.to("127.0.0.1", port)) {
-            assertThat(RealPorts.isFree(port)).isFalse();
-            assertThat(RealPorts.isFree(port + 10_000)).isFalse();
+            assertThat(FreePorts.isFree(port)).isFalse();
+            assertThat(FreePorts.isFree(port + 10_000)).isFalse();
             var unused = talk.connection().send("SHUTDOWN");
             assertThat(node.exitCode()).as(node.output()).isZero();
             expectFree(port);
@@ -67,7 +68,7 @@ final class ProcessEndTest {
 
     @Test
     void SIGTERM_ends_a_node_with_0_and_frees_both_ports() throws Exception {
-        int port = RealPorts.free();
+        int port = FreePorts.oneWithBuses();
         try (var node = clustered(port).awaitServing()) {
             node.terminate();
             assertThat(node.exitCode()).as(node.output()).isZero();
@@ -101,7 +102,7 @@ final class ProcessEndTest {
     }
 
     private static void expectFree(int port) {
-        assertThat(RealPorts.isFree(port)).as("port %d is free", port).isTrue();
-        assertThat(RealPorts.isFree(port + 10_000)).as("bus port of %d is free", port).isTrue();
+        assertThat(FreePorts.isFree(port)).as("port %d is free", port).isTrue();
+        assertThat(FreePorts.isFree(port + 10_000)).as("bus port of %d is free", port).isTrue();
     }
 }

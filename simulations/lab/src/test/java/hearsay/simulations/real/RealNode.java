@@ -4,6 +4,7 @@ import hearsay.node.config.CommandLine;
 import hearsay.node.config.DiskConfigFiles;
 import hearsay.node.config.LoadedConfig;
 import hearsay.node.config.RedisConf;
+import hearsay.node.host.FreePorts;
 import hearsay.node.host.NodeHost;
 import hearsay.node.host.StartFailure;
 import java.io.IOException;
@@ -43,7 +44,7 @@ final class RealNode implements AutoCloseable {
     ///
     /// @param directives as on the command line: `--cluster-enabled yes`, each a line
     static RealNode start(String... directives) throws StartFailure {
-        return startAt("127.0.0.1", RealPorts.free(), directives);
+        return startAt("127.0.0.1", FreePorts.oneWithBuses(), directives);
     }
 
     static RealNode startAt(String host, int port, String... directives) throws StartFailure {
@@ -52,7 +53,7 @@ final class RealNode implements AutoCloseable {
 
     /// One of a cluster, on 127.0.0.1.
     static RealNode clustered() throws StartFailure {
-        return clusteredAt("127.0.0.1", RealPorts.free());
+        return clusteredAt("127.0.0.1", FreePorts.oneWithBuses());
     }
 
     static RealNode clusteredAt(String host, int port) throws StartFailure {

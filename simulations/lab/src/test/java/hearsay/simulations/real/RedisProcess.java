@@ -2,6 +2,7 @@ package hearsay.simulations.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.node.host.FreePorts;
 import hearsay.simulations.helpers.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 /// skipped, saying so.
 final class RedisProcess implements AutoCloseable {
 
-    private final int port = RealPorts.free();
+    private final int port = FreePorts.oneWithBuses();
     private final Path folder = RealNode.newFolder();
     private final List<String> directives;
     private Process process;

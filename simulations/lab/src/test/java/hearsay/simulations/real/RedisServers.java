@@ -1,5 +1,6 @@
 package hearsay.simulations.real;
 
+import hearsay.node.host.FreePorts;
 import hearsay.simulations.helpers.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,7 +32,7 @@ final class RedisServers implements AutoCloseable {
     }
 
     private void start() throws IOException {
-        int port = RealPorts.free();
+        int port = FreePorts.oneWithBuses();
         var folder = RealNode.newFolder();
         ports.add(port);
         folders.add(folder);

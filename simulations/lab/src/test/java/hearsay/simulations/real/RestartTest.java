@@ -3,6 +3,7 @@ package hearsay.simulations.real;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.client.connection.Reply;
+import hearsay.node.host.FreePorts;
 import hearsay.simulations.helpers.Eventually;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +43,7 @@ final class RestartTest {
         var id = master.text("CLUSTER MYID");
         var self = self(master);
         master.stop();
-        assertThat(RealPorts.isFree(master.port())).isTrue();
+        assertThat(FreePorts.isFree(master.port())).isTrue();
         master.restart();
         assertThat(master.text("CLUSTER MYID")).isEqualTo(id);
         assertThat(self).endsWith(" 7 connected 0-16383");
@@ -56,7 +57,7 @@ final class RestartTest {
         var replica = nodes.get(1);
         var id = replica.text("CLUSTER MYID");
         replica.stop();
-        assertThat(RealPorts.isFree(replica.port())).isTrue();
+        assertThat(FreePorts.isFree(replica.port())).isTrue();
         try (var talk = master.talk()) {
             for (int i = 0; i < 1000; i++) talk.call("SET", "missed:" + i, "x");
         }

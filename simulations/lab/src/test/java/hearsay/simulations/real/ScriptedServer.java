@@ -2,6 +2,7 @@ package hearsay.simulations.real;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import hearsay.node.host.FreePorts;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -31,7 +32,8 @@ final class ScriptedServer implements AutoCloseable {
 
     ScriptedServer(Script script) throws IOException {
         this.script = script;
-        listener = new ServerSocket(RealPorts.free(), 50, InetAddress.getByName("127.0.0.1"));
+        listener =
+                new ServerSocket(FreePorts.oneWithBuses(), 50, InetAddress.getByName("127.0.0.1"));
         Thread.ofVirtual().start(this::accept);
     }
 

@@ -6,6 +6,7 @@ import hearsay.client.connection.Reply;
 import hearsay.node.config.CommandLine;
 import hearsay.node.config.DiskConfigFiles;
 import hearsay.node.config.RedisConf;
+import hearsay.node.host.FreePorts;
 import hearsay.sentinel.command.SentinelCommands;
 import hearsay.sentinel.host.SentinelHost;
 import hearsay.simulations.helpers.Eventually;
@@ -45,8 +46,8 @@ final class SentinelConversationTest {
         Eventually.holds(() ->
                 assertThat(replica.field("INFO replication", "master_link_status"))
                         .isEqualTo("up"));
-        ourPort = RealPorts.free();
-        theirPort = RealPorts.free();
+        ourPort = FreePorts.oneWithBuses();
+        theirPort = FreePorts.oneWithBuses();
         var command = CommandLine.parse(List.of(conf(ourPort).toString()));
         ours =
                 SentinelHost.start(

@@ -3,6 +3,7 @@ package hearsay.simulations.real;
 import static hearsay.simulations.real.ScriptedServer.bulk;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.node.host.FreePorts;
 import hearsay.simulations.helpers.Eventually;
 import hearsay.simulations.real.MonitoredTrio.Kind;
 import java.util.List;
@@ -105,7 +106,7 @@ final class SentinelRulesTest {
     void a_sentinel_with_an_impossible_address_is_forgotten(Kind kind) throws Exception {
         try (var master = PretendedRedis.master();
                 var sentinel = SentinelUnderTest.start(kind, master.port(), 2)) {
-            sentinel.isGreetedBy(VOTER, RealPorts.free(), 0, master.port());
+            sentinel.isGreetedBy(VOTER, FreePorts.oneWithBuses(), 0, master.port());
             assertThat(sentinel.says("INFO sentinel")).contains("sentinels=2");
             sentinel.isGreetedBy(VOTER, 70_000, 0, master.port());
             assertThat(sentinel.says("INFO sentinel")).contains("sentinels=1");

@@ -2,6 +2,7 @@ package hearsay.simulations.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.node.host.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ final class SentinelStartTest {
 
     @Test
     void a_sentinel_does_not_start_without_a_file() throws Exception {
-        var ended = run("--port", Integer.toString(RealPorts.free()));
+        var ended = run("--port", Integer.toString(FreePorts.oneWithBuses()));
         assertThat(ended.status()).isEqualTo(1);
         assertThat(ended.output())
                 .contains("Sentinel needs config file on disk to save state. Exiting...");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.node.config.CommandLine;
 import hearsay.node.config.DiskConfigFiles;
 import hearsay.node.config.RedisConf;
+import hearsay.node.host.FreePorts;
 import hearsay.sentinel.command.SentinelCommands;
 import hearsay.sentinel.host.SentinelHost;
 import hearsay.simulations.helpers.Eventually;
@@ -45,7 +46,7 @@ final class SentinelUnderTest implements AutoCloseable {
             String... settings)
             throws Exception {
         var folder = RealNode.newFolder();
-        int port = RealPorts.free();
+        int port = FreePorts.oneWithBuses();
         var lines = new ArrayList<String>();
         lines.add("port " + port);
         lines.add("bind 127.0.0.1");

@@ -3,6 +3,7 @@ package hearsay.simulations.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.node.host.FreePorts;
 import hearsay.node.host.NodeHost;
 import hearsay.node.host.StartFailure;
 import hearsay.simulations.helpers.Eventually;
@@ -21,7 +22,7 @@ final class StartRefusalTest {
 
     @Test
     void a_node_does_not_start_on_a_port_in_use() throws Exception {
-        int port = RealPorts.free();
+        int port = FreePorts.oneWithBuses();
         try (var taken = new ServerSocket(port, 1, InetAddress.getByName("127.0.0.1"))) {
             assertThat(taken.isBound()).isTrue();
             assertThatThrownBy(() -> start(port))
@@ -33,7 +34,7 @@ final class StartRefusalTest {
 
     @Test
     void a_node_does_not_start_on_a_bus_port_in_use() throws Exception {
-        int port = RealPorts.free();
+        int port = FreePorts.oneWithBuses();
         try (var taken = new ServerSocket(port + 10_000, 1, InetAddress.getByName("127.0.0.1"))) {
             assertThat(taken.isBound()).isTrue();
             assertThatThrownBy(() -> start(port))
@@ -48,10 +49,10 @@ final class StartRefusalTest {
 
     @Test
     void a_node_does_not_start_in_the_folder_of_another() throws Exception {
-        int port = RealPorts.free();
+        int port = FreePorts.oneWithBuses();
         var first = start(port);
         try {
-            assertThatThrownBy(() -> start(RealPorts.free()))
+            assertThatThrownBy(() -> start(FreePorts.oneWithBuses()))
                     .isInstanceOf(StartFailure.class)
                     .hasMessageContaining(
                             "nodes.conf is already used by a different Redis Cluster");
@@ -65,7 +66,7 @@ final class StartRefusalTest {
 
     @Test
     void a_node_does_not_start_with_a_corrupt_nodes_conf() throws Exception {
-        int port = RealPorts.free();
+        int port = FreePorts.oneWithBuses();
         var file = folder.resolve("nodes.conf");
         var host = start(port);
         try {

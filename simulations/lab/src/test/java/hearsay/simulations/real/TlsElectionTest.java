@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.node.certificate.Authority;
 import hearsay.node.certificate.CertificateFolder;
 import hearsay.node.certificate.Validity;
+import hearsay.node.host.FreePorts;
 import hearsay.simulations.helpers.Eventually;
 import hearsay.simulations.program.Access;
 import hearsay.simulations.program.TlsFiles;
@@ -34,7 +35,7 @@ final class TlsElectionTest {
     void a_killed_master_is_replaced_by_an_election_over_tls_alone() throws Exception {
         makeCertificates();
         var ports = new ArrayList<Integer>();
-        for (int i = 0; i < 4; i++) ports.add(RealPorts.free());
+        for (int i = 0; i < 4; i++) ports.add(FreePorts.oneWithBuses());
         int killed = ports.get(0);
         int replica = ports.get(3);
         try (var victim = RedisProcess.begin(words(killed));

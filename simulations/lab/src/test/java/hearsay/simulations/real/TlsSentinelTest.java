@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.node.certificate.Authority;
 import hearsay.node.certificate.CertificateFolder;
 import hearsay.node.certificate.Validity;
+import hearsay.node.host.FreePorts;
 import hearsay.simulations.helpers.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,8 +24,8 @@ final class TlsSentinelTest {
     @Test
     void sentinels_agree_and_replace_a_master_by_tls() throws Exception {
         makeCertificates();
-        int masterPort = RealPorts.free();
-        int replicaPort = RealPorts.free();
+        int masterPort = FreePorts.oneWithBuses();
+        int replicaPort = FreePorts.oneWithBuses();
         try (var master = RedisProcess.start(words(directives(masterPort)));
                 var replica = RealNode.start(directives(replicaPort).toArray(String[]::new))) {
             replica.text("REPLICAOF 127.0.0.1 " + masterPort);
@@ -51,7 +52,9 @@ final class TlsSentinelTest {
     }
 
     private SentinelUnderTest sentinel(MonitoredTrio.Kind kind, int masterPort) throws Exception {
-        var lines = directives(RealPorts.free()).stream().map(line -> line.replaceFirst("--", ""));
+        var lines =
+                directives(FreePorts.oneWithBuses()).stream()
+                        .map(line -> line.replaceFirst("--", ""));
         return SentinelUnderTest.start(
                 kind,
                 masterPort,

@@ -2,6 +2,7 @@ package hearsay.simulations.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.node.host.FreePorts;
 import hearsay.simulations.helpers.Eventually;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -20,8 +21,8 @@ final class TwoHostsTest {
 
     @BeforeEach
     void two_nodes_meet() throws Exception {
-        here = RealNode.clusteredAt("127.0.0.1", RealPorts.free());
-        there = RealNode.clusteredAt("127.0.0.2", RealPorts.free());
+        here = RealNode.clusteredAt("127.0.0.1", FreePorts.oneWithBuses());
+        there = RealNode.clusteredAt("127.0.0.2", FreePorts.oneWithBuses());
         assertThat(here.text("CLUSTER ADDSLOTSRANGE 0 8191")).isEqualTo("OK");
         assertThat(there.text("CLUSTER ADDSLOTSRANGE 8192 16383")).isEqualTo("OK");
         assertThat(here.text("CLUSTER MEET 127.0.0.2 " + there.port())).isEqualTo("OK");

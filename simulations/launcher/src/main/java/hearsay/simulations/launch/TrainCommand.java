@@ -1,5 +1,6 @@
 package hearsay.simulations.launch;
 
+import hearsay.node.host.FreePorts;
 import hearsay.simulations.console.Refusal;
 import hearsay.simulations.process.LaunchedMember;
 import hearsay.simulations.process.NodeFolder;
@@ -257,8 +258,7 @@ public final class TrainCommand implements Callable<Integer> {
         for (int port = first; port < first + PORTS; port += 2) {
             boolean free = true;
             for (int each : new int[] {port, port + 1})
-                for (int needed : NodeKind.portsOf(each))
-                    free &= PortHolder.isFree("127.0.0.1", needed);
+                for (int needed : NodeKind.portsOf(each)) free &= FreePorts.take(needed);
             if (free) return port;
         }
         throw new Refusal("No free port for the training run.");

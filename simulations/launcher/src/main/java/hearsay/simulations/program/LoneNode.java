@@ -1,10 +1,8 @@
 package hearsay.simulations.program;
 
+import hearsay.node.host.FreePorts;
 import hearsay.simulations.console.Refusal;
 import java.io.IOException;
-import java.net.BindException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -15,12 +13,9 @@ import java.util.concurrent.TimeUnit;
 /// redis-server. It ends with this JVM, and the folder with it.
 public final class LoneNode implements AutoCloseable {
 
-    private static final int FIRST_PORT = 22_000;
     private static final int REPLY_MILLIS = 60_000;
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final int POLL_MILLIS = 5;
-
-    private static int nextPort = FIRST_PORT;
 
     private final NodeKind kind;
     private final List<String> jvmOptions;
@@ -33,7 +28,7 @@ public final class LoneNode implements AutoCloseable {
     private LoneNode(NodeKind kind, String directives, List<String> jvmOptions) throws IOException {
         this.kind = kind;
         this.jvmOptions = jvmOptions;
-        port = freePort();
+        port = FreePorts.oneWithBuses();
         folder = Files.createTempDirectory("hearsay-node");
         configuration = folder.resolve("redis.conf");
         var place = "port %s\nbind 127.0.0.1\ndir \"%s\"\n".formatted(port, folder);
@@ -125,6 +120,7 @@ public final class LoneNode implements AutoCloseable {
     @Override
     public void close() {
         kill();
+        FreePorts.giveBackWithBuses(port);
         try {
             Runtime.getRuntime().removeShutdownHook(killer);
         } catch (IllegalStateException ending) {
@@ -135,20 +131,5 @@ public final class LoneNode implements AutoCloseable {
         } catch (IOException e) {
             // A folder for temporary files is cleared by others too.
         }
-    }
-
-    /// Low enough that ours has room for its bus, 20000 above. Each is given to one node only, as
-    /// several may start at the same time, also in other processes.
-    private static synchronized int freePort() throws IOException {
-        for (int port = nextPort; port < FIRST_PORT + 10_000; port++) {
-            if (!PortClaims.claim(port)) continue;
-            try (var socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-                nextPort = port + 1;
-                return socket.getLocalPort();
-            } catch (BindException e) {
-                // Another process has it: the next one.
-            }
-        }
-        throw new Refusal("There is no free port from " + FIRST_PORT + " on.");
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.node.certificate.Authority;
 import hearsay.node.certificate.Validity;
+import hearsay.node.host.FreePorts;
 import hearsay.simulations.console.Refusal;
 import hearsay.simulations.helpers.Eventually;
 import hearsay.simulations.machines.HostedCluster;
@@ -13,7 +14,6 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.ServerSocket;
 import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ class AgentsTest {
 
     @BeforeEach
     void the_first_agent_runs() throws IOException {
-        first = new KnownHost("a", new HostAddress("127.0.0.5", freePort("127.0.0.5")));
+        first = new KnownHost("a", new HostAddress("127.0.0.5", FreePorts.row(2)));
         start(first, authority, List.of());
     }
 
@@ -176,7 +176,7 @@ class AgentsTest {
     }
 
     private static Joining ask(KnownHost agent, String token, String ip) throws IOException {
-        var own = new HostAddress(ip, freePort(ip));
+        var own = new HostAddress(ip, FreePorts.row(2));
         return Joining.by(JoinToken.parse(token).orElseThrow(), agent.address(), own);
     }
 
@@ -196,20 +196,5 @@ class AgentsTest {
         String text = said.toString();
         String line = text.substring(text.lastIndexOf("--join " + agent.address()));
         return line.lines().findFirst().orElseThrow().replaceFirst(".* ", "");
-    }
-
-    /// With the next one, which is free as well.
-    private static int freePort(String ip) throws IOException {
-        while (true) {
-            try (var any = Joining.held(ip, 0)) {
-                int port = any.getLocalPort();
-                try (ServerSocket next = Joining.held(ip, port + 1)) {
-                    assert next.isBound();
-                    return port;
-                } catch (Refusal taken) {
-                    // Another one, then.
-                }
-            }
-        }
     }
 }

@@ -3,12 +3,10 @@ package hearsay.simulations.bus;
 import hearsay.gossip.model.Address;
 import hearsay.node.certificate.Authority;
 import hearsay.node.certificate.Validity;
+import hearsay.node.host.FreePorts;
 import hearsay.node.remote.Jvm;
 import hearsay.simulations.helpers.BusContract;
 import hearsay.simulations.helpers.Heard;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -55,10 +53,8 @@ class AkkaBusTest extends BusContract {
     }
 
     @Override
-    protected Address unused() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getByName(HOST))) {
-            return new Address(HOST, 1, 0, socket.getLocalPort(), "");
-        }
+    protected Address unused() {
+        return new Address(HOST, 1, 0, FreePorts.one(), "");
     }
 
     @AfterEach

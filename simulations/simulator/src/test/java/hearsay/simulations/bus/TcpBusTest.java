@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.gossip.bus.BusMessage;
 import hearsay.gossip.bus.Payload;
 import hearsay.gossip.model.Address;
+import hearsay.node.host.FreePorts;
 import hearsay.node.net.Loops;
 import hearsay.node.net.TcpBus;
 import hearsay.simulations.helpers.BusContract;
 import hearsay.simulations.helpers.Heard;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -51,10 +51,8 @@ class TcpBusTest extends BusContract {
     }
 
     @Override
-    protected Address unused() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getByName(HOST))) {
-            return new Address(HOST, 1, 0, socket.getLocalPort(), "");
-        }
+    protected Address unused() {
+        return new Address(HOST, 1, 0, FreePorts.one(), "");
     }
 
     /// On the node's event loop.

@@ -11,7 +11,7 @@ import java.util.function.Function;
 /// Starts groups of real nodes inside this JVM.
 public final class EmbeddedHosting implements Hosting {
 
-    /// Of several JVMs that start at once one gets each port, and the others try the next.
+    /// Another program may take a port between its choice and its use: then others are tried.
     private static final int ATTEMPTS = 20;
 
     public EmbeddedHosting() {
@@ -43,7 +43,7 @@ public final class EmbeddedHosting implements Hosting {
     private static <G extends Group> G start(
             int nodes, Common common, Function<List<Integer>, G> maker) {
         for (int attempt = 1; ; attempt++) {
-            var group = maker.apply(FreePorts.take(nodes, common.firstPort(), common.lastPort()));
+            var group = maker.apply(GroupPorts.take(nodes, common.firstPort(), common.lastPort()));
             try {
                 group.form();
                 return group;

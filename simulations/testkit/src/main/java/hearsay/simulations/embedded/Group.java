@@ -264,7 +264,7 @@ abstract class Group implements NodeGroup {
         try {
             ground.close();
         } finally {
-            FreePorts.giveBack(nodes.stream().map(EmbeddedNode::port).toList());
+            GroupPorts.giveBack(nodes.stream().map(EmbeddedNode::port).toList());
         }
     }
 }

@@ -23,7 +23,7 @@ final class RedisTest {
     /// Tests that run in parallel must not see each other's keys.
     @Test
     void those_that_start_at_once_from_one_range_of_ports_are_different() throws Exception {
-        int first = 31_500;
+        int first = 13_800;
         var starts = new ArrayList<Callable<Integer>>();
         var servers = new ConcurrentLinkedQueue<Redis>();
         for (int i = 0; i < 4; i++) {

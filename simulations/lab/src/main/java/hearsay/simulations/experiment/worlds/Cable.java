@@ -1,5 +1,6 @@
 package hearsay.simulations.experiment.worlds;
 
+import hearsay.node.host.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -33,15 +34,15 @@ public final class Cable implements AutoCloseable {
 
     /// @param target a port of this machine
     public Cable(int target) throws IOException {
-        this(0, target);
+        this(FreePorts.one(), target);
     }
 
-    /// @param port where it begins; 0 for any that is free
+    /// @param port where it begins
     public Cable(int port, int target) throws IOException {
         this.target = target;
         door = listen(port);
         doorkeeper = acceptFrom(door);
-        this.port = door.getLocalPort();
+        this.port = port;
     }
 
     private static ServerSocket listen(int at) throws IOException {

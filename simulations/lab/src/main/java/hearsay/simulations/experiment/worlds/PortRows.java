@@ -1,9 +1,8 @@
 package hearsay.simulations.experiment.worlds;
 
+import hearsay.node.host.FreePorts;
 import hearsay.simulations.console.Refusal;
-import hearsay.simulations.launch.PortHolder;
 import hearsay.simulations.program.NodeKind;
-import hearsay.simulations.program.PortClaims;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
@@ -11,7 +10,6 @@ import java.util.stream.IntStream;
 /// experiments.
 public final class PortRows {
 
-    private static final String HOST = "127.0.0.1";
     private static final int HIGHEST = 20_000;
 
     /// How far the search goes from a first port above that.
@@ -29,12 +27,12 @@ public final class PortRows {
 
     /// The first of so many free ports in a row, whose buses are free as well. None is given twice.
     public int take(int count) {
-        return take(count, port -> NodeKind.portsOf(port).stream().allMatch(PortRows::isFree));
+        return take(count, port -> NodeKind.portsOf(port).stream().allMatch(FreePorts::take));
     }
 
     /// The same for nodes without cluster mode, which have no buses.
     public int takeWithoutBuses(int count) {
-        return take(count, PortRows::isFree);
+        return take(count, FreePorts::take);
     }
 
     private synchronized int take(int count, IntPredicate isFree) {
@@ -46,9 +44,5 @@ public final class PortRows {
         throw new Refusal(
                 "There are no %s free ports in a row between %s and %s: choose another --port."
                         .formatted(count, first, end));
-    }
-
-    private static boolean isFree(int port) {
-        return PortClaims.claim(port) && PortHolder.isFree(HOST, port);
     }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @DisplayName("The same history on redis-servers and on our JVMs")
 class HistoriesTest {
 
-    private static final int PORT = Integer.getInteger("ports.from", 13_600);
+    private static final int PORT = 13_600;
 
     /// Behind those of the clusters, which are there at the same time.
     private static final int SENTINELS_PORT = PORT + 100;

@@ -1,0 +1,48 @@
+package hearsay.simulations.embedded;
+
+import hearsay.node.host.FreePorts;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/// The ports of a group of nodes. They are the group's until it gives them back: a node that was
+/// killed finds its port free when it comes back, also where tests run in several JVMs.
+final class GroupPorts {
+
+    private GroupPorts() {}
+
+    /// @param first the lowest that may be taken, 0 for any
+    /// @param last the highest one
+    /// @return as many ports in a row, to be [given back][#giveBack]
+    /// @throws IllegalStateException the range has no room for them
+    static List<Integer> take(int count, int first, int last) {
+        int begin =
+                first == 0
+                        ? FreePorts.row(count)
+                        : FreePorts.rowBetween(first, last, count)
+                                .orElseThrow(() -> noRoom(count, first, last));
+        return IntStream.range(begin, begin + count).boxed().toList();
+    }
+
+    static void giveBack(List<Integer> ports) {
+        ports.forEach(FreePorts::giveBack);
+    }
+
+    private static IllegalStateException noRoom(int count, int first, int last) {
+        String wanted =
+                first + count - 1 == last
+                        ? (count == 1
+                                ? "port " + first + " is"
+                                : "of the ports " + first + " to " + last + " one is")
+                        : "between "
+                                + first
+                                + " and "
+                                + last
+                                + " there are no "
+                                + count
+                                + " free ports in a row: some are";
+        return new IllegalStateException(
+                wanted
+                        + " taken. Choose others (ports = \"7100-7199\"), or leave"
+                        + " ports out to use any free ones.");
+    }
+}
