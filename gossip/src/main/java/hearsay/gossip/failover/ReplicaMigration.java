@@ -35,7 +35,7 @@ public final class ReplicaMigration {
     /// they follow it. They get this long.
     public static final long PATIENCE_MILLIS = 5_000;
 
-    /// A master with fewer gives none away.
+    /// A master with fewer gives none away, and as in Redis its replica does not watch others.
     private static final int WORTH_SHARING = 2;
 
     /// Since when each master has been without a working replica, as far as I have looked.
@@ -65,6 +65,11 @@ public final class ReplicaMigration {
     /// @param barrier how many working replicas my master must have without me
     /// @return whom I have to replicate from now on, null to stay
     public @Nullable Node look(ClusterView view, int barrier, long nowMillis) {
+        var master = view.self().master();
+        if (master == null || ClusterView.workingReplicas(master) < WORTH_SHARING) {
+            rest();
+            return null;
+        }
         isReady = false;
         var orphans = new ArrayList<Node>();
         int most = 0;
@@ -77,9 +82,8 @@ public final class ReplicaMigration {
         }
         watch(orphans, nowMillis);
         var target = firstWithSlots(orphans);
-        var master = view.self().master();
-        if (target == null || master == null || master.isFailed() || !view.ok) return null;
-        if (most < WORTH_SHARING || ClusterView.workingReplicas(master) != most) return null;
+        if (target == null || master.isFailed() || !view.ok) return null;
+        if (ClusterView.workingReplicas(master) != most) return null;
         if (reachableReplicas(master) <= barrier || !isFirst(view, most)) return null;
         isReady = true;
         long since = orphanedSince.getOrDefault(target, nowMillis);

@@ -88,6 +88,20 @@ class ReplicaMigrationTest {
     }
 
     @Test
+    @DisplayName("54: counts the 5 s from the moment when its own master has a replica to spare")
+    void a_lone_replica_does_not_watch_other_masters() {
+        var cluster = MemberCluster.formed(5, 3, 2, SETTINGS);
+        for (int dead : new int[] {3, 4, 5, 6}) cluster.crash(cluster.hosts.get(dead));
+        cluster.run(40_000);
+        assertThat(moves(cluster)).isZero();
+
+        cluster.restart(cluster.hosts.get(4), false);
+        cluster.run(4_900);
+        assertThat(moves(cluster)).isZero();
+        cluster.mustReach("a move", 10_000, () -> moves(cluster) == 1);
+    }
+
+    @Test
     @DisplayName(
             "54: stays with its own master when that has failed, even if another master has no replica")
     void a_replica_stays_with_its_master_when_that_has_failed() {
