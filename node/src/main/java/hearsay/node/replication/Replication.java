@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// [#replicateFrom] and [#becomeMaster].
 ///
 /// Source: Redis documentation of replication; protocol as of Redis 7.2.
-public final class Replication implements TurnPart {
+public final class Replication implements TurnPart.Sending {
 
     /// What [hearsay.node.server.MemoryUse] calls the backlog.
     public static final String BACKLOG = "replication.backlog";

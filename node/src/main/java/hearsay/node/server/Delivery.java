@@ -14,6 +14,8 @@ import java.util.List;
 final class Delivery {
 
     private final List<TurnPart> parts = new ArrayList<>();
+    private final List<TurnPart.Gathering> gathering = new ArrayList<>();
+    private final List<TurnPart.Sending> sending = new ArrayList<>();
     private final Output output;
     private boolean isHeldBack;
 
@@ -26,6 +28,8 @@ final class Delivery {
 
     void add(TurnPart part) {
         parts.add(part);
+        if (part instanceof TurnPart.Gathering gathers) gathering.add(gathers);
+        if (part instanceof TurnPart.Sending sends) sending.add(sends);
     }
 
     /// See [Server#holdBack].
@@ -37,7 +41,7 @@ final class Delivery {
     void endTurn() {
         if (isHeldBack) return;
         if (isUntold) send();
-        for (int i = 0; i < parts.size(); i++) if (parts.get(i).isTurnToGoOn()) return;
+        for (int i = 0; i < gathering.size(); i++) if (gathering.get(i).isTurnToGoOn()) return;
         for (int i = 0; i < parts.size(); i++) parts.get(i).endTurn();
         output.queue();
         isUntold = true;
@@ -46,7 +50,7 @@ final class Delivery {
 
     private void send() {
         isUntold = false;
-        for (int i = 0; i < parts.size(); i++) parts.get(i).send();
+        for (int i = 0; i < sending.size(); i++) sending.get(i).send();
         output.send();
     }
 

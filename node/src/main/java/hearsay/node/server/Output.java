@@ -45,7 +45,6 @@ final class Output {
     /// Gives everything that was written to the links, which keep it.
     void queue() {
         sessions.takeUnflushed(flushing);
-        flushing.removeIf(Session::areRepliesHeld);
         for (int i = 0; i < flushing.size(); i++) queue(flushing.get(i));
     }
 

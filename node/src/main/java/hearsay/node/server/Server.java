@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 ///   bytes  →  requests are run, one session after the other        [RequestRunner]
 ///          →  keys expire and are evicted, waits end               [#flush]
 ///          →  the parts write what must be on disk first           [TurnPart#endTurn]
-///          →  all replies are sent, and what the parts have to say [TurnPart#send]
+///          →  all replies are sent, and what the parts have to say [TurnPart.Sending]
 /// ```
 public final class Server {
 

@@ -98,12 +98,13 @@ public final class Sessions {
         wrote(session);
     }
 
-    /// Those to be flushed; they are forgotten by asking.
+    /// Those to be flushed, but for those whose replies are held; all are forgotten by asking.
     void takeUnflushed(List<Session> target) {
+        if (unflushed.isEmpty()) return;
         for (int i = 0; i < unflushed.size(); i++) {
             var session = unflushed.get(i);
             session.unflushed = false;
-            target.add(session);
+            if (!session.areRepliesHeld()) target.add(session);
         }
         unflushed.clear();
     }

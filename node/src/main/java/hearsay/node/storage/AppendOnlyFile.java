@@ -274,8 +274,8 @@ public final class AppendOnlyFile implements Propagation.Sink {
         writer.gather(note, 0, note.length);
     }
 
-    /// What one turn of the loop has brought about goes to the disk.
+    /// What one turn of the loop has brought about goes to the disk. Only if it [is on][#isOn].
     void endTurn() {
-        if (state != State.OFF) writer.endTurn();
+        writer.endTurn();
     }
 }

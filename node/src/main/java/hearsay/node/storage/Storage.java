@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// What a node keeps on disk: it is loaded when the node starts, and written while it serves.
 ///
 /// One file with all data is written at a time, as Redis has one child process at a time.
-public final class Storage implements TurnPart {
+public final class Storage implements TurnPart.Gathering {
 
     private static final String SCHEDULED =
             "An AOF background was scheduled to start when possible.";
@@ -283,7 +283,7 @@ public final class Storage implements TurnPart {
 
     @Override
     public void endTurn() {
-        if (!isLoading()) appendOnly.endTurn();
+        if (appendOnly.isOn() && !isLoading()) appendOnly.endTurn();
     }
 
     @Override
