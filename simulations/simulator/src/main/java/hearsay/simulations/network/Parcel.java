@@ -1,7 +1,9 @@
 package hearsay.simulations.network;
 
+import hearsay.simulations.runtime.Occurrence;
+
 /// Something on its way between the two ends of a connection; as an appointment, its arrival.
-abstract class Parcel implements Runnable {
+abstract class Parcel extends Occurrence {
 
     /// What a packet without contents weighs: the headers of IP and TCP.
     static final int PACKET = 40;

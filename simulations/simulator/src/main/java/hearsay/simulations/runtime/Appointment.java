@@ -4,7 +4,7 @@ import akka.actor.Cancellable;
 import org.jspecify.annotations.Nullable;
 
 /// Something that is to happen at a certain time, unless it is cancelled before.
-public final class Appointment implements Cancellable, Runnable {
+public final class Appointment extends Occurrence implements Cancellable {
 
     private @Nullable Runnable deed;
 
@@ -16,13 +16,14 @@ public final class Appointment implements Cancellable, Runnable {
     @Override
     public void run() {
         var due = deed;
-        deed = null;
+        cancel();
         if (due != null) due.run();
     }
 
     @Override
     public boolean cancel() {
-        boolean pending = deed != null;
+        boolean pending = !isOver;
+        isOver = true;
         deed = null;
         return pending;
     }
@@ -30,6 +31,6 @@ public final class Appointment implements Cancellable, Runnable {
     /// Whether it will not happen any more: cancelled, or done.
     @Override
     public boolean isCancelled() {
-        return deed == null;
+        return isOver;
     }
 }

@@ -87,7 +87,7 @@ public final class Simulation implements AutoCloseable {
     /// @param untilNanos since the world began
     public void runUntil(long untilNanos) {
         runQueue.drain();
-        while (agenda.nextDue() <= untilNanos) step();
+        while (agenda.nextUntil(untilNanos)) runQueue.drain();
         agenda.passTo(untilNanos);
     }
 

@@ -9,7 +9,6 @@ import java.io.Closeable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadFactory;
-import org.jspecify.annotations.Nullable;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.duration.FiniteDuration;
 
@@ -47,14 +46,13 @@ public final class VirtualScheduler extends AbstractScheduler implements Closeab
         return repeated;
     }
 
-    private final class Repeated implements Runnable, Cancellable {
+    /// It stands in the agenda itself, again and again: ticks are most of what an idle world does.
+    private final class Repeated extends Occurrence implements Cancellable {
 
         private final Runnable task;
         private final long delayNanos;
         private final ExecutionContext executor;
-        private final Runnable due = this::due;
-        private @Nullable Appointment appointment;
-        private boolean isCancelled;
+        private final Runnable round = this::round;
 
         Repeated(Runnable task, long delayNanos, ExecutionContext executor) {
             this.task = task;
@@ -63,30 +61,29 @@ public final class VirtualScheduler extends AbstractScheduler implements Closeab
         }
 
         private void next(long nanos) {
-            appointment = agenda.after(nanos, due);
-        }
-
-        private void due() {
-            executor.execute(this);
+            agenda.surelyAt(agenda.nanos() + nanos, this);
         }
 
         @Override
         public void run() {
+            executor.execute(round);
+        }
+
+        private void round() {
             task.run();
-            if (!isCancelled) next(delayNanos);
+            if (!isOver) next(delayNanos);
         }
 
         @Override
         public boolean cancel() {
-            boolean wasDue = !isCancelled;
-            isCancelled = true;
-            if (appointment != null) appointment.cancel();
+            boolean wasDue = !isOver;
+            isOver = true;
             return wasDue;
         }
 
         @Override
         public boolean isCancelled() {
-            return isCancelled;
+            return isOver;
         }
     }
 

@@ -30,7 +30,7 @@ public final class AgendaLoop implements Loop {
 
     @Override
     public void execute(Runnable task) {
-        agenda.surelyAt(agenda.nanos(), task);
+        var unused = agenda.after(0, task);
     }
 
     @Override

@@ -3,6 +3,7 @@ package hearsay.simulations.world;
 import hearsay.simulations.runtime.Simulation;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Brings messages to a process without Akka's mailbox, whose care for threads costs more than most
 /// turns of an idle node. They are heard when they would be heard by that: in their order, after
@@ -13,7 +14,12 @@ final class ShortWay<M> implements Consumer<M> {
     private final PausableMailbox<M> gate;
     private final Consumer<M> turn;
     private final Runnable failed;
-    private final ArrayDeque<M> waiting = new ArrayDeque<>();
+
+    /// Nearly always one message waits, for which no queue has to be looked at.
+    private @Nullable M first;
+
+    private final ArrayDeque<M> further = new ArrayDeque<>();
+    private boolean hasFurther;
     private final Runnable hearing = this::hear;
     private boolean isDue;
 
@@ -28,15 +34,29 @@ final class ShortWay<M> implements Consumer<M> {
 
     @Override
     public void accept(M message) {
-        waiting.add(message);
+        if (first == null && !hasFurther) {
+            first = message;
+        } else {
+            further.add(message);
+            hasFurther = true;
+        }
         if (isDue) return;
         isDue = true;
         simulation.soon(hearing);
     }
 
+    private @Nullable M take() {
+        var next = first;
+        first = null;
+        if (next != null || !hasFurther) return next;
+        next = further.poll();
+        hasFurther = !further.isEmpty();
+        return next;
+    }
+
     private void hear() {
         try {
-            for (var next = waiting.poll(); next != null; next = waiting.poll()) {
+            for (var next = take(); next != null; next = take()) {
                 if (gate.lets(next)) turn.accept(next);
             }
         } catch (RuntimeException thrown) {

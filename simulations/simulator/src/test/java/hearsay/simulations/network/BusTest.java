@@ -138,6 +138,6 @@ class BusTest {
     private void pass(long nanos) {
         long end = agenda.nanos() + nanos;
         agenda.at(end, () -> {});
-        while (agenda.nextDue() <= end) agenda.next();
+        while (agenda.nextUntil(end)) {}
     }
 }

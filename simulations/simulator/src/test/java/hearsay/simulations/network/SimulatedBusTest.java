@@ -35,10 +35,8 @@ class SimulatedBusTest extends BusContract {
     @Override
     protected void await(End end, Predicate<List<Event>> enough) {
         long limit = agenda.nanos() + PATIENCE_NANOS;
-        agenda.at(limit, () -> {});
         while (!enough.test(end.heard().events())) {
-            assertThat(agenda.nextDue()).isLessThan(limit);
-            agenda.next();
+            assertThat(agenda.nextUntil(limit)).as("something happens in time").isTrue();
         }
     }
 }

@@ -7,7 +7,9 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -83,6 +85,28 @@ class SimulationTest {
         while (agenda.next()) assertThat(agenda.waiting()).isNotNegative();
         assertThat(history).isEqualTo(expected);
         assertThatThrownBy(() -> history.get(10_000)).isInstanceOf(IndexOutOfBoundsException.class);
+    }
+
+    @Test
+    void packets_ticks_and_long_timers_come_by_their_time_and_cancelled_ones_never() {
+        record Planned(long due, int number) {}
+        var agenda = new Agenda();
+        var chance = new SplittableRandom(1);
+        long[] delays = {0, 1, 20, 50, 100, 100, 100, 200, 3_000};
+        var expected = new ArrayList<Planned>();
+        var happened = new ArrayList<Planned>();
+        for (int number = 0; number < 20_000; number++) {
+            long delay = delays[chance.nextInt(delays.length)] * 1_000_000;
+            var planned = new Planned(agenda.nanos() + delay, number);
+            var appointment = agenda.after(delay, () -> happened.add(planned));
+            if (chance.nextInt(10) == 0) appointment.cancel();
+            else expected.add(planned);
+            if (chance.nextInt(4) != 0) agenda.next();
+        }
+        while (agenda.next()) assertThat(agenda.nanos()).isEqualTo(happened.getLast().due());
+
+        expected.sort(Comparator.comparingLong(Planned::due).thenComparingInt(Planned::number));
+        assertThat(happened).isEqualTo(expected);
     }
 
     private Behavior<String> ticking(Simulation simulation, String name, long everyMillis) {

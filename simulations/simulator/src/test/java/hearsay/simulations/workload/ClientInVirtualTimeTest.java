@@ -259,7 +259,7 @@ class ClientInVirtualTimeTest {
     private void runFor(long millis) {
         long end = agenda.nanos() + millis * MILLI;
         var unused = agenda.at(end, () -> {});
-        while (agenda.nextDue() <= end) agenda.next();
+        while (agenda.nextUntil(end)) {}
     }
 
     private Outcome tell(String who) {

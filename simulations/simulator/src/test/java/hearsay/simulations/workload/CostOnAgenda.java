@@ -75,7 +75,7 @@ public final class CostOnAgenda implements Outcome, LinkListener {
         long begun = System.nanoTime();
         for (int i = 0; i < ROUND; i++) {
             var unused = agenda.after(2_000_000, request);
-            while (agenda.nextDue() <= agenda.nanos() + 2_000_000) agenda.next();
+            while (agenda.nextUntil(agenda.nanos() + 2_000_000)) {}
         }
         return (System.nanoTime() - begun) / ROUND;
     }
