@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
 /// is about is looked at when a law asks for a key: a run adds, and the laws read at its end.
 public final class History {
 
-    private static final int START = 1024;
-
     /// The operations on one key, and where they are.
     private static final class OnKey {
         final List<Operation> operations = new ArrayList<>();
@@ -31,8 +29,7 @@ public final class History {
         }
     }
 
-    private Operation[] operations = new Operation[START];
-    private int size;
+    private final OperationColumns operations = new OperationColumns();
     private final Set<ClientCall> asked = EnumSet.noneOf(ClientCall.class);
     private Consumer<Operation> listener = operation -> {};
     private long hash = 0x9E3779B97F4A7C15L;
@@ -48,18 +45,18 @@ public final class History {
     private final Testimony testimony = new Testimony();
 
     public void add(Operation operation) {
-        if (size == operations.length) operations = Arrays.copyOf(operations, size * 2);
-        operations[size++] = operation;
+        operations.add(operation);
         asked.add(operation.call());
         mix(operation);
         listener.accept(operation);
     }
 
     private void sort() {
+        int size = operations.size();
         if (sorted == size) return;
         key = Arrays.copyOf(key, size);
         for (; sorted < size; sorted++) {
-            var operation = operations[sorted];
+            var operation = operations.get(sorted);
             key[sorted] = number(operation.key());
             byKey.get(key[sorted]).add(operation, sorted);
         }
@@ -86,12 +83,11 @@ public final class History {
     }
 
     public int size() {
-        return size;
+        return operations.size();
     }
 
     public Operation get(int i) {
-        if (i >= size) throw new IndexOutOfBoundsException(i + " of " + size);
-        return operations[i];
+        return operations.get(i);
     }
 
     /// In the order of their first appearance.
@@ -128,24 +124,24 @@ public final class History {
     }
 
     public int client(int i) {
-        return operations[i].client();
+        return operations.client(i);
     }
 
     public ClientCall call(int i) {
-        return operations[i].call();
+        return operations.call(i);
     }
 
     public long invokedNanos(int i) {
-        return operations[i].invokedNanos();
+        return operations.invokedNanos(i);
     }
 
     public long completedNanos(int i) {
-        return operations[i].completedNanos();
+        return operations.completedNanos(i);
     }
 
     /// What was answered, null if the operation is not known to be done.
     public @Nullable RedisAnswer answer(int i) {
-        return operations[i].outcome() instanceof OperationOutcome.Ok(var answer) ? answer : null;
+        return operations.outcome(i) instanceof OperationOutcome.Ok(var answer) ? answer : null;
     }
 
     /// 64 bits that depend on every operation and on their order: two runs that have the same are

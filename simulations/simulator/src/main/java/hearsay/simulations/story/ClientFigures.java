@@ -6,7 +6,6 @@ import hearsay.simulations.check.History;
 import hearsay.simulations.check.Operation;
 import hearsay.simulations.check.OperationOutcome;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -20,14 +19,16 @@ final class ClientFigures {
     private int operations;
     private int refused;
     private int unknown;
-    private long[] latencies = new long[1024];
+    private final long[] latencies;
     private int answered;
 
-    private ClientFigures() {}
+    private ClientFigures(int most) {
+        latencies = new long[most];
+    }
 
     /// `outage` is the longest of all shards: see [Outages]. One that never ended does not count.
     static List<Figure> of(History history, Function<String, @Nullable Object> shardOf) {
-        var figures = new ClientFigures();
+        var figures = new ClientFigures(history.size());
         for (int i = 0; i < history.size(); i++) figures.add(history.get(i));
         return figures.figures(Outages.longestNanos(history, shardOf));
     }
@@ -43,7 +44,6 @@ final class ClientFigures {
     }
 
     private void succeeded(Operation operation) {
-        if (answered == latencies.length) latencies = Arrays.copyOf(latencies, answered * 2);
         latencies[answered++] = operation.completedNanos() - operation.invokedNanos();
     }
 
@@ -55,7 +55,6 @@ final class ClientFigures {
         figures.add(Figure.count("operations without answer", unknown));
         figures.add(new Figure("outage", outage / NANOS_PER_MILLI, "ms"));
         if (answered == 0) return figures;
-        Arrays.sort(latencies, 0, answered);
         figures.add(latency("latency median", 50));
         figures.add(latency("latency p99", 99));
         figures.add(latency("latency longest", 100));
@@ -64,6 +63,7 @@ final class ClientFigures {
 
     private Figure latency(String name, int percent) {
         int rank = (int) Math.ceil(percent / 100.0 * answered);
-        return new Figure(name, latencies[Math.max(0, rank - 1)] / NANOS_PER_MILLI, "ms");
+        long nanos = Ranks.at(Math.max(0, rank - 1), latencies, answered);
+        return new Figure(name, nanos / NANOS_PER_MILLI, "ms");
     }
 }

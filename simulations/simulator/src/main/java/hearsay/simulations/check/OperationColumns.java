@@ -1,0 +1,84 @@
+package hearsay.simulations.check;
+
+import java.util.Arrays;
+
+/// Operations in the order in which they were added, with an array for each of their fields.
+///
+/// As objects they would lie far apart, among the garbage of a run: the collector would copy each
+/// one, and each look at one would wait for the main memory.
+final class OperationColumns {
+
+    private static final int START = 1024;
+
+    private int[] clients = new int[START];
+    private String[] keys = new String[START];
+    private ClientCall[] calls = new ClientCall[START];
+    private long[] arguments = new long[START];
+    private long[] invoked = new long[START];
+    private long[] completed = new long[START];
+    private OperationOutcome[] outcomes = new OperationOutcome[START];
+    private String[] nodes = new String[START];
+    private int size;
+
+    void add(Operation operation) {
+        if (size == clients.length) grow();
+        clients[size] = operation.client();
+        keys[size] = operation.key();
+        calls[size] = operation.call();
+        arguments[size] = operation.argument();
+        invoked[size] = operation.invokedNanos();
+        completed[size] = operation.completedNanos();
+        outcomes[size] = operation.outcome();
+        nodes[size] = operation.node();
+        size++;
+    }
+
+    int size() {
+        return size;
+    }
+
+    Operation get(int i) {
+        if (i >= size) throw new IndexOutOfBoundsException(i + " of " + size);
+        return new Operation(
+                clients[i],
+                keys[i],
+                calls[i],
+                arguments[i],
+                invoked[i],
+                completed[i],
+                outcomes[i],
+                nodes[i]);
+    }
+
+    int client(int i) {
+        return clients[i];
+    }
+
+    ClientCall call(int i) {
+        return calls[i];
+    }
+
+    long invokedNanos(int i) {
+        return invoked[i];
+    }
+
+    long completedNanos(int i) {
+        return completed[i];
+    }
+
+    OperationOutcome outcome(int i) {
+        return outcomes[i];
+    }
+
+    private void grow() {
+        int capacity = size < 1 << 16 ? 4 * size : 2 * size;
+        clients = Arrays.copyOf(clients, capacity);
+        keys = Arrays.copyOf(keys, capacity);
+        calls = Arrays.copyOf(calls, capacity);
+        arguments = Arrays.copyOf(arguments, capacity);
+        invoked = Arrays.copyOf(invoked, capacity);
+        completed = Arrays.copyOf(completed, capacity);
+        outcomes = Arrays.copyOf(outcomes, capacity);
+        nodes = Arrays.copyOf(nodes, capacity);
+    }
+}

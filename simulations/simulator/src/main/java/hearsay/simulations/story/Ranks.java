@@ -1,0 +1,43 @@
+package hearsay.simulations.story;
+
+import java.util.Arrays;
+
+/// Finds the number that would stand at an index if all were sorted, without sorting them.
+///
+/// Source: Hoare, "Algorithm 65: Find", 1961.
+final class Ranks {
+
+    /// After so many rounds the pivots were bad ones, and sorting is faster.
+    private static final int MOST_ROUNDS = 64;
+
+    private Ranks() {}
+
+    /// Of the numbers before `size`, whose order is changed.
+    static long at(int index, long[] numbers, int size) {
+        int low = 0;
+        int high = size - 1;
+        for (int round = 0; low < high; round++) {
+            if (round == MOST_ROUNDS) {
+                Arrays.sort(numbers, low, high + 1);
+                break;
+            }
+            long pivot = numbers[index];
+            int left = low;
+            int right = high;
+            while (left <= right) {
+                while (numbers[left] < pivot) left++;
+                while (numbers[right] > pivot) right--;
+                if (left <= right) swap(numbers, left++, right--);
+            }
+            if (right < index) low = left;
+            if (index < left) high = right;
+        }
+        return numbers[index];
+    }
+
+    private static void swap(long[] numbers, int one, int other) {
+        long kept = numbers[one];
+        numbers[one] = numbers[other];
+        numbers[other] = kept;
+    }
+}
