@@ -11,7 +11,6 @@ import hearsay.gossip.model.NodeId;
 import hearsay.gossip.rules.Rules;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
 /// A replica's attempts to replace its master, from the moment that is flagged FAIL until it wins.
@@ -164,7 +163,7 @@ public final class Election {
         long epoch = rules.epochOfElection(now.currentEpoch());
         long expiresAt = startedAtMillis + timeoutMillis(now);
         long retryAt = startedAtMillis + 2 * timeoutMillis(now);
-        state = new AwaitingVotes(epoch, expiresAt, retryAt, new TreeSet<>());
+        state = new AwaitingVotes(epoch, expiresAt, retryAt, List.of());
         return List.of(
                 new Effect.Diary(new Happening.ElectionStarted(epoch)),
                 new Effect.RequestVotes(epoch));

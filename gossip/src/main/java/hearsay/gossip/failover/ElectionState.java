@@ -1,9 +1,9 @@
 package hearsay.gossip.failover;
 
 import hearsay.gossip.model.NodeId;
+import java.util.ArrayList;
 import java.util.Collections;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.List;
 
 /// Where a replica stands in its own attempt to replace its master.
 sealed interface ElectionState {
@@ -25,17 +25,20 @@ sealed interface ElectionState {
     }
 
     /// Votes were asked for under `epoch`; what arrives after `expiresAtMillis` is void.
-    record AwaitingVotes(
-            long epoch, long expiresAtMillis, long retryAtMillis, SortedSet<NodeId> voters)
+    ///
+    /// @param voters in the order of their ids
+    record AwaitingVotes(long epoch, long expiresAtMillis, long retryAtMillis, List<NodeId> voters)
             implements ElectionState {
 
         public AwaitingVotes {
-            voters = Collections.unmodifiableSortedSet(new TreeSet<>(voters));
+            voters = List.copyOf(voters);
         }
 
         AwaitingVotes with(NodeId voter) {
-            var more = new TreeSet<>(voters);
-            more.add(voter);
+            int found = Collections.binarySearch(voters, voter);
+            if (found >= 0) return this;
+            var more = new ArrayList<>(voters);
+            more.add(-found - 1, voter);
             return new AwaitingVotes(epoch, expiresAtMillis, retryAtMillis, more);
         }
     }

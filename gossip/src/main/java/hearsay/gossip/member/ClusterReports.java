@@ -109,8 +109,7 @@ final class ClusterReports {
         var rows = new ArrayList<SlotsRow>();
         for (int first = 0; first < Slot.COUNT; ) {
             var owner = core.view.slots.owner(first);
-            int end = first + 1;
-            while (end < Slot.COUNT && core.view.slots.owner(end) == owner) end++;
+            int end = owner == null ? first + 1 : owner.slots().nextAbsent(first);
             if (owner != null) rows.add(row(new SlotRange(first, end - 1), owner));
             first = end;
         }

@@ -108,7 +108,7 @@ public final class SlotSet {
     }
 
     /// The smallest slot from `from` on that is no member; 16384 if all are.
-    private int nextAbsent(int from) {
+    public int nextAbsent(int from) {
         for (int slot = from; slot < Slot.COUNT; slot = (slot | Long.SIZE - 1) + 1) {
             long absent = ~word(slot >> 6) & -1L << slot;
             if (absent != 0) return (slot & -Long.SIZE) + Long.numberOfTrailingZeros(absent);
@@ -206,6 +206,10 @@ public final class SlotSet {
         public Builder add(int slot) {
             words[slot >> 6] |= 1L << slot;
             return this;
+        }
+
+        public void addAll(SlotSet slots) {
+            for (int i = 0; i < slots.words.length; i++) words[slots.offset + i] |= slots.words[i];
         }
 
         public boolean contains(int slot) {

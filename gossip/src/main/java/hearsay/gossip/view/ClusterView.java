@@ -5,6 +5,8 @@ import hearsay.gossip.model.NodeId;
 import hearsay.gossip.model.Role;
 import hearsay.gossip.model.SlotSet;
 import hearsay.gossip.rules.Rules;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// All that one node believes about its cluster.
@@ -98,13 +100,22 @@ public final class ClusterView {
         if (former == master) return;
         if (former != null) removeReplica(former, replica);
         replica.setMaster(master);
-        master.replicas.add(replica);
+        master.replicas = with(master.replicas, replica);
         followers++;
         master.setMigrateTo(true);
     }
 
+    private static List<Node> with(List<Node> replicas, Node another) {
+        if (replicas.isEmpty()) return List.of(another);
+        var all = new ArrayList<>(replicas);
+        all.add(another);
+        return List.copyOf(all);
+    }
+
     private void removeReplica(Node master, Node replica) {
-        if (master.replicas.remove(replica)) followers--;
+        var others = new ArrayList<>(master.replicas);
+        if (others.remove(replica)) followers--;
+        master.replicas = List.copyOf(others);
         if (master.replicas.isEmpty()) master.setMigrateTo(false);
     }
 
@@ -125,7 +136,7 @@ public final class ClusterView {
         slots.unbind(node.slots);
         for (Node replica : node.replicas) replica.setMaster(null);
         followers -= node.replicas.size();
-        node.replicas.clear();
+        node.replicas = List.of();
         var master = node.master;
         if (master != null) removeReplica(master, node);
         node.setMaster(null);

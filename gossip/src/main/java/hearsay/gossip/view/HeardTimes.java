@@ -26,6 +26,9 @@ final class HeardTimes {
     /// PING to it is pending, or it is [#troubled].
     static final int DEAF = Integer.MAX_VALUE;
 
+    /// So many fit into a number beside a position.
+    private static final int SORTED_CHARACTERS = 6;
+
     private Roster roster;
     private final Node[] nodes;
 
@@ -69,8 +72,7 @@ final class HeardTimes {
 
     HeardTimes(List<Node> all, Ease ease) {
         this.ease = ease;
-        nodes = all.toArray(Node[]::new);
-        Arrays.sort(nodes, Comparator.comparing(Node::id));
+        nodes = byId(all);
         var ids = new NodeId[nodes.length];
         for (int rank = 0; rank < nodes.length; rank++) ids[rank] = nodes[rank].id;
         roster = new Roster(all.getFirst().id, ids);
@@ -92,6 +94,22 @@ final class HeardTimes {
             positions[rank] = (char) nodes[rank].position;
             heard(nodes[rank]);
         }
+    }
+
+    /// Numbers made of the first characters are sorted first, which leaves little to compare.
+    private static Node[] byId(List<Node> all) {
+        var keys = new long[all.size()];
+        for (int position = 0; position < keys.length; position++) {
+            String id = all.get(position).id.hex();
+            long key = 0;
+            for (int i = 0; i < SORTED_CHARACTERS; i++) key = key << Byte.SIZE | id.charAt(i);
+            keys[position] = key << Character.SIZE | position;
+        }
+        Arrays.sort(keys);
+        var sorted = new Node[keys.length];
+        for (int rank = 0; rank < keys.length; rank++) sorted[rank] = all.get((char) keys[rank]);
+        Arrays.sort(sorted, Comparator.comparing(Node::id));
+        return sorted;
     }
 
     /// Writes all times back to the nodes.

@@ -8,7 +8,6 @@ import hearsay.gossip.model.NodeFlags;
 import hearsay.gossip.model.NodeId;
 import hearsay.gossip.model.Role;
 import hearsay.gossip.model.SlotSet;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +54,10 @@ public final class Node {
     private long configEpoch;
     SlotSet slots = SlotSet.EMPTY;
     @Nullable Node master;
-    final List<Node> replicas = new ArrayList<>(0);
+
+    /// Replaced when it changes: of the millions of nodes in a large world none has more than a
+    /// few.
+    List<Node> replicas = List.of();
 
     /// Replication offset as it last told us.
     private long offset;

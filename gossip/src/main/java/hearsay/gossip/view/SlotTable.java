@@ -17,7 +17,8 @@ public final class SlotTable {
     /// an answer, but I do not tell others.
     private SlotSet notClaimed = SlotSet.EMPTY;
 
-    private SlotSet changed = SlotSet.EMPTY;
+    /// Null while none has changed hands.
+    private SlotSet.@Nullable Builder changed;
 
     public @Nullable Node owner(int slot) {
         return owners[slot];
@@ -42,7 +43,12 @@ public final class SlotTable {
         for (int s = slots.next(0); s >= 0; s = slots.next(s + 1)) owners[s] = owner;
         if (owner.slots.isEmpty() && mastersHaveReplicas) owner.setMigrateTo(true);
         owner.setSlots(owner.slots.union(slots));
-        changed = changed.union(slots);
+        noteChanged(slots);
+    }
+
+    private void noteChanged(SlotSet slots) {
+        if (changed == null) changed = new SlotSet.Builder();
+        changed.addAll(slots);
     }
 
     /// Takes slots from their owners.
@@ -59,7 +65,7 @@ public final class SlotTable {
         }
         if (losers.isEmpty()) return;
         for (Node loser : losers) {
-            changed = changed.union(loser.slots.intersection(slots));
+            noteChanged(loser.slots.intersection(slots));
             loser.setSlots(loser.slots.minus(slots));
         }
         notClaimed = notClaimed.minus(slots);
@@ -75,8 +81,9 @@ public final class SlotTable {
 
     /// The slots that changed hands since the last call.
     public SlotSet drainChanged() {
-        var drained = changed;
-        changed = SlotSet.EMPTY;
+        if (changed == null) return SlotSet.EMPTY;
+        var drained = changed.build();
+        changed = null;
         return drained;
     }
 }

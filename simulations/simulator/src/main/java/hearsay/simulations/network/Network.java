@@ -45,6 +45,7 @@ public final class Network {
     private final Map<Latency, Sampler> samplers = new LinkedHashMap<>();
     private PathConditions conditions = PathConditions.QUIET;
     private long machineBandwidth;
+    private boolean areAllWaysShort = true;
 
     public Network(Agenda agenda, RandomGenerator chance) {
         this.agenda = agenda;
@@ -61,7 +62,7 @@ public final class Network {
         var kernel = new Kernel(place, agenda, deliveries, this::kernel);
         kernels.set(place.number(), kernel);
         place.plugged();
-        return new Station(kernel, nat, to -> path(place, place(to)));
+        return new Station(kernel, nat, new WaysFrom(place));
     }
 
     /// That of the process which is plugged in there, null if there is none.
@@ -243,6 +244,11 @@ public final class Network {
     private void straighten() {
         deliveries.disturbed();
         deliveries.opened();
+        areAllWaysShort =
+                lasting.isEmpty()
+                        && rules.isEmpty()
+                        && conditions.isPlain()
+                        && sampler(conditions.latency()).isShort();
         for (var place : numbered) place.paths().forEach(this::straighten);
     }
 
@@ -290,6 +296,34 @@ public final class Network {
         if (path != null) return path;
         if (from != to) connect(to, from);
         return connect(from, to);
+    }
+
+    private final class WaysFrom implements Ways {
+
+        private final Place here;
+
+        WaysFrom(Place here) {
+            this.here = here;
+        }
+
+        @Override
+        public Place place(String host) {
+            boolean isHere = host.equals("localhost") || host.startsWith("127.");
+            return isHere ? here : Network.this.place(host);
+        }
+
+        @Override
+        public Path to(Place there) {
+            return path(here, there);
+        }
+
+        /// Two thousand machines have four million ways, which are not made just to be asked.
+        @Override
+        public boolean areShort(Place there) {
+            if (areAllWaysShort && there != here) return true;
+            var way = to(there);
+            return way.isShort() && way.back().isShort();
+        }
     }
 
     private Path connect(Place from, Place to) {

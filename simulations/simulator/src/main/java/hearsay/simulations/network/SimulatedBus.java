@@ -4,7 +4,6 @@ import hearsay.gossip.bus.BusMessage;
 import hearsay.gossip.model.Address;
 import hearsay.node.bus.Bus;
 import hearsay.node.bus.BusListener;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The bus port over the simulated network: each link is a connection that carries messages.
@@ -15,14 +14,13 @@ final class SimulatedBus implements Bus, Kernel.Door, LinkOwner {
 
     private final Kernel kernel;
     private final Nat nat;
-    private final Function<String, Path> ways;
+    private final Ways ways;
     private final BusListener listener;
     private final LinkTable<BusSocket> links = new LinkTable<>();
     private final UnusedLinks unused = new UnusedLinks();
     private long lastInbound;
 
-    /// @param ways the way from here to a machine, by its IP
-    SimulatedBus(Kernel kernel, Nat nat, Function<String, Path> ways, BusListener listener) {
+    SimulatedBus(Kernel kernel, Nat nat, Ways ways, BusListener listener) {
         this.kernel = kernel;
         this.nat = nat;
         this.ways = ways;
@@ -42,7 +40,8 @@ final class SimulatedBus implements Bus, Kernel.Door, LinkOwner {
 
     private BusSocket dial(long linkId, Address peer) {
         var target = nat.target(peer.ip(), peer.busPort());
-        var socket = new BusSocket(this, kernel, ways.apply(target.ip()), linkId, target.port());
+        var way = ways.to(ways.place(target.ip()));
+        var socket = new BusSocket(this, kernel, way, linkId, target.port());
         links.add(socket);
         return socket;
     }
@@ -64,10 +63,10 @@ final class SimulatedBus implements Bus, Kernel.Door, LinkOwner {
     /// they have something to say.
     private boolean isOpenAnyway(long linkId, Address peer) {
         if (kernel.deliveries().hasAnyEnded() || !UnusedLinks.takes(linkId)) return false;
-        var way = ways.apply(nat.target(peer.ip(), peer.busPort()).ip());
-        if (!way.isShort() || way.to().isDark() || !way.back().isShort()) return false;
-        if (unused.to(way.to()) != 0 || !listener.assumed(linkId)) return false;
-        unused.add(linkId, way);
+        var there = ways.place(nat.target(peer.ip(), peer.busPort()).ip());
+        if (there.isDark() || !ways.areShort(there)) return false;
+        if (unused.to(there) != 0 || !listener.assumed(linkId)) return false;
+        unused.add(linkId, there);
         return true;
     }
 
@@ -78,10 +77,10 @@ final class SimulatedBus implements Bus, Kernel.Door, LinkOwner {
     }
 
     private @Nullable BusSocket use(long linkId) {
-        var way = unused.take(linkId);
-        var other = way == null ? null : busOf(way.to());
-        if (way == null || other == null) return null;
-        var socket = new BusSocket(this, kernel, way, linkId, 0);
+        var there = unused.take(linkId);
+        var other = there == null ? null : busOf(there);
+        if (there == null || other == null) return null;
+        var socket = new BusSocket(this, kernel, ways.to(there), linkId, 0);
         links.add(socket);
         boolean mayBeBrief = isAtEase() && !kernel.deliveries().arePacketsWeighed();
         if (!mayBeBrief || !socket.greet(other)) socket.openFor(other);
@@ -96,22 +95,21 @@ final class SimulatedBus implements Bus, Kernel.Door, LinkOwner {
 
     @Override
     public void useLinks(NetworkRoute route) {
-        for (long id : unused.all(way -> isOn(route, way))) {
-            var way = unused.take(id);
-            if (way != null) open(id, way);
+        for (long id : unused.all(there -> isOn(route, there))) {
+            var there = unused.take(id);
+            if (there != null) open(id, there);
         }
     }
 
-    private static boolean isOn(NetworkRoute route, Path way) {
-        String here = way.from().ip();
-        String there = way.to().ip();
-        return route.leads(here, there) || route.leads(there, here);
+    private boolean isOn(NetworkRoute route, Place there) {
+        String here = kernel.place().ip();
+        return route.leads(here, there.ip()) || route.leads(there.ip(), here);
     }
 
-    private void open(long linkId, Path way) {
-        var other = busOf(way.to());
+    private void open(long linkId, Place there) {
+        var other = busOf(there);
         if (other == null) return;
-        var socket = new BusSocket(this, kernel, way, linkId, 0);
+        var socket = new BusSocket(this, kernel, ways.to(there), linkId, 0);
         links.add(socket);
         socket.openFor(other);
     }
@@ -120,14 +118,13 @@ final class SimulatedBus implements Bus, Kernel.Door, LinkOwner {
     public void ends(Place there, boolean abruptly) {
         if (there == kernel.place()) kernel.deliveries().linkOwners().remove(this);
         long linkId = unused.to(there);
-        var way = linkId == 0 ? null : unused.take(linkId);
-        if (way == null) return;
-        if (abruptly) open(linkId, way);
-        else
-            kernel.agenda()
-                    .after(
-                            way.back().shortestNanos(),
-                            () -> kernel.tell(() -> listener.closed(linkId)));
+        if (unused.take(linkId) == null) return;
+        if (abruptly) {
+            open(linkId, there);
+            return;
+        }
+        long nanos = ways.to(there).back().shortestNanos();
+        kernel.agenda().after(nanos, () -> kernel.tell(() -> listener.closed(linkId)));
     }
 
     /// A machine without power refuses nothing: there one waits in vain.
@@ -137,9 +134,9 @@ final class SimulatedBus implements Bus, Kernel.Door, LinkOwner {
         if (!deliveries.areExchangesDirect() || !deliveries.hasAnyEnded()) return false;
         if (peer.ip().isEmpty()) return false;
         var target = nat.target(peer.ip(), peer.busPort());
-        var way = ways.apply(target.ip());
-        if (!way.isShort() || way.to().isDark() || !way.back().isShort()) return false;
-        return kernel.door(way.to(), target.port()) == null;
+        var there = ways.place(target.ip());
+        if (there.isDark() || !ways.areShort(there)) return false;
+        return kernel.door(there, target.port()) == null;
     }
 
     @Override

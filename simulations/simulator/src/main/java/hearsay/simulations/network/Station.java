@@ -5,7 +5,6 @@ import hearsay.node.bus.Bus;
 import hearsay.node.bus.BusListener;
 import hearsay.node.link.LinkListener;
 import hearsay.node.link.Links;
-import java.util.function.Function;
 
 /// One process's life on the network: its ports to the world, and what may happen to it. What is
 /// below them is its [Kernel].
@@ -13,10 +12,9 @@ public final class Station {
 
     private final Kernel kernel;
     private final Nat nat;
-    private final Function<String, Path> ways;
+    private final Ways ways;
 
-    /// @param ways the way from here to a machine, by its IP
-    Station(Kernel kernel, Nat nat, Function<String, Path> ways) {
+    Station(Kernel kernel, Nat nat, Ways ways) {
         this.kernel = kernel;
         this.nat = nat;
         this.ways = ways;
@@ -33,14 +31,10 @@ public final class Station {
             var target = nat.target(host, port);
             var dialled = new Stream.Dialled(host + ":" + port, target.port());
             int localPort = kernel.place().nextPort();
-            var socket = new Stream(kernel, way(target.ip()), dialled, localPort, listener);
+            var way = ways.to(ways.place(target.ip()));
+            var socket = new Stream(kernel, way, dialled, localPort, listener);
             kernel.say(() -> socket.knock(timeoutMillis * 1_000_000));
         };
-    }
-
-    private Path way(String host) {
-        boolean here = host.equals("localhost") || host.startsWith("127.");
-        return ways.apply(here ? ip() : host);
     }
 
     /// Takes streams on a port: each is `opened` at the listener.
@@ -59,7 +53,7 @@ public final class Station {
     ///
     /// @param listening whose `busPort` takes links from now on
     public Bus bus(Address listening, BusListener listener) {
-        var bus = new SimulatedBus(kernel, nat, this::way, listener);
+        var bus = new SimulatedBus(kernel, nat, ways, listener);
         kernel.open(listening.busPort(), bus);
         return bus;
     }

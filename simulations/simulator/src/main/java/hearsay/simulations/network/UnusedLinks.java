@@ -12,8 +12,8 @@ final class UnusedLinks {
     /// Links with greater numbers are made as usual: they are not those of the start.
     private static final int MOST = 1 << 16;
 
-    /// By number.
-    private @Nullable Path[] ways = new @Nullable Path[16];
+    /// By number, the machine at the other end.
+    private @Nullable Place[] ends = new @Nullable Place[16];
 
     /// By the number of the machine at the other end; 0 for none.
     private int[] numbers = new int[16];
@@ -22,23 +22,23 @@ final class UnusedLinks {
         return id > 0 && id < MOST;
     }
 
-    void add(long id, Path way) {
+    void add(long id, Place there) {
         int number = (int) id;
-        int place = way.to().number();
-        if (number >= ways.length) ways = Arrays.copyOf(ways, 2 * number);
+        int place = there.number();
+        if (number >= ends.length) ends = Arrays.copyOf(ends, 2 * number);
         if (place >= numbers.length) numbers = Arrays.copyOf(numbers, 2 * place);
-        ways[number] = way;
+        ends[number] = there;
         numbers[place] = number;
     }
 
     /// Removes a link; null if it is not here.
-    @Nullable Path take(long id) {
-        if (id <= 0 || id >= ways.length) return null;
-        var way = ways[(int) id];
-        if (way == null) return null;
-        ways[(int) id] = null;
-        if (numbers[way.to().number()] == id) numbers[way.to().number()] = 0;
-        return way;
+    @Nullable Place take(long id) {
+        if (id <= 0 || id >= ends.length) return null;
+        var there = ends[(int) id];
+        if (there == null) return null;
+        ends[(int) id] = null;
+        if (numbers[there.number()] == id) numbers[there.number()] = 0;
+        return there;
     }
 
     /// The number of the link to that machine, 0 for none.
@@ -46,13 +46,13 @@ final class UnusedLinks {
         return there.number() < numbers.length ? numbers[there.number()] : 0;
     }
 
-    /// The numbers of those that lead such a way.
-    long[] all(Predicate<Path> which) {
-        var found = new long[ways.length];
+    /// The numbers of those that lead to such a machine.
+    long[] all(Predicate<Place> which) {
+        var found = new long[ends.length];
         int count = 0;
-        for (int id = 1; id < ways.length; id++) {
-            var way = ways[id];
-            if (way != null && which.test(way)) found[count++] = id;
+        for (int id = 1; id < ends.length; id++) {
+            var there = ends[id];
+            if (there != null && which.test(there)) found[count++] = id;
         }
         return Arrays.copyOf(found, count);
     }

@@ -22,7 +22,6 @@ import hearsay.simulations.network.Network;
 import hearsay.simulations.network.Station;
 import hearsay.simulations.runtime.Simulation;
 import java.io.IOException;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -31,6 +30,13 @@ import org.jspecify.annotations.Nullable;
 /// A Redis process from its start to its end: the real actor between virtual ports. When it is
 /// over, nothing that it had begun goes on.
 final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
+
+    /// How a process finds what its node knew of the cluster.
+    interface Recall {
+
+        /// @return null at its first start
+        @Nullable NodesConf from(AtomicFile nodesConf) throws NodesConf.Corrupt, IOException;
+    }
 
     private final Host host;
     private final Simulation simulation;
@@ -50,7 +56,6 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
     ///
     /// @param directives redis.conf of a member of a cluster; null for a server that has it on its
     ///   disk
-    /// @param lines of nodes.conf that were read before
     SimulatedNode(
             Host host,
             Simulation simulation,
@@ -58,15 +63,14 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
             Conduct conduct,
             RandomGenerator chance,
             @Nullable String directives,
-            Map<String, NodesConf.Entry> lines)
+            Recall recall)
             throws NodesConf.Corrupt, IOException {
         this.host = host;
         this.simulation = simulation;
         this.network = network;
         disk = host.disk().process();
         var nodesConf = new AtomicFile(disk, Host.NODES_CONF);
-        var conf = ConfigWriter.load(nodesConf);
-        var parsed = conf.isEmpty() ? null : NodesConf.parse(conf, lines);
+        var parsed = recall.from(nodesConf);
         // It is written when the process ends: see [#keepsNodesConf].
         if (keepsNodesConf()) host.lose("nodes.conf");
         station = network.plug(host.ip());

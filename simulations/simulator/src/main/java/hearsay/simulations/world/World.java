@@ -5,12 +5,15 @@ import hearsay.gossip.model.Address;
 import hearsay.gossip.model.NodeId;
 import hearsay.gossip.topology.Blueprint;
 import hearsay.gossip.topology.Plan;
+import hearsay.node.disk.AtomicFile;
+import hearsay.node.durable.ConfigWriter;
 import hearsay.sentinel.model.Milestone;
 import hearsay.simulations.diary.Achieved;
 import hearsay.simulations.diary.Diary;
 import hearsay.simulations.network.Network;
 import hearsay.simulations.runtime.Agenda;
 import hearsay.simulations.runtime.Simulation;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -21,6 +24,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /// A whole cluster in one thread, made from a plan and a seed: every node the real actor,
 /// everything around it virtual. The same plan and the same seed make the same history, to the
@@ -54,11 +58,15 @@ public final class World implements AutoCloseable {
     private final Map<Integer, Host> sentinels = new LinkedHashMap<>();
     private final Map<Integer, ClientProcess> workers = new TreeMap<>();
     private final SortedMap<Integer, Location> locations;
+    private final Map<Integer, Address> addresses = new HashMap<>(); // never walked
     private final List<Reached> reached = new ArrayList<>();
     private final String directives;
 
     /// Of the first nodes.conf of all nodes, which say nearly the same.
     private final Map<String, NodesConf.Entry> lines = new HashMap<>(); // never walked
+
+    /// The nodes.conf of a large world's first processes: as text they would be millions of lines.
+    private @Nullable Blueprint unwritten;
 
     public World(WorldPlan plan, long seed) {
         this(plan, seed, Conduct.USUAL);
@@ -82,6 +90,7 @@ public final class World implements AutoCloseable {
         surroundings.place(network, locationsByIp());
         start(simulation.nextChance());
         lines.clear();
+        unwritten = null;
     }
 
     private Map<String, Location> locationsByIp() {
@@ -99,11 +108,12 @@ public final class World implements AutoCloseable {
         var blueprint =
                 new Blueprint(
                         shape,
-                        seat -> surroundings.announced(addressOf(seat.port())),
+                        seat -> surroundings.announced(address(seat.port())),
                         simulation.nextChance());
         for (var seat : shape.seats()) {
             var host = addHost(seat.port(), false);
-            host.remember(Host.NODES_CONF, blueprint.of(seat.port()).text());
+            if (network.areExchangesDirect()) unwritten = blueprint;
+            else host.remember(Host.NODES_CONF, blueprint.of(seat.port()).text());
             diary.names().put(new NodeId(blueprint.idOf(seat.port())), host.name());
             setClock(host.clock(), simulation.nextChance());
         }
@@ -168,7 +178,7 @@ public final class World implements AutoCloseable {
         var chance = simulation.nextChance();
         var host =
                 new Host(
-                        addressOf(port),
+                        address(port),
                         agenda(),
                         simulation.nextChance(),
                         diary,
@@ -192,7 +202,15 @@ public final class World implements AutoCloseable {
                         conduct,
                         chance,
                         isCluster() ? directives(host) : null,
-                        host.lives() == 1 ? lines : new HashMap<>());
+                        file -> nodesConf(host, file));
+    }
+
+    private @Nullable NodesConf nodesConf(Host host, AtomicFile file)
+            throws NodesConf.Corrupt, IOException {
+        if (unwritten != null) return unwritten.of(host.port());
+        String text = ConfigWriter.load(file);
+        if (text.isEmpty()) return null;
+        return NodesConf.parse(text, host.lives() == 1 ? lines : new HashMap<>());
     }
 
     private Host.Start sentinel(RandomGenerator chance) {
@@ -245,6 +263,11 @@ public final class World implements AutoCloseable {
     private boolean runs(Host host) {
         var found = plan.found();
         return found.isEmpty() || found.get(host.port() - plan.firstPort()).runs();
+    }
+
+    /// One object for all views, in which addresses are compared by their identity first.
+    private Address address(int port) {
+        return addresses.computeIfAbsent(port, World::addressOf);
     }
 
     private static Address addressOf(int number) {
