@@ -108,6 +108,7 @@ final class RecoveryCommand implements Callable<Integer> {
         var points = new TreeMap<Integer, Point>();
         var runs = new ArrayList<Callable<Recovery>>();
         var timeout = Duration.ofMillis(nodeTimeoutMillis);
+        int worlds = Math.min(worlds(), Runtime.getRuntime().availableProcessors());
         for (double share : shares) {
             var point = new Point(share, dead(share), new ArrayList<>());
             if (points.putIfAbsent(point.dead, point) != null) continue;
@@ -115,13 +116,12 @@ final class RecoveryCommand implements Callable<Integer> {
                 var recovery = new Recovery(masters, point.dead, version, timeout, seed);
                 point.byVersion.add(recovery);
                 var name = "%s, %s of %s masters: ".formatted(version.word(), point.dead, masters);
-                runs.add(() -> run(recovery, name, out));
+                runs.add(() -> run(recovery, name, worlds == 1, out));
             }
         }
         // A logger that several threads ask for first complains that it is not ready yet.
         LoggerFactory.getILoggerFactory();
-        var unused =
-                Together.run(Math.min(worlds(), Runtime.getRuntime().availableProcessors()), runs);
+        var unused = Together.run(worlds, runs);
         out.println();
         out.print(table(speaking, points.values()));
         out.flush();
@@ -129,7 +129,10 @@ final class RecoveryCommand implements Callable<Integer> {
         return 0;
     }
 
-    private static Recovery run(Recovery recovery, String name, PrintWriter out) {
+    /// @param isAlone whether no other world runs meanwhile
+    private static Recovery run(Recovery recovery, String name, boolean isAlone, PrintWriter out) {
+        // To collect the last world costs nothing now, and seconds once this one has been built.
+        if (isAlone) System.gc();
         recovery.run(text -> {
             out.println(name + text);
             out.flush();
