@@ -31,6 +31,7 @@ final class Minority extends Check {
     private static final long SLACK_NANOS = 1_000_000_000;
     private static final long JUMP_NANOS = 50_000_000;
     private static final long MOVES = Long.MAX_VALUE;
+    private static final int FEWEST = 4;
     private static final int FEW = 16;
 
     private final List<? extends Sight> nodes;
@@ -205,7 +206,11 @@ final class Minority extends Check {
     /// In a large cluster a master never hears from most others itself: then a few of those that it
     /// hears, and what they hear, tell enough.
     private boolean reachesMajority(int i, long nanos) {
-        var near = near(i, nanos, FEW);
+        return reachesMajority(i, nanos, FEWEST) || reachesMajority(i, nanos, FEW);
+    }
+
+    private boolean reachesMajority(int i, long nanos, int asked) {
+        var near = near(i, nanos, asked);
         int reached = 0;
         for (int s = 0; s < senders.size(); s++) if (votes[s] && near[hostOf[s]]) reached++;
         return reached > voters / 2;
