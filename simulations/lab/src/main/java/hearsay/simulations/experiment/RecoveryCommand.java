@@ -32,7 +32,6 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "recovery",
         sortOptions = false,
-        mixinStandardHelpOptions = true,
         header = "Kills many masters at once in virtual time, and measures the recovery.",
         description = {
             "For each share a cluster is formed, so many of its masters are killed at one moment, and the time is"
@@ -97,6 +96,14 @@ final class RecoveryCommand implements Callable<Integer> {
             defaultValue = "1",
             description = "Decides which masters die, and all else (default: ${DEFAULT-VALUE}).")
     private long seed;
+
+    /// picocli leaves out its standard options where a command has a `--version` of its own.
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "Show this help message and exit.")
+    @SuppressWarnings("UnusedVariable") // picocli acts on it
+    private boolean helps;
 
     @Mixin private ReportOption page = new ReportOption();
 

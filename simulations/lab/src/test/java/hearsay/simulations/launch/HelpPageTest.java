@@ -49,4 +49,13 @@ class HelpPageTest {
                         .takeWhile(line -> !line.isEmpty());
         assertThat(list).hasSameSizeAs(experiment.getSubcommands().keySet());
     }
+
+    @Test
+    void each_experiment_has_the_option_help_though_it_has_a_version_of_its_own() {
+        var experiment =
+                Objects.requireNonNull(Launcher.commandLine().getSubcommands().get("experiment"));
+        assertThat(experiment.getSubcommands().values())
+                .isNotEmpty()
+                .allSatisfy(each -> assertThat(each.getUsageMessage()).contains("--help"));
+    }
 }
