@@ -97,13 +97,7 @@ final class RecoveryCommand implements Callable<Integer> {
             description = "Decides which masters die, and all else (default: ${DEFAULT-VALUE}).")
     private long seed;
 
-    /// picocli leaves out its standard options where a command has a `--version` of its own.
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            description = "Show this help message and exit.")
-    @SuppressWarnings("UnusedVariable") // picocli acts on it
-    private boolean helps;
+    @Mixin HelpOption help = new HelpOption();
 
     @Mixin private ReportOption page = new ReportOption();
 

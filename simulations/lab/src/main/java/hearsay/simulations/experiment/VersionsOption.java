@@ -4,6 +4,7 @@ import hearsay.node.version.ServerVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -24,12 +25,7 @@ final class VersionsOption {
                             + " redis-7.2,valkey-9.0.")
     private Optional<String> versions = Optional.empty();
 
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            description = "Show this help message and exit.")
-    @SuppressWarnings("UnusedVariable") // picocli acts on it
-    private boolean helps;
+    @Mixin HelpOption help = new HelpOption();
 
     @Option(names = "-V", versionHelp = true, description = "Print version information and exit.")
     @SuppressWarnings("UnusedVariable")
