@@ -5,6 +5,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.ServerChannel;
+import io.netty.channel.SingleThreadEventLoop;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollEventLoopGroup;
 import io.netty.channel.epoll.EpollServerSocketChannel;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -83,11 +85,26 @@ public final class Loops {
         return new NioEventLoopGroup(1, threads);
     }
 
-    /// Ends the loop once its work is done.
+    /// Ends the loop and all its connections, once its work is done.
     public static void close(String name) {
         GUARDIANS.remove(name);
-        var loop = LOOPS.remove(name);
-        if (loop != null) loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        var group = LOOPS.remove(name);
+        if (group == null) return;
+        try {
+            group.execute(() -> end(group));
+        } catch (RejectedExecutionException over) {
+            // Its thread has ended already.
+        }
+    }
+
+    /// Netty 4.2 leaves the channels open if a loop is told to end while it runs tasks.
+    private static void end(EventLoopGroup group) {
+        group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        var channels = new ArrayList<Channel>();
+        var loop = (SingleThreadEventLoop) group.next();
+        loop.registeredChannelsIterator().forEachRemaining(channels::add);
+        // Past the pipeline, where TLS would wait for a timer that no longer runs.
+        for (var channel : channels) channel.unsafe().close(channel.voidPromise());
     }
 
     /// The same for several, and waits until their threads are no more.
