@@ -140,16 +140,20 @@ public final class HeapSize {
     ///
     /// @throws StartFailure if it is no size, or more than this machine has
     public static List<String> given(String size) throws StartFailure {
-        long bytes = bytes(size);
-        if (bytes < 2 * MEGABYTE)
+        if (!isSize(size))
             throw new StartFailure(
                     "'%s' is no size for a heap: write --heap 512m, or --heap 4g.".formatted(size));
         long machine = machineMemory();
-        if (bytes > machine)
+        if (bytes(size) > machine)
             throw new StartFailure(
                     "A heap of %s is more than this machine has: choose --heap %s or less."
                             .formatted(size, megabytes(machine / 4 * 3)));
         return options(size);
+    }
+
+    /// Whether a JVM would start with a heap of that size.
+    public static boolean isSize(String size) {
+        return bytes(size) >= 2 * MEGABYTE;
     }
 
     /// 0 for what is no size.

@@ -1,6 +1,7 @@
 package hearsay.simulations.measure;
 
 import hearsay.node.host.HeapSize;
+import hearsay.simulations.console.Refusal;
 import hearsay.simulations.console.Table;
 import hearsay.simulations.program.NodeKind;
 import java.io.PrintWriter;
@@ -103,6 +104,11 @@ public final class MeasureCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var out = spec.commandLine().getOut();
+        if (!heap.equals(GROWS) && !HeapSize.isSize(heap)) {
+            throw new Refusal(
+                    "'%s' is no size for a heap: write --heap 512m, --heap 4g, or --heap %s."
+                            .formatted(heap, GROWS));
+        }
         for (var what : wanted.isEmpty() ? List.of(Subjects.values()) : wanted) {
             switch (what) {
                 case MEMORY -> show(out, "Memory", new MemoryTable(percent));

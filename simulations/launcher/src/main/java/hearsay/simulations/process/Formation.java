@@ -230,7 +230,7 @@ public final class Formation implements AutoCloseable {
             if (nanoTime.getAsLong() > deadline) {
                 var folderOf = new NodeFolder(left.getLast().folder(folder));
                 throw new Refusal(
-                        "Timed out: %s. Its log, %s, ends with:\n\n%s"
+                        "Timed out: %s. On a busy machine, give it more seconds with --timeout. Its log, %s, ends with:\n\n%s"
                                 .formatted(last, folderOf.log(), folderOf.endOfLog(0)));
             }
             Thread.sleep(POLL_MILLIS);
