@@ -21,8 +21,14 @@ import java.util.concurrent.TimeUnit;
 /// The disk of this machine.
 public final class FileDisk implements Disk {
 
+    /// A disk that hangs must not keep a process from ending.
+    private static final long SECONDS_TO_FINISH = 2;
+
     /// Waits for the disk in place of a node; it is gone when there is nothing to wait for.
     private final ThreadPoolExecutor waiting = waiting();
+
+    /// Behind the sync of a large file others would wait for long.
+    private final ThreadPoolExecutor waitingApart = waiting();
 
     private final BackgroundIo background = new Background();
 
@@ -72,13 +78,21 @@ public final class FileDisk implements Disk {
         return background;
     }
 
+    /// Waits for the work in the background, and takes no more. In a JVM that lives on, a late
+    /// write would replace the file of the next node in that folder.
+    public void finish() {
+        var threads = List.of(waiting, waitingApart);
+        threads.forEach(ThreadPoolExecutor::shutdown);
+        try {
+            for (var thread : threads) thread.awaitTermination(SECONDS_TO_FINISH, TimeUnit.SECONDS);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     private final class Background implements BackgroundIo {
 
         private final BackgroundIo thread = BackgroundIo.on(waiting);
-
-        /// Behind the sync of a large file others would wait for long.
-        private final ThreadPoolExecutor waitingApart = waiting();
-
         private final BackgroundIo apart = BackgroundIo.on(waitingApart);
         private final BackgroundIo urgent = new UrgentIo(waitingApart, System::nanoTime);
 
@@ -115,7 +129,8 @@ public final class FileDisk implements Disk {
                             var made = new Thread(task, "disk");
                             made.setDaemon(true);
                             return made;
-                        });
+                        },
+                        new ThreadPoolExecutor.DiscardPolicy());
         thread.allowCoreThreadTimeOut(true);
         return thread;
     }

@@ -68,13 +68,9 @@ public final class ConfigWriter extends AbstractBehavior<ConfigWriter.Command> {
     }
 
     /// @param file nodes.conf of one node on a disk of this machine, to be held by [NodesLock] all
-    ///   the while; threads of the dispatcher `hearsay.disk-dispatcher` wait for it
+    ///   the while; that disk's background waits for it
     public static Behavior<Command> of(AtomicFile file) {
-        return Behaviors.setup(context -> {
-            var threads = DispatcherSelector.fromConfig("hearsay.disk-dispatcher");
-            var executor = context.getSystem().dispatchers().lookup(threads);
-            return new ConfigWriter(context, file, BackgroundIo.on(executor));
-        });
+        return of(file, file.disk().background());
     }
 
     /// @param io waits for the disk

@@ -52,6 +52,11 @@ public final class HostedNode implements NodeActor.Owner {
     private final @Nullable NodesLock lock;
     private final @Nullable NodesConf nodesConf;
     private final HostedProcess process;
+    private final FileDisk dataDisk = new FileDisk();
+
+    /// With threads of its own: a vote must not wait behind the sync of a snapshot.
+    private final FileDisk nodesConfDisk = new FileDisk();
+
     private final Partition partition = new Partition();
     private final CompletableFuture<LinkListener> ready = new CompletableFuture<>();
     private final CompletableFuture<Void> loaded = new CompletableFuture<>();
@@ -184,7 +189,7 @@ public final class HostedNode implements NodeActor.Owner {
                         migrations,
                         log,
                         new ThisMachine(Loops.multiplexing(), neighbours),
-                        new FileDisk());
+                        dataDisk);
         settings.whenChanged(List.of("loglevel"), now -> log.configure(now.server().loglevel()));
         // A node whose port is taken must not touch the files of the one that has it.
         process.bind(tcp);
@@ -225,7 +230,7 @@ public final class HostedNode implements NodeActor.Owner {
         var settings = config.settings();
         if (!settings.cluster().enabled()) return null;
         var address = MemberSettings.listening(settings);
-        var file = new AtomicFile(new FileDisk(), nodesFile(settings).toString());
+        var file = new AtomicFile(nodesConfDisk, nodesFile(settings).toString());
         if (!settings.cluster().overAkka()) {
             // As a redis-server it hears from others what its address is.
             return new NodeActor.Clustered(
@@ -346,6 +351,8 @@ public final class HostedNode implements NodeActor.Owner {
     /// The actor is no more: gives back its loop and its files.
     void release() {
         process.release();
+        dataDisk.finish();
+        nodesConfDisk.finish();
         try {
             if (lock != null) lock.close();
         } catch (IOException failed) {

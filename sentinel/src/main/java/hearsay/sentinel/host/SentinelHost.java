@@ -51,6 +51,7 @@ public final class SentinelHost implements SentinelOwner {
     private final String name;
     private final HostedProcess process;
     private final CompletableFuture<LinkListener> ready = new CompletableFuture<>();
+    private final FileDisk disk = new FileDisk();
     private final Jvm jvm;
     private @Nullable ActorRef<SentinelActor.Message> actor;
 
@@ -126,7 +127,6 @@ public final class SentinelHost implements SentinelOwner {
         var links = new PartitionedLinks(tcp, partition::isCut, Loops.named(name).next());
         partition.whenChanged(links::settle);
         partition.obey(config.settings());
-        var disk = new FileDisk();
         var file = new AtomicFile(disk, conf, true);
         var ports =
                 new Environment(
@@ -205,6 +205,7 @@ public final class SentinelHost implements SentinelOwner {
             log.warning("The Sentinel did not end cleanly: " + late);
         }
         process.release();
+        disk.finish();
         log.close();
     }
 }
