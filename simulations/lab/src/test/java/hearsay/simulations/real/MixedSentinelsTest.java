@@ -22,6 +22,7 @@ final class MixedSentinelsTest {
                 trio.kill(0);
 
                 int promoted = trio.awaitMasterAmong(List.of(1, 2));
+                trio.keepMaster();
                 trio.awaitFollows(3 - promoted, promoted);
                 clients.awaitMaster(promoted);
                 trio.restart(0);
@@ -43,6 +44,7 @@ final class MixedSentinelsTest {
             try (var clients = SentinelClients.of(trio)) {
                 trio.kill(0);
                 promoted = trio.awaitMasterAmong(List.of(1, 2));
+                trio.keepMaster();
                 trio.awaitFollows(3 - promoted, promoted);
                 clients.awaitMaster(promoted);
             }

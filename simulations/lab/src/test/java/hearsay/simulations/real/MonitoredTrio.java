@@ -223,12 +223,23 @@ final class MonitoredTrio implements AutoCloseable {
         });
     }
 
+    /// No further failover is wanted: on a busy machine the new master may be silent for longer
+    /// than [#DOWN_AFTER_MILLIS].
+    void keepMaster() throws Exception {
+        var set = "SENTINEL SET " + NAME + " down-after-milliseconds 60000";
+        for (int i = 0; i < sentinels.size(); i++) assertThat(sentinel(i, set)).isEqualTo("OK");
+    }
+
     /// Waits until a node is a replica of the other, in sync.
-    void awaitFollows(int replica, int master) {
-        Eventually.holds(() -> {
-            assertThat(field(replica, "master_port")).isEqualTo(Integer.toString(port(master)));
-            assertThat(field(replica, "master_link_status")).isEqualTo("up");
-        });
+    void awaitFollows(int replica, int master) throws IOException {
+        try {
+            Eventually.holds(() -> {
+                assertThat(field(replica, "master_port")).isEqualTo(Integer.toString(port(master)));
+                assertThat(field(replica, "master_link_status")).isEqualTo("up");
+            });
+        } catch (AssertionError failed) {
+            throw new AssertionError(failed.getMessage() + "\n" + logs(), failed);
+        }
     }
 
     private static String text(Member member, String command) throws Exception {

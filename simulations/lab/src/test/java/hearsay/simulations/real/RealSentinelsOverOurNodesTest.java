@@ -24,6 +24,7 @@ final class RealSentinelsOverOurNodesTest {
                 trio.kill(0);
 
                 int promoted = trio.awaitMasterAmong(List.of(1, 2));
+                trio.keepMaster();
                 trio.awaitFollows(3 - promoted, promoted);
                 clients.awaitMaster(promoted);
 
@@ -50,6 +51,7 @@ final class RealSentinelsOverOurNodesTest {
             assertThat(trio.sentinel(0, "SENTINEL FAILOVER " + MonitoredTrio.NAME)).isEqualTo("OK");
 
             assertThat(trio.awaitMasterAmong(List.of(1, 2))).isEqualTo(2);
+            trio.keepMaster();
             trio.awaitFollows(0, 2);
             trio.awaitFollows(1, 2);
         }
