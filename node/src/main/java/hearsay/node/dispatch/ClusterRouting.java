@@ -49,13 +49,14 @@ final class ClusterRouting implements Routing {
         return error(member.route(slot, access, session.isReadOnly()), tls);
     }
 
-    /// EXEC is no command about channels, whatever was queued: Redis looks for them as for keys
-    /// where a slot is on its way, and a replica sends its client on unless it said READONLY.
+    /// Routes EXEC by the queued commands. A transaction with a shard channel and no write is
+    /// routed like SPUBLISH, so a replica serves it without READONLY.
     private @Nullable String redirectTransaction(Session session, Command exec) {
         var transaction = session.transaction();
         if (transaction == null) return null;
         int slot = NONE;
         boolean writes = false;
+        boolean hasChannels = false;
         boolean tls = session.link().isEncrypted();
         for (var request : transaction.queue()) {
             var command = table.lookup(request);
@@ -64,14 +65,16 @@ final class ClusterRouting implements Routing {
             slot = slotOf(command, request, before);
             if (slot == SEVERAL) return error(severalSlots(before, command, request), tls);
             writes |= accessOf(command) == Access.WRITE;
+            hasChannels |= command.is(Flag.PUBSUB) && slotOf(command, request, NONE) != NONE;
         }
         if (slot == NONE) return null;
-        var access = writes ? Access.EXECUTE_WRITES : Access.READ;
+        var access =
+                writes ? Access.EXECUTE_WRITES : hasChannels ? Access.PUBSUB_SHARD : Access.READ;
         if (member.hasOpenSlots() && member.isOpen(slot)) {
             var keys = new KeysOfRequest(keyspace);
             for (var request : transaction.queue()) {
                 var queued = table.lookup(request);
-                if (queued != null) keys.add(queued, request);
+                if (queued != null && !queued.is(Flag.PUBSUB)) keys.add(queued, request);
             }
             boolean asking = session.isAsking();
             return error(

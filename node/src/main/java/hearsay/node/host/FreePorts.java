@@ -14,9 +14,6 @@ import java.util.concurrent.ThreadLocalRandom;
 /// A port belongs to this process from its choice until it is given back or the process ends. Other
 /// processes that choose here neither take nor probe it, also while its node is down. The ports lie
 /// below 32768, where the system begins to give ports to outgoing connections.
-///
-/// None is chosen from 12400 to 13999, nor for a bus 10000 or 20000 above them: tests that name
-/// their ports use those.
 public final class FreePorts {
 
     private static final PortClaims CLAIMS = new PortClaims();

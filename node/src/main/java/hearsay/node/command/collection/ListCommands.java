@@ -221,7 +221,8 @@ public final class ListCommands {
         var entry = call.write(1);
         var list = Call.list(entry);
         if (entry == null || list == null) throw CommandError.noSuchKey();
-        int index = index(list, call.integer(2));
+        // Redis since 7.2 and Valkey truncate this index to 32 bits.
+        int index = index(list, (int) call.integer(2));
         growing(call, list, 1, call.length(3));
         if (index < 0) throw CommandError.outOfRange();
         var words = call.words();
