@@ -31,10 +31,15 @@ public record OneAtATime(String what, String did) implements Promise {
         return breaches;
     }
 
+    /// The description of each breach: `Two workers held the lock at once`.
+    public String violation() {
+        return "Two workers %s at once".formatted(did);
+    }
+
     private Breach both(Entry first, Entry second) {
         long until = Math.min(first.untilNanos(), second.untilNanos());
         return new Breach(
-                "Two workers %s at once".formatted(did),
+                violation(),
                 List.of(first, second),
                 second.fromNanos(),
                 until == Entry.NEVER ? second.fromNanos() : until);

@@ -59,7 +59,17 @@ final class Experiment {
         Map<Trial.Subject, Figures> done = new LinkedHashMap<>();
         for (Trial trial : claim.trials())
             figures.put(trial, done.computeIfAbsent(trial.subject(), subject -> figures(trial)));
+        figures.forEach(this::requireMeasuredMetric);
         return new Outcome(claim, figures, talk, fromSeed);
+    }
+
+    /// A measurement reports every row, so a missing one is a wrong name and never a count of 0.
+    private void requireMeasuredMetric(Trial trial, Figures figures) {
+        String metric = trial.bound().figure();
+        if (trial.subject() instanceof Trial.Measured && !figures.has(metric))
+            throw new Refusal(
+                    "%s is decided by '%s', but its measurement has no such metric. Use one of: %s."
+                            .formatted(claim.id(), metric, String.join("; ", figures.names())));
     }
 
     private Figures figures(Trial trial) {

@@ -21,7 +21,8 @@ final class Figures {
         this.runs = runs.size();
         for (int run = 0; run < runs.size(); run++)
             for (Figure figure : runs.get(run)) {
-                units.put(figure.name(), figure.unit());
+                units.merge(
+                        figure.name(), figure.unit(), (old, unit) -> unit.isEmpty() ? old : unit);
                 numbers.computeIfAbsent(figure.name(), any -> new double[this.runs])[run] =
                         figure.number();
             }

@@ -63,6 +63,16 @@ record Outcome(Claim claim, Map<Trial, Figures> figures, List<Said> talk, long f
                 .toList();
     }
 
+    /// Metrics that decide a trial although no run of any trial reported them. Such a metric counts
+    /// as 0, which is right for an event that never happened and wrong for a misspelled name.
+    List<String> unreportedMetrics() {
+        return claim.trials().stream()
+                .map(trial -> trial.bound().figure())
+                .filter(metric -> figures.values().stream().noneMatch(runs -> runs.has(metric)))
+                .distinct()
+                .toList();
+    }
+
     private Trial trial(String name) {
         if (name == null) return claim.trials().getFirst();
         return claim.trials().stream()

@@ -24,6 +24,10 @@ final class OutcomeText {
         }
         if (!outcome.talk().isEmpty()) text.append('\n');
         text.append(table(outcome)).append('\n');
+        for (String metric : outcome.unreportedMetrics())
+            text.append(
+                    "Warning: no run reported '%s', so it counts as 0. Check its spelling.\n\n"
+                            .formatted(metric));
         for (Claim.Published each : claim.published())
             text.append(each.theirs())
                     .append(" (")

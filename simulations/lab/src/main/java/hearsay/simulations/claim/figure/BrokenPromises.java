@@ -1,6 +1,7 @@
 package hearsay.simulations.claim.figure;
 
 import hearsay.client.demonstration.Breach;
+import hearsay.client.demonstration.OneAtATime;
 import hearsay.client.demonstration.Promise;
 import hearsay.simulations.check.Figure;
 import hearsay.simulations.claim.RunFigures;
@@ -19,16 +20,25 @@ public final class BrokenPromises implements RunFigures {
     public List<Figure> of(Result run) {
         var testimony = run.history().testimony();
         Map<String, List<Breach>> byWhat = new TreeMap<>();
-        for (Promise promise : testimony.promises())
+        for (Promise promise : testimony.promises()) {
+            // A lock that held is reported as 0, which tells it apart from a lock that nobody
+            // checked.
+            if (unwrap(promise) instanceof OneAtATime lock)
+                byWhat.putIfAbsent(name(lock.violation()), new ArrayList<>());
             for (Breach breach : promise.breaches(testimony.entries()))
-                byWhat.computeIfAbsent(name(breach), any -> new ArrayList<>()).add(breach);
+                byWhat.computeIfAbsent(name(breach.what()), any -> new ArrayList<>()).add(breach);
+        }
         List<Figure> figures = new ArrayList<>();
         byWhat.forEach((what, breaches) -> figures.add(figure(what, breaches)));
         return figures;
     }
 
-    private static String name(Breach breach) {
-        return breach.what().substring(0, 1).toLowerCase(Locale.ROOT) + breach.what().substring(1);
+    private static Promise unwrap(Promise promise) {
+        return promise instanceof Promise.Excepted excepted ? unwrap(excepted.promise()) : promise;
+    }
+
+    private static String name(String violation) {
+        return violation.substring(0, 1).toLowerCase(Locale.ROOT) + violation.substring(1);
     }
 
     private static Figure figure(String what, List<Breach> breaches) {
