@@ -3,21 +3,65 @@
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>hearsay</groupId><artifactId>hearsay</artifactId><version>0.1.0-SNAPSHOT</version></parent>
+
+  <parent>
+    <groupId>hearsay</groupId>
+    <artifactId>hearsay</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+
   <artifactId>client</artifactId>
-  <description>What speaks to a Redis from outside.</description>
+  <description>A client for Redis Cluster and Sentinel, and patterns built on it.</description>
+
+  <properties>
+    <it.jvms>3</it.jvms>
+    <api.check.skip>false</api.check.skip>
+    <api.sources>client/src/main/java</api.sources>
+  </properties>
+
   <dependencies>
-    <dependency><groupId>hearsay</groupId><artifactId>node</artifactId></dependency>
-    <dependency><groupId>io.netty</groupId><artifactId>netty-transport</artifactId></dependency>
-    <!-- TLS, for those who want it. -->
-    <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
+    <dependency>
+      <groupId>hearsay</groupId>
+      <artifactId>node</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-transport</artifactId>
+    </dependency>
+    <!-- TLS. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-handler</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>hearsay</groupId>
+      <artifactId>test-tiers</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
+
   <build>
     <plugins>
-      <!-- Once more for Java 17, where users' tests may load them: a JVM that is too old for the nodes can say so. -->
+      <!-- The test kit's API includes these classes. They are compiled again for Java 17, so that a JVM that is too
+           old for the nodes gets a clear message. -->
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
-        <executions><execution><id>for-java-17</id><goals><goal>compile</goal></goals><configuration><release>17</release><includes><include>hearsay/client/connection/Reply.java</include><include>hearsay/client/connection/Pretty.java</include></includes></configuration></execution></executions>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>for-java-17</id>
+            <goals>
+              <goal>compile</goal>
+            </goals>
+            <configuration>
+              <release>17</release>
+              <includes>
+                <include>hearsay/client/connection/Reply.java</include>
+                <include>hearsay/client/connection/Pretty.java</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

@@ -3,12 +3,31 @@
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>hearsay</groupId><artifactId>hearsay</artifactId><version>0.1.0-SNAPSHOT</version><relativePath>../..</relativePath></parent>
+
+  <parent>
+    <groupId>hearsay</groupId>
+    <artifactId>hearsay</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../..</relativePath>
+  </parent>
+
   <artifactId>launcher</artifactId>
   <description>Clusters of real processes: start, watch, break, change.</description>
+
   <dependencies>
-    <dependency><groupId>hearsay</groupId><artifactId>simulator</artifactId></dependency>
-    <dependency><groupId>hearsay</groupId><artifactId>test-helpers</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><scope>test</scope></dependency>
+    <dependency>
+      <groupId>hearsay</groupId>
+      <artifactId>simulator</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>hearsay</groupId>
+      <artifactId>test-helpers</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>redis.clients</groupId>
+      <artifactId>jedis</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

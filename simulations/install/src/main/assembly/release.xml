@@ -9,16 +9,19 @@
     <file><source>../../hearsay</source><outputDirectory>bin</outputDirectory><fileMode>0755</fileMode></file>
     <file><source>README.md</source></file>
     <file><source>../../LICENSE</source></file>
+    <file><source>../../THIRD-PARTY.md</source></file>
+    <file><source>../../CHANGELOG.md</source></file>
     <file><source>target/commit</source><outputDirectory>app</outputDirectory></file>
     <file><source>../../node/target/node.jar</source><outputDirectory>app</outputDirectory></file>
     <file><source>../../node/target/jvm.options</source><outputDirectory>app</outputDirectory></file>
     <file><source>../../sentinel/target/sentinel.jar</source><outputDirectory>app</outputDirectory></file>
-    <file><source>../lab/target/simulations.jar</source><outputDirectory>app</outputDirectory></file>
+    <file><source>../cli/target/simulations.jar</source><outputDirectory>app</outputDirectory></file>
     <file><source>../testkit/jar/target/hearsay-testkit.jar</source><outputDirectory>testkit</outputDirectory></file>
     <file><source>../testkit/jar/target/kit.pom</source><outputDirectory>testkit</outputDirectory></file>
   </files>
   <fileSets>
     <!-- All that a node needs is among what the simulations need. -->
-    <fileSet><directory>../lab/target/lib</directory><outputDirectory>app/lib</outputDirectory></fileSet>
+    <fileSet><directory>../cli/target/lib</directory><outputDirectory>app/lib</outputDirectory></fileSet>
+    <fileSet><directory>../cli/src/main/options</directory><outputDirectory>app/options</outputDirectory></fileSet>
   </fileSets>
 </assembly>

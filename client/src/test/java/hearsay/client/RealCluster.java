@@ -6,17 +6,15 @@ import hearsay.client.connection.Endpoint;
 import hearsay.client.connection.NettyLoop;
 import hearsay.client.connection.Reply;
 import hearsay.node.host.FreePorts;
-import java.io.File;
+import hearsay.tiers.ExternalTools;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /// A cluster of `redis-server` processes from the machine's PATH, made by commands: some masters
 /// that share the slots evenly. It listens on free ports of 127.0.0.1, and ends at [#close].
@@ -30,29 +28,17 @@ public final class RealCluster implements AutoCloseable {
     private final List<Endpoint> nodes = new ArrayList<>();
     private final List<Connection> connections = new ArrayList<>();
 
-    /// Whether there is a redis-server to be started.
-    public static boolean isInstalled() {
-        return program().isPresent();
-    }
-
     public static RealCluster start(int masters) {
+        var program = ExternalTools.require("redis-server");
         var cluster = new RealCluster();
         try {
-            for (int i = 0; i < masters; i++) cluster.start(program().orElseThrow());
+            for (int i = 0; i < masters; i++) cluster.start(program);
             cluster.form();
         } catch (IOException | InterruptedException | RuntimeException failed) {
             cluster.close();
             throw new IllegalStateException("no cluster came about", failed);
         }
         return cluster;
-    }
-
-    private static Optional<Path> program() {
-        var path = System.getenv().getOrDefault("PATH", "");
-        return Stream.of(path.split(File.pathSeparator, -1))
-                .map(folder -> Path.of(folder, "redis-server"))
-                .filter(Files::isExecutable)
-                .findFirst();
     }
 
     public List<Endpoint> nodes() {

@@ -2,7 +2,7 @@ package hearsay.client;
 
 import hearsay.client.connection.Endpoint;
 import hearsay.node.host.FreePorts;
-import java.io.File;
+import hearsay.tiers.ExternalTools;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -13,9 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /// Programs of Redis from the machine's PATH, each in a folder of its own, on free ports of
 /// 127.0.0.1, which end at [#close].
@@ -24,15 +22,9 @@ public final class RealServers implements AutoCloseable {
     private static final int START_MILLIS = 60_000;
     private static final int LOOK_EVERY_MILLIS = 20;
 
-    /// Tests that run at the same time need different ones.
-
     private final Map<Endpoint, Process> processes = new LinkedHashMap<>();
 
     private final List<Path> folders = new ArrayList<>();
-
-    public static boolean isInstalled(String program) {
-        return path(program).isPresent();
-    }
 
     /// Starts it on a free port and returns once it accepts connections.
     public Endpoint start(String program, String... arguments) {
@@ -53,7 +45,7 @@ public final class RealServers implements AutoCloseable {
             var folder = Files.createTempDirectory("real-server");
             folders.add(folder);
             var command = new ArrayList<String>();
-            command.add(path(program).orElseThrow().toString());
+            command.add(ExternalTools.require(program).toString());
             for (var argument : arguments)
                 command.addAll(
                         List.of(argument.isEmpty() ? new String[] {""} : argument.split(" ")));
@@ -115,14 +107,6 @@ public final class RealServers implements AutoCloseable {
         for (var process : processes.values()) process.destroyForcibly();
         for (var process : processes.values()) process.onExit().join();
         for (var folder : folders) delete(folder);
-    }
-
-    private static Optional<Path> path(String program) {
-        var path = System.getenv().getOrDefault("PATH", "");
-        return Stream.of(path.split(File.pathSeparator, -1))
-                .map(folder -> Path.of(folder, program))
-                .filter(Files::isExecutable)
-                .findFirst();
     }
 
     private static boolean accepts(Endpoint endpoint) {

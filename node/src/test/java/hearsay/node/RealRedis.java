@@ -3,9 +3,10 @@ package hearsay.node;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import hearsay.node.host.FreePorts;
+import hearsay.node.version.ServerVersion;
+import hearsay.tiers.ExternalTools;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -15,7 +16,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +30,10 @@ import org.junit.jupiter.api.Assumptions;
 /// Texts are byte strings: a character is a byte.
 public final class RealRedis implements AutoCloseable {
 
+    /// conda-forge has no such server, so CI cannot compare with it.
+    static final String NOT_INSTALLABLE = "valkey-8.0";
+
+    private static final Map<Path, String> VERSIONS = new ConcurrentHashMap<>();
     private static final int START_MILLIS = 60_000;
 
     private final Process process;
@@ -38,7 +45,7 @@ public final class RealRedis implements AutoCloseable {
     /// An error reply, code included: `ERR no such key`.
     public record Failure(String text) {}
 
-    /// Starts one, or skips the test, saying so, where there is no redis-server.
+    /// Starts the redis-server on the PATH. [ExternalTools] says what happens if there is none.
     ///
     /// @param arguments more of the command line, such as `--cluster-enabled`, `yes`
     public static RealRedis startOrSkip(String... arguments) {
@@ -58,21 +65,44 @@ public final class RealRedis implements AutoCloseable {
         }
     }
 
-    /// The program itself, for tests that want to start it in their own way.
+    /// The redis-server on the PATH. It must be 7.2, because replies are compared byte for byte.
     public static Path programOrSkip() {
-        Optional<Path> program = program();
-        Assumptions.assumeTrue(
-                program.isPresent(),
-                "redis-server is missing on PATH: not compared with the real one");
-        return program.orElseThrow();
+        Path program = ExternalTools.require("redis-server");
+        String version = VERSIONS.computeIfAbsent(program, RealRedis::versionOf);
+        if (!version.contains(" v=7.2."))
+            throw ExternalTools.missing("The redis-server on the PATH is not 7.2, but " + version);
+        return program;
     }
 
-    /// The program, if it is installed.
-    public static Optional<Path> program() {
-        String path = System.getenv().getOrDefault("PATH", "");
-        return Stream.of(path.split(File.pathSeparator))
-                .map(folder -> Path.of(folder, "redis-server"))
-                .filter(Files::isExecutable)
+    private static String versionOf(Path program) {
+        try {
+            var process = new ProcessBuilder(program.toString(), "--version").start();
+            return new String(process.getInputStream().readAllBytes(), ISO_8859_1).strip();
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    /// The real server of a version such as `valkey-9.0`. Redis 7.2 may be the one on the PATH.
+    public static Path programOf(String version) {
+        return named(version)
+                .orElseGet(() -> {
+                    if (version.equals(ServerVersion.DEFAULT.word())) return programOrSkip();
+                    String reason = "HEARSAY_SERVERS names no server for " + version;
+                    if (version.equals(NOT_INSTALLABLE)) return Assumptions.abort(reason);
+                    throw ExternalTools.missing(reason);
+                });
+    }
+
+    /// Looks a version up in `HEARSAY_SERVERS` or `-Dhearsay.servers`:
+    /// `redis-7.4=PROGRAM,valkey-9.0=PROGRAM`.
+    static Optional<Path> named(String version) {
+        var servers =
+                System.getProperty(
+                        "hearsay.servers", System.getenv().getOrDefault("HEARSAY_SERVERS", ""));
+        return Stream.of(servers.split(","))
+                .filter(server -> server.startsWith(version + "="))
+                .map(server -> Path.of(server.substring(version.length() + 1)))
                 .findFirst();
     }
 

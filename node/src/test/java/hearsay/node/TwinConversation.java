@@ -1,47 +1,52 @@
 package hearsay.node;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import hearsay.node.version.ServerVersion;
+import java.util.List;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-
-/// A [Conversation] held with our node and then, where there is one, with a real redis-server: both
-/// must say what is written.
+/// Checks a transcript against our node and, in the integration tier, against a real server.
 ///
-/// The clock stands still. A client may be told several things at once, or nothing; what others
-/// hear meanwhile is written as in a [Conversation].
+/// The format is that of [Conversation]. A test class that calls this must be marked [Transcripts].
 public final class TwinConversation {
+
+    /// Checks a transcript against a real server.
+    interface Oracle {
+        void check(String version, List<String> directives, String expected);
+    }
+
+    private static final List<String> DEBUG_ALLOWED = List.of("--enable-debug-command", "yes");
+
+    /// The fast tier has none.
+    private static volatile List<Oracle> oracles = List.of();
 
     private TwinConversation() {}
 
+    /// Checks the transcript as Redis 7.2.
     public static void twinConversation(String expected) {
         Conversation.conversation(expected);
-        if (RealRedis.program().isEmpty()) return;
-        try (var redis = RealRedis.startOrSkip();
-                var real = new RedisClients(redis.port())) {
-            assertThat(hold(real, expected)).as("redis-server").isEqualTo(expected);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        for (var oracle : oracles) oracle.check(ServerVersion.DEFAULT.word(), List.of(), expected);
+    }
+
+    /// Checks the transcript as each of the versions, with DEBUG allowed.
+    ///
+    /// @param versions names, separated by spaces
+    public static void twinConversation(String versions, String expected) {
+        for (var version : versions.split(" ", -1)) {
+            var node = new TestNode("--hearsay-version", version, "--enable-debug-command", "yes");
+            new Conversation(node).hold(expected);
+            // A real server's clock cannot be advanced.
+            if (expected.contains("\n... ")) continue;
+            for (var oracle : oracles) oracle.check(version, DEBUG_ALLOWED, expected);
         }
     }
 
-    /// What the clients of a real server type and hear, as it is written in a [Conversation].
-    static String hold(RedisClients clients, String expected) throws IOException {
-        var actual = new StringBuilder();
-        for (var line : expected.lines().toList()) {
-            int prompt = line.indexOf("> ");
-            if (prompt < 0 || !line.substring(0, prompt).matches("[A-Z]?")) continue;
-            var name = prompt == 0 ? "A" : line.substring(0, prompt);
-            clients.ask(name, line.substring(prompt + 2));
-            clients.waitUntilServed();
-            actual.append(line).append('\n').append(RespText.of(clients.heard(name)));
-            for (var other : clients.names()) {
-                RespText.of(clients.heard(other))
-                        .lines()
-                        .forEach(text ->
-                                actual.append(other).append("< ").append(text).append('\n'));
-            }
-        }
-        return actual.toString();
+    /// All versions except the default one.
+    public static List<String> newerVersions() {
+        return ServerVersion.words().stream()
+                .filter(word -> !word.equals(ServerVersion.DEFAULT.word()))
+                .toList();
+    }
+
+    static void use(Oracle oracle) {
+        oracles = List.of(oracle);
     }
 }

@@ -3,32 +3,23 @@ package hearsay.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.lang.module.ModuleDescriptor;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
-/// A node of ours, and a redis-server where there is one, which are started with the same
-/// directives and asked the same over TCP, in real time: for what a [TwinConversation] cannot show,
-/// because it depends on the time that passes or on how a server was started.
+/// A node of ours, and a redis-server, which are started with the same directives and asked the
+/// same over TCP, in real time: for what a [TwinConversation] cannot show, because it depends on
+/// the time that passes or on how a server was started.
 public final class TwinServers {
 
     private final Path folder;
     private final String[] directives;
-    private String oldestRedis = "7.0";
 
     /// @param folder an empty one
     /// @param directives as on the command line
     public TwinServers(Path folder, String... directives) {
         this.folder = folder;
         this.directives = directives;
-    }
-
-    /// Where it differs from what older redis-servers do, only one of this version or a newer one
-    /// is asked.
-    public TwinServers sinceRedis(String version) {
-        oldestRedis = version;
-        return this;
     }
 
     /// What must be true of each.
@@ -53,9 +44,7 @@ public final class TwinServers {
         try (var ours = ours("ours")) {
             check("our node", ours.port(), check);
         }
-        if (RealRedis.program().isEmpty()) return;
         try (var redis = RealRedis.startOrSkip(directives)) {
-            if (isOld(redis)) return;
             check("redis-server " + redis.version(), redis.port(), check);
         }
     }
@@ -66,18 +55,10 @@ public final class TwinServers {
                 var other = ours("other")) {
             check("our nodes", one.port(), other.port(), check);
         }
-        if (RealRedis.program().isEmpty()) return;
         try (var one = RealRedis.startOrSkip(directives);
                 var other = RealRedis.startOrSkip(directives)) {
-            if (isOld(one)) return;
             check("redis-servers " + one.version(), one.port(), other.port(), check);
         }
-    }
-
-    private boolean isOld(RealRedis redis) {
-        return ModuleDescriptor.Version.parse(redis.version())
-                        .compareTo(ModuleDescriptor.Version.parse(oldestRedis))
-                < 0;
     }
 
     private OurNode ours(String name) throws Exception {

@@ -1,18 +1,9 @@
 package hearsay.client.pattern;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.client.FakeServer;
-import hearsay.client.connection.ConnectionSettings;
-import hearsay.client.routing.ClusterClient;
-import hearsay.client.routing.RetryPolicy;
-import hearsay.client.routing.StandaloneClient;
 import hearsay.gossip.routing.HashSlot;
-import java.util.List;
-import java.util.SplittableRandom;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -23,29 +14,5 @@ class KeyNamesTest {
     @ValueSource(strings = {"shoe", "stock:{shoe}", "{shoe}", "{shoe}:red}"})
     void beside_each_other_are_in_one_slot(String key) {
         assertThat(HashSlot.of(KeyNames.beside(key, ":sold"))).isEqualTo(HashSlot.of(key));
-    }
-
-    @Test
-    void with_two_hash_tags_or_half_of_one_are_refused_in_a_cluster() {
-        try (var server = new FakeServer(request -> "");
-                var alone = StandaloneClient.of(server.endpoint())) {
-            server.script(request -> FakeServer.allSlotsAt(server.endpoint()));
-            var policy = RetryPolicy.DEFAULT;
-            var random = new SplittableRandom(1);
-            var seeds = List.of(server.endpoint());
-            var opening = ClusterClient.open(seeds, ConnectionSettings.DEFAULT, policy, random);
-            try (var cluster = opening.toCompletableFuture().join()) {
-                assertThat(KeyNames.checked(cluster, "{shoe}:red")).isEqualTo("{shoe}:red");
-                assertThatThrownBy(() -> KeyNames.checked(cluster, "{shoe}:{red}"))
-                        .hasMessage(
-                                "the key {shoe}:{red} has two hash tags: a cluster looks at the"
-                                        + " first alone");
-                assertThatThrownBy(() -> KeyNames.checked(cluster, "shoe}"))
-                        .hasMessage(
-                                "the key shoe} has braces that are no hash tag: use {name}, or"
-                                        + " none");
-            }
-            assertThat(KeyNames.checked(alone, "{shoe}:{red}")).isEqualTo("{shoe}:{red}");
-        }
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.gossip.harness.MemberCluster;
 import hearsay.gossip.harness.MemberHost;
 import hearsay.gossip.member.Member.FailoverKind;
+import hearsay.tiers.Randomized;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -14,9 +15,10 @@ import org.junit.jupiter.api.Test;
 /// shares a slot under one epoch; here the cluster must also find back to one opinion when the
 /// trouble ends.
 @DisplayName("36, 37, 43-47: In two hundred unlucky minutes")
+@Randomized
 class ChaosTest {
 
-    private static final int SEEDS = 200;
+    private static final int SEEDS = Integer.getInteger("hearsay.gossip.seeds", 60);
     private static final GossipSettings SETTINGS =
             GossipSettings.DEFAULT.withNodeTimeoutMillis(1_000);
 

@@ -6,9 +6,11 @@ import hearsay.gossip.bus.BusMessage;
 import hearsay.gossip.wire.CapturedPackets;
 import hearsay.gossip.wire.PacketReader;
 import hearsay.gossip.wire.PacketReader.Malformed;
+import hearsay.tiers.Randomized;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
+@Randomized
 class StrangePacketsTest {
 
     /// MEET is the only one by which a stranger is taken in, and then as one in handshake.

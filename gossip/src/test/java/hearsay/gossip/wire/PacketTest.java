@@ -13,6 +13,7 @@ import hearsay.gossip.model.NodeFlags;
 import hearsay.gossip.model.NodeId;
 import hearsay.gossip.model.SlotSet;
 import hearsay.gossip.wire.PacketReader.Malformed;
+import hearsay.tiers.Randomized;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("Packets of the cluster bus")
+@Randomized
 class PacketTest {
 
     private static final NodeId ID = new NodeId("a".repeat(40));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.Conversation;
 import hearsay.node.TestNode;
+import hearsay.node.Transcripts;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 /// Clients that wait for a key, told with BLPOP and BRPOP.
 ///
 /// Source: Redis documentation of BLPOP.
+@Transcripts
 class BlockingOnKeysTest {
 
     private final TestNode node = new TestNode();

@@ -4,11 +4,13 @@ import static hearsay.node.TwinConversation.twinConversation;
 
 import hearsay.node.Conversation;
 import hearsay.node.TestNode;
+import hearsay.node.Transcripts;
 import org.junit.jupiter.api.Test;
 
 /// Clients that wait for a sorted set.
 ///
 /// Source: Redis documentation of BZPOPMIN and BZMPOP.
+@Transcripts
 class BlockingOnSortedSetsTest {
 
     private final Conversation talk = new Conversation(new TestNode());

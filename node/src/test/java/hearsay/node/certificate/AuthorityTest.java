@@ -1,6 +1,5 @@
 package hearsay.node.certificate;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,14 +11,13 @@ import java.security.cert.CertificateExpiredException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class AuthorityTest {
 
-    private static final Instant NOW = Instant.now();
-    private static final Validity A_DAY = Validity.of(NOW, Duration.ofDays(1));
+    static final Instant NOW = Instant.now();
+    static final Validity A_DAY = Validity.of(NOW, Duration.ofDays(1));
 
     private final Authority authority = Authority.create("Test authority", A_DAY);
 
@@ -67,41 +65,5 @@ class AuthorityTest {
         assertThatThrownBy(() -> files.read("mixed"))
                 .isInstanceOf(IOException.class)
                 .hasMessage(files.certificate("mixed") + ": the key is another one's");
-    }
-
-    @Test
-    void openssl_verifies_what_the_authority_has_signed_by_its_strict_rules(@TempDir Path folder)
-            throws Exception {
-        Assumptions.assumeTrue(hasOpenssl(), "openssl is missing on PATH: not compared");
-        var files = new CertificateFolder(folder);
-        files.write("ca", authority.identity());
-        files.write("node", authority.issue("node", List.of("127.0.0.1", "localhost"), A_DAY));
-        files.write("old", authority.issue("old", List.of(), Validity.expired(NOW)));
-        var verify = "openssl verify -x509_strict -CAfile ca.crt -verify_ip 127.0.0.1 ";
-        assertThat(output(folder, verify + "-purpose sslserver node.crt"))
-                .isEqualTo("node.crt: OK\n");
-        assertThat(output(folder, verify + "-purpose sslclient node.crt"))
-                .isEqualTo("node.crt: OK\n");
-        assertThat(output(folder, "openssl verify -CAfile ca.crt old.crt"))
-                .contains("certificate has expired");
-        assertThat(output(folder, "openssl pkey -check -noout -in node.key"))
-                .isEqualTo("Key is valid\n");
-    }
-
-    private static boolean hasOpenssl() throws Exception {
-        try {
-            return !output(Path.of("."), "openssl version").isEmpty();
-        } catch (IOException absent) {
-            return false;
-        }
-    }
-
-    private static String output(Path folder, String command) throws Exception {
-        var process =
-                new ProcessBuilder(command.split(" ", -1))
-                        .directory(folder.toFile())
-                        .redirectErrorStream(true)
-                        .start();
-        return new String(process.getInputStream().readAllBytes(), UTF_8);
     }
 }

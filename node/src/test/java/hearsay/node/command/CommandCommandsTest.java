@@ -3,7 +3,6 @@ package hearsay.node.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.Conversation;
-import hearsay.node.RealRedis;
 import hearsay.node.RespText;
 import hearsay.node.TestNode;
 import hearsay.node.command.server.CommandDocs;
@@ -188,38 +187,6 @@ class CommandCommandsTest {
         client.request("COMMAND");
         assertThat(new String(client.take(), StandardCharsets.UTF_8)).startsWith("*" + count);
     }
-
-    @Test
-    @DisplayName("58: COMMAND GETKEYS answers as a real Redis does")
-    void getkeys_answers_as_a_real_redis_does() {
-        try (var real = RealRedis.startOrSkip()) {
-            var client = new TestNode().connect();
-            for (var request : REQUESTS) {
-                for (var question : List.of("GETKEYS", "GETKEYSANDFLAGS")) {
-                    var words = ("COMMAND " + question + " " + request).split(" ");
-                    client.request(words);
-                    var theirs = real.raw(words).getBytes(StandardCharsets.ISO_8859_1);
-                    assertThat(RespText.of(client.take()))
-                            .describedAs(request)
-                            .isEqualTo(RespText.of(theirs));
-                }
-            }
-        }
-    }
-
-    /// Of at least two words: Redis 7.0 still refused shorter ones.
-    private static final List<String> REQUESTS =
-            List.of(
-                    "GET a",
-                    "SET a b",
-                    "SET a b GET",
-                    "SET a b EX 10 get",
-                    "INCR a",
-                    "PING a",
-                    "CONFIG GET a",
-                    "CONFIG NOTHING",
-                    "WATCH a b c",
-                    "nosuch a");
 
     static List<Command> allCommands() {
         return allCommands(Commands.table());

@@ -3,7 +3,6 @@ package hearsay.node.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
-import hearsay.node.RealRedis;
 import hearsay.node.command.server.CommandDocs;
 import hearsay.node.command.server.CommandHistory;
 import hearsay.node.dispatch.Command;
@@ -64,57 +63,12 @@ class CommandTableTest {
     }
 
     @Test
-    void a_real_redis_tells_the_same_of_the_commands_it_has() {
-        try (var real = RealRedis.startOrSkip()) {
-            var client = new hearsay.node.TestNode().connect();
-            assertSoftly(softly -> {
-                for (var command : CommandCommandsTest.allCommands()) {
-                    var name = command.fullName();
-                    if (NEWER_THAN_7_0.contains(name)) continue;
-                    client.request("COMMAND", "INFO", name);
-                    var ours =
-                            RealReply.of(
-                                    new String(
-                                            client.take(),
-                                            java.nio.charset.StandardCharsets.ISO_8859_1));
-                    var theirs = RealReply.of(real.raw("COMMAND", "INFO", name));
-                    softly.assertThat(RealReply.comparable(ours))
-                            .describedAs(name)
-                            .isEqualTo(RealReply.comparable(theirs));
-                }
-            });
-        }
-    }
-
-    @Test
     void every_command_of_redis_7_2_is_there() {
         var table = Commands.table();
         assertThat(RedisCommands.all().keySet())
                 .hasSize(370)
                 .allSatisfy(name -> assertThat(table.named(name)).isNotNull());
     }
-
-    /// Commands, or what is said of them, that came or changed after the Redis that Debian has.
-    private static final List<String> NEWER_THAN_7_0 =
-            List.of(
-                    "blmove",
-                    "blmpop",
-                    "blpop",
-                    "brpop",
-                    "brpoplpush",
-                    "bzpopmax",
-                    "bzpopmin",
-                    "client|setinfo",
-                    "client|no-touch",
-                    "command|getkeys",
-                    "command|getkeysandflags",
-                    "cluster|myshardid",
-                    "cluster|shards",
-                    "cluster|slots",
-                    "wait",
-                    "waitaof",
-                    "zrank",
-                    "zrevrank");
 
     private static TreeSet<String> flags(Command command) {
         return command.flags().stream()

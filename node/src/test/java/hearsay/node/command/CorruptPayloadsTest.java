@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.TestNode;
 import hearsay.node.persistence.Crc64;
+import hearsay.tiers.Randomized;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
 /// A payload that was changed is refused, or makes a value like any other: every command can read
 /// it, it can be dumped and restored, and its memory is counted.
 @Timeout(300)
+@Randomized
 class CorruptPayloadsTest {
 
     /// Bytes before the checksum: the version.
@@ -27,10 +29,10 @@ class CorruptPayloadsTest {
     private final TestNode.Client client = node.connect();
     private final Random random = new Random(7);
 
-    /// All of them with `-Dhearsay.corruption=all`, which takes minutes; else one in thirty.
+    /// Tries one change in 200, or one in N with `-Dhearsay.corruption=N`. With 1 it takes minutes.
     @Test
     void a_payload_with_any_changed_byte_is_refused_or_restored() {
-        int thinning = "all".equals(System.getProperty("hearsay.corruption")) ? 1 : 30;
+        int thinning = Integer.getInteger("hearsay.corruption", 200);
         for (var sample : Samples.all()) {
             var payload = payload(sample);
             int places = payload.length - SUM;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.node.Conversation;
 import hearsay.node.RespText;
 import hearsay.node.TestNode;
+import hearsay.node.Transcripts;
 import hearsay.node.resp.Arguments;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What happens when memory is full.
+@Transcripts
 class EvictionTest {
 
     @Test

@@ -2,9 +2,6 @@ package hearsay.node.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.node.RealRedis;
-import hearsay.node.RedisClients;
-import hearsay.node.RespText;
 import hearsay.node.TestNetwork;
 import hearsay.node.dispatch.Flag;
 import hearsay.node.version.ServerVersion;
@@ -30,7 +27,7 @@ class PromisedEffectsTest {
 
     /// What is there before, the command, what clients ask then, and what they hear only then; `!`:
     /// hear no more. `B>` is another client, `... 100`: so many milliseconds pass.
-    private static final String SEEN =
+    static final String SEEN =
             """
             SET k old               | SET k new                                 | GET k                      | "new"
                                     | SET k v EX 555                            | TTL k                      | (integer) 55
@@ -282,15 +279,15 @@ class PromisedEffectsTest {
             ClientInClusterTest      READONLY READWRITE CLUSTER_REPLICATE
             ManualFailoverTest       CLUSTER_FAILOVER
             MigrateTest              MIGRATE
-            DumpAndRestoreTest       RESTORE
+            DumpAndRestoreIT         RESTORE
             ReplicationTest          PSYNC SYNC REPLCONF WAIT WAITAOF
             ServerCommandsTest       SHUTDOWN
             SlowScriptsTest          SCRIPT_KILL FUNCTION_KILL
-            FunctionsTest            FUNCTION_RESTORE
+            FunctionsIT              FUNCTION_RESTORE
             MemoryCommandsTest       MEMORY_PURGE
             ObservationCommandsTest  LATENCY_RESET
             ForgetAndResetTest       CLUSTER_FORGET
-            SavedMembershipTest      CLUSTER_SAVECONFIG
+            SavedMembershipIT        CLUSTER_SAVECONFIG
             """;
 
     /// What only tells something, though it is not marked as reading.
@@ -361,7 +358,7 @@ class PromisedEffectsTest {
     }
 
     /// Clients of one server.
-    private interface Clients {
+    interface Clients {
 
         /// All that this client has heard since the last time, as redis-cli shows it.
         String ask(String client, String line) throws IOException;
@@ -370,7 +367,7 @@ class PromisedEffectsTest {
     }
 
     /// @return what is heard at the end
-    private static String hold(Clients clients, Row row, boolean runs) throws IOException {
+    static String hold(Clients clients, Row row, boolean runs) throws IOException {
         for (var step : row.before) assertThat(take(clients, step)).doesNotContain("(error)");
         if (runs) assertThat(take(clients, row.command)).doesNotContain("(error)");
         var heard = new StringBuilder();
@@ -435,52 +432,6 @@ class PromisedEffectsTest {
         };
     }
 
-    /// What is expected of ours is what Redis does.
-    @Test
-    void on_a_redis_server() throws IOException {
-        var different = new ArrayList<String>();
-        try (var redis = RealRedis.startOrSkip("--enable-debug-command", "yes")) {
-            for (var row :
-                    SEEN.lines().filter(line -> !line.contains("...")).map(Row::of).toList()) {
-                try (var clients = new RedisClients(redis.port())) {
-                    for (var step : CLEANING)
-                        assertThat(redis.raw(step.split(" "))).startsWith("+");
-                    var heard = hold(real(clients), row, true);
-                    if (!row.isIn(heard)) different.add(row + ": " + heard);
-                }
-            }
-        }
-        assertThat(different).isEmpty();
-    }
-
-    /// One redis-server is enough for all.
-    private static final List<String> CLEANING =
-            List.of(
-                    "CLIENT UNPAUSE",
-                    "REPLICAOF NO ONE",
-                    "FLUSHALL",
-                    "FUNCTION FLUSH",
-                    "SCRIPT FLUSH",
-                    "DEBUG SET-ACTIVE-EXPIRE 1",
-                    "CONFIG RESETSTAT");
-
-    private static Clients real(RedisClients clients) {
-        return new Clients() {
-
-            @Override
-            public String ask(String name, String line) throws IOException {
-                clients.ask(name, line);
-                clients.waitUntilServed();
-                return RespText.of(clients.heard(name));
-            }
-
-            @Override
-            public void pass(long millis) {
-                throw new UnsupportedOperationException("rows that wait are for virtual time");
-            }
-        };
-    }
-
     /// One that is new has to be seen too.
     @Test
     void by_a_test_for_each_command_that_changes_something() {
@@ -498,7 +449,7 @@ class PromisedEffectsTest {
     }
 
     /// `CLIENT_NO-EVICT` of `CLIENT NO-EVICT ON`.
-    private static String name(String line) {
+    static String name(String line) {
         var words = line.replaceFirst("^B> ", "").split(" ");
         var command = Commands.everything().named(words[0].toLowerCase(Locale.ROOT));
         boolean isContainer = command != null && command.isContainer();

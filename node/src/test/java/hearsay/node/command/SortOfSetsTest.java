@@ -2,9 +2,11 @@ package hearsay.node.command;
 
 import static hearsay.node.TwinConversation.twinConversation;
 
+import hearsay.node.Transcripts;
 import org.junit.jupiter.api.Test;
 
 /// SORT on sets and sorted sets.
+@Transcripts
 class SortOfSetsTest {
 
     @Test

@@ -61,26 +61,26 @@ class ConfigSetTest {
     /// What needs more than a client to be seen, after the test class that sees it.
     private static final String SEEN_ELSEWHERE =
             """
-            ClientPortsTest          port bind tcp-keepalive
-            TlsPortTest              tls-port tls-auth-clients tls-cert-file tls-key-file
-            TlsFilesTest             tls-key-file-pass tls-ca-cert-file tls-ca-cert-dir
-            TlsFilesTest             tls-client-cert-file tls-client-key-file tls-client-key-file-pass
-            TlsSessionTest           tls-protocols tls-ciphers tls-ciphersuites tls-prefer-server-ciphers
-            TlsSessionTest           tls-session-caching tls-session-cache-size tls-session-cache-timeout
-            TlsClusterTest           tls-cluster tls-replication cluster-announce-tls-port
+            ClientPortsIT            port bind tcp-keepalive
+            TlsPortIT                tls-port tls-auth-clients tls-cert-file tls-key-file
+            TlsFilesIT               tls-key-file-pass tls-ca-cert-file tls-ca-cert-dir
+            TlsFilesIT               tls-client-cert-file tls-client-key-file tls-client-key-file-pass
+            TlsSessionIT             tls-protocols tls-ciphers tls-ciphersuites tls-prefer-server-ciphers
+            TlsSessionIT             tls-session-caching tls-session-cache-size tls-session-cache-timeout
+            TlsClusterIT             tls-cluster tls-replication cluster-announce-tls-port
             SourceAddressTest        bind-source-addr
             ProtectedModeTest        protected-mode
             LimitsTest               timeout maxclients client-query-buffer-limit client-output-buffer-limit
             NodeLogTest              loglevel
             ServerCommandsTest       shutdown-timeout
             AclCommandsTest          acllog-max-len acl-pubsub-default
-            MainTest                 shutdown-on-sigint shutdown-on-sigterm
+            MainIT                   shutdown-on-sigint shutdown-on-sigterm
             ReplicationTest          masterauth masteruser replica-read-only replica-serve-stale-data
             ReplicationTest          replica-announce-ip replica-announce-port repl-ping-replica-period
             ReplicationTest          repl-backlog-ttl repl-diskless-sync repl-diskless-sync-max-replicas
             ReplicationTest          min-replicas-max-lag rdb-del-sync-files
             LoadingReplicaTest       repl-timeout repl-diskless-sync-delay
-            LoadingFromMasterTest    repl-diskless-load
+            LoadingFromMasterIT      repl-diskless-load
             ClusterSettingsTest      cluster-ping-interval cluster-require-full-coverage
             ClusterSettingsTest      cluster-allow-reads-when-down cluster-replica-no-failover
             ClusterSettingsTest      cluster-replica-validity-factor cluster-migration-barrier
@@ -91,16 +91,16 @@ class ConfigSetTest {
             AddressesTest            cluster-announce-hostname cluster-announce-human-nodename
             AddressesTest            cluster-preferred-endpoint-type
             LinkLimitTest            cluster-link-sendbuf-limit
-            ObservationTest          hearsay-seed-nodes
-            PartitionCommandTest     hearsay-cut-off
+            ObservationIT            hearsay-seed-nodes
+            PartitionCommandIT       hearsay-cut-off
             EvictionTest             maxmemory-samples maxmemory-eviction-tenacity replica-ignore-maxmemory
             EvictionTest             lfu-log-factor lfu-decay-time lazyfree-lazy-eviction
             FullHeapTest             maxmemory-clients
             LazyFreeingTest          lazyfree-lazy-expire lazyfree-lazy-server-del
-            LazyFreeingTest          lazyfree-lazy-user-del lazyfree-lazy-user-flush
+            LazyFreeingIT            lazyfree-lazy-user-del lazyfree-lazy-user-flush
             SnapshotsTest            rdb-save-incremental-fsync aof-rewrite-incremental-fsync stop-writes-on-bgsave-error
             FailingDiskTest          save replica-ignore-disk-write-errors
-            DumpAndRestoreTest       rdbcompression
+            DumpAndRestoreIT         rdbcompression
             SlowSnapshotTest         rdb-key-save-delay key-load-delay
             AppendfsyncTest          appendfsync no-appendfsync-on-rewrite
             AppendOnlyFileTest       aof-use-rdb-preamble aof-timestamp-enabled aof-disable-auto-gc
@@ -183,7 +183,7 @@ class ConfigSetTest {
     @Test
     void is_seen_by_the_tests_that_are_named_here() throws IOException {
         var sources = new TreeMap<String, Path>();
-        for (var module : List.of("node", "simulations/simulator", "simulations/lab")) {
+        for (var module : List.of("node", "simulations/simulator", "simulations/cli")) {
             try (var files = Files.walk(Path.of("..", module, "src/test/java"))) {
                 files.forEach(file -> sources.put(file.getFileName().toString(), file));
             }
@@ -265,7 +265,9 @@ class ConfigSetTest {
             }
         });
         assertThat(refused).isEmpty();
-        assertThat(listed.keySet()).noneMatch(name -> name.startsWith("hearsay"));
+        assertThat(listed.keySet())
+                .contains("maxmemory")
+                .noneMatch(name -> name.startsWith("hearsay"));
         assertThat(node.server().settings().get(List.of("hearsay*"))).isNotEmpty();
     }
 }

@@ -1,10 +1,11 @@
 package hearsay.node.config;
 
+import static hearsay.node.TwinConversation.twinConversation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.node.TestNode;
-import hearsay.node.Versions;
+import hearsay.node.Transcripts;
 import hearsay.node.version.ServerVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayName("The configuration has the directives and defaults of the version")
+@Transcripts
 class NewerDirectivesTest {
 
     @ParameterizedTest
@@ -99,7 +101,7 @@ class NewerDirectivesTest {
 
     @Test
     void the_zone_is_told_by_hello_and_info() {
-        Versions.hold(
+        twinConversation(
                 "valkey-9.0",
                 """
                 > CONFIG SET availability-zone here

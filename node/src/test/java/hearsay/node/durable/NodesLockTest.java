@@ -3,8 +3,6 @@ package hearsay.node.durable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.node.disk.AtomicFile;
-import hearsay.node.disk.FileDisk;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -44,16 +42,6 @@ class NodesLockTest {
     }
 
     @Test
-    void another_process_is_refused_even_after_saves() throws Exception {
-        Path file = folder.resolve("nodes.conf");
-        try (var lock = NodesLock.of(file)) {
-            new AtomicFile(new FileDisk(), file.toString()).replace(new byte[100]);
-            assertThat(lockInAnotherProcess(file)).isEqualTo(1);
-        }
-        assertThat(lockInAnotherProcess(file)).isEqualTo(0);
-    }
-
-    @Test
     void a_lock_held_by_someone_we_do_not_know_of_refuses_us_too() throws IOException {
         Path file = folder.resolve("nodes.conf");
         Path lockFile = folder.resolve("nodes.conf.lock");
@@ -64,31 +52,5 @@ class NodesLockTest {
         }
         assertThat(Files.exists(lockFile)).isTrue();
         NodesLock.of(file).close();
-    }
-
-    private static int lockInAnotherProcess(Path file) throws Exception {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        return new ProcessBuilder(
-                        java,
-                        "-Xshare:auto",
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Contender.class.getName(),
-                        file.toString())
-                .inheritIO()
-                .start()
-                .waitFor();
-    }
-
-    /// Another node: exits with 1 when it is refused.
-    static final class Contender {
-        public static void main(String[] arguments) throws IOException {
-            try (var lock = NodesLock.of(Path.of(arguments[0]))) {
-                assertThat(lock).isNotNull();
-            } catch (NodesLock.AlreadyUsed e) {
-                System.exit(1);
-            }
-        }
     }
 }

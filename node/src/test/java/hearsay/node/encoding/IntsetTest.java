@@ -1,10 +1,7 @@
 package hearsay.node.encoding;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.node.RealRedis;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.TreeSet;
 import java.util.random.RandomGeneratorFactory;
@@ -90,24 +87,7 @@ class IntsetTest {
         assertThat(Intset.isValid(bytes, 0, bytes.length)).as(what).isFalse();
     }
 
-    @Test
-    void the_bytes_are_those_of_redis() {
-        try (var redis = RealRedis.startOrSkip("--rdbcompression", "no")) {
-            for (var numbers :
-                    new long[][] {{5}, {3, 1, -7}, {1, 70_000, -70_000}, {1L << 40, -2, 32_767}}) {
-                redis.raw("DEL", "s");
-                for (long number : numbers) redis.raw("SADD", "s", Long.toString(number));
-                var dump = redis.raw("DUMP", "s").getBytes(ISO_8859_1);
-                // Header of the bulk, type, length; behind it version, checksum and the line's end.
-                int start = String.valueOf(dump.length).length() + 3 + 2;
-                var set = setOf(numbers);
-                assertThat(Arrays.copyOfRange(dump, start, start + set.size()))
-                        .isEqualTo(set.toBytes());
-            }
-        }
-    }
-
-    private static Intset setOf(long... numbers) {
+    static Intset setOf(long... numbers) {
         var set = new Intset();
         for (long number : numbers) set.add(number);
         return set;

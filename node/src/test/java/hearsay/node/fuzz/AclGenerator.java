@@ -12,24 +12,11 @@ import java.util.stream.Stream;
 /// alone, in transactions and from scripts.
 final class AclGenerator implements Generator {
 
-    private static final List<String> NEW_SINCE_7_0 =
-            List.of(
-                    "client|setinfo",
-                    "client|no-touch",
-                    "cluster|myshardid",
-                    "waitaof",
-                    "command|getkeys",
-                    "command|getkeysandflags",
-                    "zrank",
-                    "zrevrank");
-
-    /// Names with a bar are those of subcommands. None that 7.0 has not, or has otherwise, unless
-    /// the real server is a 7.2.
+    /// Names with a bar are those of subcommands.
     private static final List<String> COMMANDS =
             Commands.table().all().stream()
                     .flatMap(AclGenerator::withSubcommands)
                     .map(Command::fullName)
-                    .filter(name -> AclRules.IS_EXACT || !NEW_SINCE_7_0.contains(name))
                     .toList();
 
     // spotless:off
@@ -131,11 +118,6 @@ final class AclGenerator implements Generator {
     @Override
     public ReplyComparison comparison(String[] words) {
         return AclReplies.comparison(words);
-    }
-
-    @Override
-    public List<KnownDifference> knownDifferences() {
-        return AclReplies.IN_REDIS_7_0;
     }
 
     private static Stream<Command> withSubcommands(Command command) {

@@ -45,27 +45,6 @@ final class AclReplies {
                 return !our.isEmpty() && our.equals(their);
             };
 
-    static final List<KnownDifference> IN_REDIS_7_0 =
-            List.of(
-                    KnownDifference.of(
-                            "ACL GETUSER", "7.0 finds rules that mean the same as those given."),
-                    KnownDifference.of(
-                            "ACL LIST", "7.0 finds rules that mean the same as those given."),
-                    KnownDifference.of("ACL CAT", "7.2 has other commands."),
-                    new KnownDifference(
-                            "MIGRATE with KEYS and no key behind it is wrong whatever keys it has.",
-                            (words, ours, theirs) ->
-                                    words.length > 4
-                                            && words[3].equals("migrate")
-                                            && words[words.length - 1].equals("KEYS")),
-                    new KnownDifference(
-                            "7.0 has no lists that are a listpack, which a script asks for, too.",
-                            (words, ours, theirs) ->
-                                    ours.contains("listpack") && theirs.contains("quicklist")),
-                    new KnownDifference(
-                            "7.0 says in other words that something is not permitted.",
-                            (words, ours, theirs) -> isRefusal(ours) && isRefusal(theirs)));
-
     private AclReplies() {}
 
     static ReplyComparison comparison(String[] words) {
@@ -95,13 +74,5 @@ final class AclReplies {
             if (!OWN_FIELDS.contains(name)) fields.put(name, items.get(i + 1));
         }
         return fields;
-    }
-
-    /// An error, or the answer to ACL DRYRUN.
-    private static boolean isRefusal(String reply) {
-        return reply.startsWith("-NOPERM ")
-                || reply.contains("has no permissions to ")
-                || reply.contains("ACL failure in script: ")
-                || reply.contains("The user executing the script ");
     }
 }

@@ -7,9 +7,6 @@ import java.util.List;
 /// Random rules of ACL SETUSER, right ones and wrong ones.
 final class AclRules {
 
-    /// Whether the real server is a 7.2.
-    static final boolean IS_EXACT = Boolean.getBoolean("hearsay.fuzz.exact");
-
     static final List<String> CATEGORIES = Categories.ALL;
 
     // spotless:off
@@ -66,7 +63,7 @@ final class AclRules {
 
     private static List<String> selector(Vocabulary vocabulary, List<String> commands) {
         if (vocabulary.oneIn(5)) return List.of(vocabulary.one(SELECTORS));
-        if (IS_EXACT && vocabulary.oneIn(20)) return List.of(vocabulary.one(OPEN_SELECTORS));
+        if (vocabulary.oneIn(20)) return List.of(vocabulary.one(OPEN_SELECTORS));
         var rules = new ArrayList<String>();
         int count = 1 + vocabulary.random().nextInt(4);
         for (int i = 0; i < count; i++) rules.add(right(vocabulary, commands));

@@ -51,8 +51,7 @@ final class Datasets {
             questions.add(value(type, key));
             questions.add(new String[] {"OBJECT", "ENCODING", key});
             questions.add(new String[] {"PTTL", key});
-            // Redis 7.0 takes scores with 17 digits into it, 7.2 as they are printed.
-            if (!type.equals("zset")) questions.add(new String[] {"DEBUG", "DIGEST-VALUE", key});
+            questions.add(new String[] {"DEBUG", "DIGEST-VALUE", key});
             questions.add(new String[] {"DUMP", key});
         }
         var ours = twins.askOursIn(db, questions);

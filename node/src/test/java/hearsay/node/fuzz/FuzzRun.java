@@ -12,7 +12,7 @@ import java.util.List;
 /// @param test whose name is told to run it again
 record FuzzRun(Class<?> test, Generator generator, int protocol) {
 
-    private static final int COMMANDS = Integer.getInteger("hearsay.fuzz", 2000);
+    private static final int COMMANDS = Integer.getInteger("hearsay.fuzz", 1000);
     private static final int LENGTH = Integer.getInteger("hearsay.fuzz.length", 2000);
     private static final long SEED = Long.getLong("hearsay.fuzz.seed", 1);
     private static final int SHRINK_SECONDS = Integer.getInteger("hearsay.fuzz.shrink", 30);

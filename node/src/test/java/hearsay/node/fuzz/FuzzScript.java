@@ -42,10 +42,20 @@ final class FuzzScript {
     static List<String[]> of(Generator generator, int protocol, long seed, int length) {
         var script = new FuzzScript(generator, 2 * seed + protocol);
         while (script.requests.size() < length) script.add();
+        script.requests.removeIf(FuzzScript::overflowsInRedis);
         script.requests.add(new String[] {"EXEC"});
         script.requests.add(new String[] {DATASETS});
         script.requests.add(new String[] {COUNTS});
         return script.requests;
+    }
+
+    /// RESTORE adds the current time to a relative TTL without a check. The overflow is undefined
+    /// behaviour in C, and builds of Redis differ in it.
+    private static boolean overflowsInRedis(String[] words) {
+        return words.length > 2
+                && words[0].equalsIgnoreCase("RESTORE")
+                && words[2].equals(Long.toString(Long.MAX_VALUE))
+                && !List.of(words).contains("ABSTTL");
     }
 
     private FuzzScript(Generator generator, long seed) {

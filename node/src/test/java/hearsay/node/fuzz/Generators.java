@@ -1,6 +1,6 @@
 package hearsay.node.fuzz;
 
-import hearsay.node.Versions;
+import hearsay.node.TwinConversation;
 import hearsay.node.fuzz.lua.BitGenerator;
 import hearsay.node.fuzz.lua.JsonGenerator;
 import hearsay.node.fuzz.lua.LuaGenerator;
@@ -40,7 +40,7 @@ final class Generators {
 
     /// What came after Redis 7.2, for each version that has it.
     static final List<Generator> NEWER =
-            Versions.newer().stream().<Generator>map(NewerGenerator::new).toList();
+            TwinConversation.newerVersions().stream().<Generator>map(NewerGenerator::new).toList();
 
     private Generators() {}
 
@@ -50,5 +50,17 @@ final class Generators {
 
     static Generator named(String name) {
         return all().filter(g -> g.name().equals(name)).findFirst().orElseThrow();
+    }
+
+    /// The generators that `-Dhearsay.fuzz.type=list,set` names, or all.
+    static Stream<Generator> selected() {
+        var names = System.getProperty("hearsay.fuzz.type", "");
+        return ALL.stream()
+                .filter(one -> names.isEmpty() || List.of(names.split(",")).contains(one.name()));
+    }
+
+    /// Names of the selected generators whose commands touch keys.
+    static Stream<String> typesWithKeys() {
+        return selected().filter(Generator::touchesKeys).map(Generator::name);
     }
 }

@@ -147,11 +147,6 @@ final class GeoGenerator implements Generator {
     }
 
     @Override
-    public List<KnownDifference> knownDifferences() {
-        return SortedSetsGenerator.OF_7_0;
-    }
-
-    @Override
     public List<String> arguments() {
         return List.of("--zset-max-listpack-entries", "8");
     }

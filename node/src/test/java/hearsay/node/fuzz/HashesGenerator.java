@@ -109,16 +109,4 @@ final class HashesGenerator implements Generator {
     public List<String> arguments() {
         return List.of("--hash-max-listpack-entries", "8", "--hash-max-listpack-value", "30");
     }
-
-    @Override
-    public List<KnownDifference> knownDifferences() {
-        return List.of(
-                new KnownDifference(
-                        "HSET of more fields than hash-max-listpack-entries makes a table at once,"
-                                + " even if they are the same; 7.0 counts them one by one",
-                        (words, ours, theirs) ->
-                                words[0].equalsIgnoreCase("OBJECT")
-                                        && ours.contains("hashtable")
-                                        && theirs.contains("listpack")));
-    }
 }

@@ -84,14 +84,6 @@ final class KeyPositionsGenerator implements Generator {
         return false;
     }
 
-    @Override
-    public List<KnownDifference> knownDifferences() {
-        return List.of(
-                of("ZRANK", "ZRANK and ZREVRANK take WITHSCORE since 7.2."),
-                of("ZREVRANK", "ZRANK and ZREVRANK take WITHSCORE since 7.2."),
-                of("MIGRATE", "Since 7.2 it has no keys if both a key and KEYS are given."));
-    }
-
     private static KnownDifference of(String command, String reason) {
         return new KnownDifference(
                 reason,

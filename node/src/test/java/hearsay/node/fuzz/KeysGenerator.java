@@ -95,24 +95,12 @@ final class KeysGenerator implements Generator {
     @Override
     public List<KnownDifference> knownDifferences() {
         return List.of(
-                encoding(
-                        "quicklist", "A small list is one listpack since 7.2, a quicklist before."),
-                encoding("hashtable", "A small set is a listpack since 7.2, a hash table before."),
                 new KnownDifference(
                         "Rounding the last moment of all to seconds overflows, or does not: as the"
                                 + " C compiler likes.",
                         (words, our, their) ->
                                 words[0].equalsIgnoreCase("EXPIRETIME")
                                         && their.startsWith(":-9223372036854775")));
-    }
-
-    private static KnownDifference encoding(String theirs, String reason) {
-        return new KnownDifference(
-                reason,
-                (words, our, their) ->
-                        words[0].equalsIgnoreCase("OBJECT")
-                                && our.equals("$8\r\nlistpack\r\n")
-                                && their.equals("$9\r\n" + theirs + "\r\n"));
     }
 
     @Override

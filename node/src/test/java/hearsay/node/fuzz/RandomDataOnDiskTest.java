@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.TestDisk;
 import hearsay.node.TestNode;
+import hearsay.tiers.Randomized;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// append-only file and by a snapshot.
 ///
 /// More of it: `-Dtest=RandomDataOnDiskTest -Dhearsay.fuzz=1000000 -Dhearsay.fuzz.type=list`
+@Randomized
 class RandomDataOnDiskTest {
 
     private static final int COMMANDS = Integer.getInteger("hearsay.fuzz", 2000);
@@ -25,7 +27,7 @@ class RandomDataOnDiskTest {
     private static final List<String> LEFT_OUT = List.of("getkeys", "bitmap", "hyperloglog");
 
     static Stream<String> types() {
-        return FuzzTest.typesWithKeys().filter(name -> !LEFT_OUT.contains(name));
+        return Generators.typesWithKeys().filter(name -> !LEFT_OUT.contains(name));
     }
 
     @ParameterizedTest

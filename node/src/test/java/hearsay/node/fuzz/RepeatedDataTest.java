@@ -6,19 +6,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.node.TestNode;
 import hearsay.node.resp.Arguments;
 import hearsay.node.server.Session;
+import hearsay.tiers.Randomized;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Random commands to a node, and to another one what the first tells its replicas: in the end both
 /// have the same data, whatever chance chose and however numbers were rounded.
+@Randomized
 class RepeatedDataTest {
 
     private static final int COMMANDS = Integer.getInteger("hearsay.fuzz", 2000);
     private static final long SEED = Long.getLong("hearsay.fuzz.seed", 1);
 
     static Stream<String> names() {
-        return FuzzTest.typesWithKeys();
+        return Generators.typesWithKeys();
     }
 
     @ParameterizedTest

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.node.TestNode;
 import hearsay.node.resp.Arguments;
 import hearsay.node.server.Session;
+import hearsay.tiers.Randomized;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// data.
 ///
 /// More of it: `-Dhearsay.repetition=1000000 -Dhearsay.fuzz.type=list -Dhearsay.fuzz.seed=7`.
+@Randomized
 class RepetitionTest {
 
     private static final int COMMANDS = Integer.getInteger("hearsay.repetition", 2000);

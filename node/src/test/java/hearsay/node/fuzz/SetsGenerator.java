@@ -173,8 +173,7 @@ final class SetsGenerator implements Generator {
     public List<KnownDifference> knownDifferences() {
         return List.of(
                 new KnownDifference(
-                        "sets of few words are listpacks, also those that become numbers only, and"
-                                + " many words make a table at once; 7.0 knows intsets and tables",
+                        "SPOP removes other members, and copying the rest changes the encoding",
                         (words, ours, theirs) ->
                                 words[0].equalsIgnoreCase("OBJECT")
                                         && ours.matches(

@@ -7,9 +7,6 @@ import java.util.Locale;
 /// once, as then 7.0 is slower to change it.
 final class SortedSetsGenerator implements Generator {
 
-    /// Whether the real server is a 7.2.
-    private static final boolean IS_EXACT = Boolean.getBoolean("hearsay.fuzz.exact");
-
     private static final List<String> PATTERNS =
             List.of(
                     "ZADD k {score m}",
@@ -68,15 +65,6 @@ final class SortedSetsGenerator implements Generator {
                     "1e400", "[1");
     // spotless:on
 
-    private static final String DIGITS =
-            "7.0 prints doubles with 17 digits, 7.2 with as many as are needed.";
-
-    static final List<KnownDifference> OF_7_0 =
-            List.of(
-                    new KnownDifference(
-                            DIGITS, (words, ours, theirs) -> isSameNumbers(ours, theirs)),
-                    KnownDifference.of("DEBUG DIGEST-VALUE", DIGITS));
-
     @Override
     public String name() {
         return "zset";
@@ -88,18 +76,12 @@ final class SortedSetsGenerator implements Generator {
                 .with("m", MEMBERS)
                 .with("score", SCORES)
                 .with("end", ENDS)
-                .command(IS_EXACT && vocabulary.oneIn(30) ? NEWER : PATTERNS);
+                .command(vocabulary.oneIn(30) ? NEWER : PATTERNS);
     }
 
     /// Against 7.2 there is one command more.
     private static final List<String> NEWER =
             List.of("(ZRANK|ZREVRANK) k m WITHSCORE", "(ZRANK|ZREVRANK) k m nonsense");
-
-    /// 7.0 does not let a third word into a transaction.
-    @Override
-    public boolean maySpoil(String[] words) {
-        return IS_EXACT || !words[0].toUpperCase(Locale.ROOT).matches("ZRANK|ZREVRANK");
-    }
 
     @Override
     public ReplyComparison comparison(String[] words) {
@@ -130,16 +112,6 @@ final class SortedSetsGenerator implements Generator {
     @Override
     public List<String> arguments() {
         return List.of("--zset-max-listpack-entries", "8");
-    }
-
-    @Override
-    public List<KnownDifference> knownDifferences() {
-        return OF_7_0;
-    }
-
-    /// Whether two replies differ only in how numbers are written.
-    private static boolean isSameNumbers(String ours, String theirs) {
-        return numbers(ours).equals(numbers(theirs));
     }
 
     private static String numbers(String reply) {

@@ -1,11 +1,5 @@
 package hearsay.node.fuzz;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
-import hearsay.node.RealRedis;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -95,7 +89,7 @@ final class StreamsGenerator implements Generator {
                 .with("age", List.of("0", "86400000", "-1", "x", "9223372036854775807"))
                 .with("many", MANY)
                 .with("soon", List.of("1", "1", "-1", "x", "9223372036854775807x", ""))
-                .command(IS_70 ? PATTERNS_OF_70 : PATTERNS);
+                .command(PATTERNS);
     }
 
     /// Nothing may become a wait without an end.
@@ -114,58 +108,11 @@ final class StreamsGenerator implements Generator {
         };
     }
 
-    /// With a Redis 7.2 there is none but the words of help.
     @Override
     public List<KnownDifference> knownDifferences() {
-        var known = new ArrayList<KnownDifference>();
-        known.add(KnownDifference.of("XINFO HELP", "the words are ours"));
-        known.add(KnownDifference.of("XGROUP HELP", "the words are ours"));
-        if (!IS_70) return known;
-        known.add(
-                new KnownDifference(
-                        "since 7.2 a consumer has an active time, and comes into being by asking"
-                                + " even if it is given nothing",
-                        (words, ours, theirs) ->
-                                words[0].equalsIgnoreCase("XINFO")
-                                        && busy(asOf70(moments(ours)))
-                                                .equals(busy(moments(theirs)))));
-        known.add(
-                new KnownDifference(
-                        "so it may be there already when somebody creates it",
-                        (words, ours, theirs) ->
-                                words.length > 1
-                                        && words[1].equalsIgnoreCase("CREATECONSUMER")
-                                        && ours.equals(":0\r\n")
-                                        && theirs.equals(":1\r\n")));
-        known.add(
-                new KnownDifference(
-                        "7.2 names the command whose list of streams is unbalanced",
-                        (words, ours, theirs) ->
-                                ours.startsWith("-ERR Unbalanced")
-                                        && theirs.startsWith("-ERR Unbalanced")));
-        return known;
-    }
-
-    /// Whether the server compared with is of 7.0: what it does not do yet is left out then.
-    private static final boolean IS_70 = is70();
-
-    /// In 7.0 XSETID goes behind what was deleted.
-    private static final List<String> PATTERNS_OF_70 =
-            PATTERNS.stream().filter(pattern -> !pattern.startsWith("XSETID")).toList();
-
-    private static boolean is70() {
-        var program = RealRedis.program();
-        if (program.isEmpty()) return false;
-        try {
-            var version =
-                    new ProcessBuilder(program.get().toString(), "--version")
-                            .redirectErrorStream(true)
-                            .start();
-            return new String(version.getInputStream().readAllBytes(), ISO_8859_1)
-                    .contains(" v=7.0.");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return List.of(
+                KnownDifference.of("XINFO HELP", "the words are ours"),
+                KnownDifference.of("XGROUP HELP", "the words are ours"));
     }
 
     /// The id is of the moment, which is not the same for both.
@@ -201,24 +148,6 @@ final class StreamsGenerator implements Generator {
 
     private static String moments(String reply) {
         return MOMENT.matcher(reply).replaceAll("$1$3now");
-    }
-
-    /// Without active times.
-    private static String asOf70(String reply) {
-        return reply.replaceAll("\\$8\r\ninactive\r\n:(-1|now)\r\n", "")
-                .replaceAll("\\$11\r\nactive-time\r\n:(-1|now)\r\n", "")
-                .replaceAll("\\*8\r\n(\\$4\r\nname)", "*6\r\n$1")
-                .replaceAll("%4\r\n(\\$4\r\nname)", "%3\r\n$1")
-                .replaceAll("\\*10\r\n(\\$4\r\nname)", "*8\r\n$1")
-                .replaceAll("%5\r\n(\\$4\r\nname)", "%4\r\n$1");
-    }
-
-    /// Without consumers for whom nothing is pending.
-    private static String busy(String reply) {
-        return reply.replaceAll(IDLE_CONSUMER, "")
-                .replaceAll(IDLE_CONSUMER_IN_FULL, "")
-                .replaceAll("(consumers\r\n)[:*]\\d+\r\n", "$1")
-                .replaceAll("^\\*\\d+\r\n", "");
     }
 
     private static final String NAME = "(\\*[68]|%[34])\r\n\\$4\r\nname\r\n\\$\\d+\r\n[^\r]*\r\n";

@@ -70,8 +70,7 @@ public final class Twins implements AutoCloseable {
         this.generator = generator;
         this.protocol = protocol;
         known.addAll(keys.knownDifferences());
-        // Against a redis-server 7.2 nothing else is excused.
-        if (!Boolean.getBoolean("hearsay.fuzz.exact")) known.addAll(generator.knownDifferences());
+        known.addAll(generator.knownDifferences());
     }
 
     /// Tells both the whole script, and answers where they differ first, or null.

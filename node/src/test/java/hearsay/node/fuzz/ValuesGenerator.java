@@ -101,7 +101,6 @@ final class ValuesGenerator implements Generator {
     public List<KnownDifference> knownDifferences() {
         var known = new ArrayList<>(new KeysGenerator().knownDifferences());
         known.addAll(streams.knownDifferences());
-        known.addAll(new SortedSetsGenerator().knownDifferences());
         return known;
     }
 

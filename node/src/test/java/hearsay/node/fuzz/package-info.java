@@ -17,9 +17,9 @@
 /// Where replies need not be the same bytes, `comparison(words)` says how they are compared:
 /// `Comparison.UNORDERED`, `near(…)`, `divergent(SHAPE, 1)` for a command that takes something by
 /// chance from the key that is its first word (our node then gets the real one's value), or one's
-/// own. What 7.2 does otherwise than the installed 7.0 is a [hearsay.node.fuzz.KnownDifference]
-/// with its reason. Transactions, expiry, keys of other types, commands on keys and wrong words are
-/// mixed in by the fuzzer.
+/// own. A difference that is accepted is a [hearsay.node.fuzz.KnownDifference] with its reason.
+/// Transactions, expiry, keys of other types, commands on keys and wrong words are mixed in by the
+/// fuzzer.
 ///
 /// A sequence goes over one connection. A command that blocks must do so with a short timeout (the
 /// next request waits for it) and say `maySpoil` is false.

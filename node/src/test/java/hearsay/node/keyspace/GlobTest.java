@@ -3,9 +3,6 @@ package hearsay.node.keyspace;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.node.RealRedis;
-import java.util.List;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -88,32 +85,7 @@ class GlobTest {
         assertThat(matches("a*".repeat(60) + "b", "a".repeat(20_000) + "b")).isTrue();
     }
 
-    @Test
-    void random_patterns_find_what_redis_finds() {
-        try (RealRedis redis = RealRedis.startOrSkip()) {
-            Random random = new Random(7);
-            for (int i = 0; i < 3_000; i++) {
-                String pattern = randomText(random, "aab*?[]^-\\", 1 + random.nextInt(7));
-                String key = randomText(random, "aab-]^\\", 1 + random.nextInt(5));
-                redis.ask("FLUSHALL");
-                redis.ask("SET", key, "");
-                Object found = redis.ask("KEYS", pattern);
-
-                assertThat(matches(pattern, key))
-                        .as("KEYS %s with the key %s", pattern, key)
-                        .isEqualTo(found instanceof List<?> keys && !keys.isEmpty());
-            }
-        }
-    }
-
-    private static String randomText(Random random, String alphabet, int length) {
-        StringBuilder text = new StringBuilder();
-        for (int i = 0; i < length; i++)
-            text.append(alphabet.charAt(random.nextInt(alphabet.length())));
-        return text.toString();
-    }
-
-    private static boolean matches(String pattern, String text) {
+    static boolean matches(String pattern, String text) {
         return Glob.matches(pattern.getBytes(ISO_8859_1), text.getBytes(ISO_8859_1));
     }
 

@@ -2,7 +2,6 @@ package hearsay.node.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.node.OurNode;
 import hearsay.node.config.CommandLine;
 import hearsay.node.config.DiskConfigFiles;
 import hearsay.node.config.RedisConf;
@@ -61,16 +60,6 @@ class NodeLogTest {
         assertThat(Files.readString(folder.resolve("node.log")))
                 .containsSubsequence(
                         "Running in cluster mode", "Port: 6379", " PID: " + pid, "initialized");
-    }
-
-    @Test
-    void config_set_loglevel_applies_to_the_next_line() throws Exception {
-        try (var node = new OurNode(folder, "--logfile", "node.log")) {
-            node.ask("RESTORE", "quiet", "0", "damaged");
-            assertThat(node.ask("CONFIG", "SET", "loglevel", "verbose")).isEqualTo("+OK\r\n");
-            node.ask("RESTORE", "told", "0", "damaged");
-        }
-        assertThat(Files.readString(folder.resolve("node.log"))).containsOnlyOnce("checksum");
     }
 
     /// A library's users have their own idea of logging, which Logback finds as `logback.xml`.

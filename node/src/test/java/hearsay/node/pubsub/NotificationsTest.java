@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.Conversation;
 import hearsay.node.TestNode;
+import hearsay.node.Transcripts;
 import hearsay.node.server.Version;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Keyspace notifications")
+@Transcripts
 class NotificationsTest {
 
     @Test

@@ -8,6 +8,7 @@ import hearsay.node.Conversation;
 import hearsay.node.RespText;
 import hearsay.node.TestNetwork;
 import hearsay.node.TestNode;
+import hearsay.node.Transcripts;
 import hearsay.node.server.Session;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Publish and subscribe")
+@Transcripts
 class PubSubTest {
 
     @Test

@@ -3,14 +3,13 @@ package hearsay.node.script;
 import static hearsay.node.TwinConversation.twinConversation;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.node.RealRedis;
 import hearsay.node.TestNetwork;
-import hearsay.node.TestNode;
-import java.nio.charset.StandardCharsets;
+import hearsay.node.Transcripts;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("FUNCTION and FCALL")
+@Transcripts
 class FunctionsTest {
 
     @Test
@@ -102,35 +101,11 @@ class FunctionsTest {
                 """);
     }
 
-    private static final String HELLO =
+    static final String HELLO =
             "#!lua name=hello\nredis.register_function('hello', function() return 'hello' end)";
 
     /// As a line that a person types.
     private static final String LOAD_HELLO = "FUNCTION LOAD \"" + HELLO.replace("\n", "\\n") + "\"";
-
-    @Test
-    void a_real_redis_restores_our_dump_and_we_restore_its() {
-        try (var redis = RealRedis.startOrSkip()) {
-            var ours = new TestNode().connect();
-            ours.request("FUNCTION", "LOAD", HELLO);
-            ours.take();
-            ours.request("FUNCTION", "DUMP");
-            String dump = bulk(ours.take());
-            redis.raw("FUNCTION", "RESTORE", dump);
-            assertThat(redis.raw("FCALL", "hello", "0")).isEqualTo("$5\r\nhello\r\n");
-
-            var others = new TestNode().connect();
-            String theirs =
-                    bulk(redis.raw("FUNCTION", "DUMP").getBytes(StandardCharsets.ISO_8859_1));
-            others.request(bytes("FUNCTION"), bytes("RESTORE"), bytes(theirs));
-            assertThat(text(others.take())).isEqualTo("+OK\r\n");
-            others.request("FCALL", "hello", "0");
-            assertThat(text(others.take())).isEqualTo("$5\r\nhello\r\n");
-            others.request(bytes("FUNCTION"), bytes("RESTORE"), bytes(theirs.substring(1)));
-            assertThat(text(others.take()))
-                    .isEqualTo("-ERR DUMP payload version or checksum are wrong\r\n");
-        }
-    }
 
     @Test
     void replicas_have_the_functions_of_their_master() {
@@ -152,18 +127,5 @@ class FunctionsTest {
 
     private static int functionsOf(TestNetwork.Host host) {
         return host.parts().functions().libraries().functionCount();
-    }
-
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.ISO_8859_1);
-    }
-
-    private static String text(byte[] reply) {
-        return new String(reply, StandardCharsets.ISO_8859_1);
-    }
-
-    private static String bulk(byte[] reply) {
-        String text = text(reply);
-        return text.substring(text.indexOf('\n') + 1, text.length() - 2);
     }
 }

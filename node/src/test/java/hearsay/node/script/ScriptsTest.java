@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.Conversation;
 import hearsay.node.TestNode;
+import hearsay.node.Transcripts;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("EVAL and SCRIPT")
+@Transcripts
 class ScriptsTest {
 
     @Test

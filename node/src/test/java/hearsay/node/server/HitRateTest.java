@@ -2,7 +2,6 @@ package hearsay.node.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.node.RealRedis;
 import hearsay.node.TestNode;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -11,8 +10,6 @@ import java.util.function.IntPredicate;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 import org.assertj.core.data.Offset;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,12 +19,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HitRateTest {
 
     private static final int KEYS = 10_000;
-    private static final int FITTING = 2_000;
-    private static final int REQUESTS = 60_000;
-    private static final int MILLIS = 20_000;
+    static final int FITTING = 2_000;
+    static final int REQUESTS = 60_000;
+    static final int MILLIS = 20_000;
     private static final String VALUE = "x".repeat(100);
 
-    /// What redis-server 7.0.15 did with the same requests, in percent; see the test below.
+    /// What redis-server 7.0.15 did with the same requests, in percent; HitRateIT measures it
+    /// again.
     // spotless:off
     @ParameterizedTest
     @CsvSource({
@@ -39,24 +37,11 @@ class HitRateTest {
         "volatile-random, 73.9",
         "volatile-ttl,    82.9"})
     // spotless:on
-    void hits_are_as_many_as_with_a_real_redis(String policy, double theirs) {
-        assertThat(ours(policy)).isCloseTo(theirs, Offset.offset(2.5));
+    void hits_are_as_many_as_with_a_real_redis(String policy, double expected) {
+        assertThat(ours(policy)).isCloseTo(expected, Offset.offset(2.5));
     }
 
-    /// Prints what the table above says, and what it is today.
-    @Test
-    @EnabledIfSystemProperty(named = "hearsay.hits", matches = ".+")
-    void hits_and_misses_under_eviction_are_measured() {
-        for (var policy :
-                "allkeys-lru allkeys-lfu allkeys-random volatile-lru volatile-lfu volatile-random volatile-ttl"
-                        .split(" ")) {
-            System.out.printf(
-                    "%-16s redis-server %.1f  hearsay %.1f%n",
-                    policy, theirs(policy), ours(policy));
-        }
-    }
-
-    private static double ours(String policy) {
+    static double ours(String policy) {
         var node = new TestNode("--maxmemory-policy", policy);
         var client = node.connect();
         for (int i = 0; i < FITTING; i++) client.request(set(i));
@@ -82,38 +67,14 @@ class HitRateTest {
         return rate;
     }
 
-    private static double theirs(String policy) {
-        try (var real = RealRedis.startOrSkip("--maxmemory-policy", policy)) {
-            // With somewhat more, for of its memory some comes and goes: FITTING remain.
-            for (int i = 0; i < FITTING * 5 / 4; i++) real.raw(set(i));
-            var info = String.valueOf(real.ask("INFO", "memory"));
-            var limit = info.replaceAll("(?s).*\r\nused_memory:(\\d+)\r\n.*", "$1");
-            real.raw("FLUSHALL");
-            real.raw("CONFIG", "SET", "maxmemory", limit);
-            long began = System.nanoTime();
-            double rate =
-                    rate(
-                            key -> {
-                                if (real.raw("GET", "key:" + key).charAt(1) != '-') return true;
-                                real.raw(set(key));
-                                return false;
-                            },
-                            request -> {
-                                long due = began + request * (MILLIS * 1_000_000L / REQUESTS);
-                                while (System.nanoTime() < due) Thread.onSpinWait();
-                            });
-            return rate;
-        }
-    }
-
-    private static String[] set(int key) {
+    static String[] set(int key) {
         // Keys that are wanted often live longer, but not by much.
         int seconds = 1000 + (KEYS - key) / 100;
         return new String[] {"SET", "key:" + key, VALUE, "EX", Integer.toString(seconds)};
     }
 
     /// Percent of hits in the second half of the requests.
-    private static double rate(IntPredicate hit, IntConsumer passes) {
+    static double rate(IntPredicate hit, IntConsumer passes) {
         var random = RandomGeneratorFactory.of("L64X128MixRandom").create(42);
         var sums = new double[KEYS];
         double sum = 0;

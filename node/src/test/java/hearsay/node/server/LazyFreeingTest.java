@@ -2,8 +2,8 @@ package hearsay.node.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.node.RealRedis;
 import hearsay.node.TestNode;
+import hearsay.node.Transcripts;
 import hearsay.node.TwinConversation;
 import hearsay.node.resp.Arguments;
 import java.util.ArrayList;
@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
+@Transcripts
 class LazyFreeingTest {
 
     @Test
@@ -55,70 +56,12 @@ class LazyFreeingTest {
         assertThat(node.server().lazyFreeing().freed()).isEqualTo(65 + 70);
     }
 
-    /// Requests, and how many were freed lazily by then.
-    private static final List<String> DEEDS =
-            List.of(
-                    "UNLINK small",
-                    "UNLINK set",
-                    "UNLINK hash",
-                    "UNLINK ranking",
-                    "UNLINK numbers",
-                    "DEL other",
-                    "CONFIG SET lazyfree-lazy-user-del yes",
-                    "DEL another",
-                    "FLUSHALL",
-                    "SET a 1",
-                    "FLUSHALL ASYNC",
-                    "SET a 1",
-                    "FLUSHALL SYNC",
-                    "SET a 1",
-                    "CONFIG SET lazyfree-lazy-user-flush yes",
-                    "FLUSHDB",
-                    "CONFIG RESETSTAT");
-
-    @Test
-    void lazily_freed_is_counted_as_a_real_redis_counts_it() {
-        try (var real = RealRedis.startOrSkip()) {
-            var node = new TestNode();
-            var client = node.connect();
-            for (var fill : fills()) {
-                real.raw(fill);
-                client.request(fill);
-            }
-            for (var deed : DEEDS) {
-                real.raw(deed.split(" "));
-                client.request(deed.split(" "));
-                assertThat(node.server().lazyFreeing().freed()).as(deed).isEqualTo(freed(real));
-            }
-        }
-    }
-
-    private static List<String[]> fills() {
-        return List.of(
-                words("SADD small", 100, ""),
-                words("SADD set", 200, "member"),
-                words("SADD numbers", 200, ""),
-                words("SADD other", 200, "member"),
-                words("SADD another", 200, "member"),
-                words("HSET hash", 1200, "field"),
-                words("ZADD ranking", 400, ""));
-    }
-
     /// So many words, the numbers among them even: fields and values, or scores and members.
-    private static String[] words(String command, int count, String prefix) {
+    static String[] words(String command, int count, String prefix) {
         return Stream.concat(
                         Stream.of(command.split(" ")),
                         IntStream.range(0, count).mapToObj(i -> prefix + i))
                 .toArray(String[]::new);
-    }
-
-    /// Another thread frees, and counts when it has: redis-server is asked until nothing waits.
-    private static long freed(RealRedis real) {
-        while (true) {
-            var info = String.valueOf(real.ask("INFO", "memory"));
-            if (!info.contains("lazyfree_pending_objects:0\r")) continue;
-            return Long.parseLong(info.replaceAll("(?s).*lazyfreed_objects:(\\d+).*", "$1"));
-        }
     }
 
     @Test

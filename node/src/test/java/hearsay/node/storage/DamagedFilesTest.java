@@ -3,16 +3,12 @@ package hearsay.node.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
-import hearsay.node.RealRedis;
 import hearsay.node.TestDisk;
 import hearsay.node.TestNode;
 import hearsay.node.command.server.DatasetDigest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,24 +17,21 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("An append-only file that was damaged")
 class DamagedFilesTest {
 
-    private static final String FOLDER = "/home/redis/appendonlydir/";
-    private static final String INCREMENT = "appendonly.aof.2.incr.aof";
-    private static final String BASE = "appendonly.aof.2.base.rdb";
-    private static final String MANIFEST = "appendonly.aof.manifest";
-
-    private static final String REFUSED = "refused";
+    static final String FOLDER = "/home/redis/appendonlydir/";
+    static final String INCREMENT = "appendonly.aof.2.incr.aof";
+    static final String BASE = "appendonly.aof.2.base.rdb";
+    static final String MANIFEST = "appendonly.aof.manifest";
 
     /// More than a small file needs, and less than a length takes that was read from nonsense.
     private static final long MOST_BYTES = 64 << 20;
 
-    private static final List<String> COMMANDS =
+    static final List<String> COMMANDS =
             List.of(
                     "SET color red",
                     "INCRBY n 41",
@@ -59,7 +52,7 @@ class DamagedFilesTest {
     private final TreeMap<Integer, String> digests = new TreeMap<>();
 
     /// Some commands, a rewrite, and so many more.
-    private Map<String, byte[]> files(int commands) throws IOException {
+    Map<String, byte[]> files(int commands) throws IOException {
         var node = node(sound);
         var client = node.connect();
         for (var command : COMMANDS) client.request(command.split(" ", -1));
@@ -79,20 +72,20 @@ class DamagedFilesTest {
     }
 
     /// Of the last whole command that stands before that byte.
-    private String digestAt(int length) {
+    String digestAt(int length) {
         return Objects.requireNonNull(digests.floorEntry(length)).getValue();
     }
 
-    private static TestNode node(TestDisk disk) {
+    static TestNode node(TestDisk disk) {
         return new TestNode(disk, "--appendonly", "yes", "--appendfsync", "always");
     }
 
-    private static String digest(TestNode node) {
+    static String digest(TestNode node) {
         return DatasetDigest.of(node.server().keyspaces());
     }
 
     /// A node that finds these files, of which one may have another content.
-    private static TestNode start(Map<String, byte[]> files, String changed, byte[] content) {
+    static TestNode start(Map<String, byte[]> files, String changed, byte[] content) {
         var disk = new TestDisk();
         files.forEach((name, bytes) -> {
             try (var file = disk.create(FOLDER + name)) {
@@ -104,7 +97,7 @@ class DamagedFilesTest {
         return node(disk);
     }
 
-    private static boolean isRefused(TestNode node) {
+    static boolean isRefused(TestNode node) {
         return node.log().stream()
                 .anyMatch(line ->
                         line.matches(
@@ -143,63 +136,6 @@ class DamagedFilesTest {
         for (int length = 0; length <= content.length; length++) {
             var node = start(files, INCREMENT, Arrays.copyOf(content, length));
             assertThat(digest(node)).as("the first %d bytes", length).isEqualTo(digestAt(length));
-        }
-    }
-
-    @Test
-    void redis_server_says_the_same_to_a_sample_of_damages(@TempDir Path folder)
-            throws IOException {
-        RealRedis.programOrSkip();
-        var files = files(COMMANDS.size());
-        var different = new ArrayList<String>();
-        for (var name : List.of(INCREMENT, BASE, MANIFEST)) {
-            var content = files.getOrDefault(name, new byte[0]);
-            int step = Math.max(1, content.length / 12);
-            for (int i = step / 2; i < content.length; i += step) {
-                var wrong = content.clone();
-                wrong[i] ^= 0x01;
-                var cut = Arrays.copyOf(content, i);
-                different.addAll(difference(folder, files, name, wrong, "byte " + i));
-                different.addAll(difference(folder, files, name, cut, "cut at " + i));
-            }
-        }
-        assertThat(different).isEmpty();
-    }
-
-    private List<String> difference(
-            Path folder, Map<String, byte[]> files, String changed, byte[] content, String damage)
-            throws IOException {
-        var node = start(files, changed, content);
-        var ours = isRefused(node) ? REFUSED : digest(node);
-        var inside = Files.createDirectories(folder.resolve("appendonlydir"));
-        for (var file : files.entrySet()) {
-            boolean isChanged = file.getKey().equals(changed);
-            Files.write(inside.resolve(file.getKey()), isChanged ? content : file.getValue());
-        }
-        var theirs = redis(folder);
-        if (ours.equals(theirs)) return List.of();
-        // A wrong line end may stop one of the two and mean nothing to the other, which then has
-        // everything.
-        var loaded = ours.equals(REFUSED) ? theirs : ours;
-        boolean isRefusedByOne = ours.equals(REFUSED) || theirs.equals(REFUSED);
-        if (isRefusedByOne && loaded.equals(digestAt(Integer.MAX_VALUE))) return List.of();
-        return List.of("%s of %s: %s, redis-server %s".formatted(damage, changed, ours, theirs));
-    }
-
-    private static String redis(Path folder) {
-        try (var redis =
-                RealRedis.startOrSkip(
-                        "--appendonly",
-                        "yes",
-                        "--enable-debug-command",
-                        "yes",
-                        "--dir",
-                        folder.toString())) {
-            // It answers DEBUG while it is still loading.
-            while (!"PONG".equals(redis.ask("PING"))) Thread.onSpinWait();
-            return String.valueOf(redis.ask("DEBUG", "DIGEST"));
-        } catch (IllegalStateException | UncheckedIOException ended) {
-            return REFUSED;
         }
     }
 }

@@ -3,10 +3,12 @@ package hearsay.node.tracking;
 import static hearsay.node.Conversation.conversation;
 import static hearsay.node.TwinConversation.twinConversation;
 
+import hearsay.node.Transcripts;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Client-side caching: its modes")
+@Transcripts
 class TrackingModesTest {
 
     @Test

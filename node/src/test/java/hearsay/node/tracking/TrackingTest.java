@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.RespText;
 import hearsay.node.TestNode;
+import hearsay.node.Transcripts;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Client-side caching")
+@Transcripts
 class TrackingTest {
 
     @Test

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.Conversation;
 import hearsay.node.TestNode;
+import hearsay.node.Transcripts;
 import hearsay.node.resp.Arguments;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
 
+@Transcripts
 class TransactionsTest {
 
     private final TestNode node = new TestNode();

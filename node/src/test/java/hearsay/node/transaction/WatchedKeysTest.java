@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.Conversation;
 import hearsay.node.TestNode;
+import hearsay.node.Transcripts;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
+@Transcripts
 class WatchedKeysTest {
 
     private final TestNode node = new TestNode();

@@ -1,22 +1,25 @@
 package hearsay.node.version;
 
+import static hearsay.node.TwinConversation.twinConversation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.Conversation;
 import hearsay.node.TestNode;
-import hearsay.node.Versions;
+import hearsay.node.Transcripts;
+import hearsay.node.TwinConversation;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Newer versions answer some old commands otherwise")
+@Transcripts
 class ChangedAnswersTest {
 
     private static final String NEWER = "redis-7.4 redis-8.4 valkey-8.0 valkey-9.0";
 
     @Test
     void wrong_words_of_bitcount_and_bitpos_are_errors_though_there_is_no_key() {
-        Versions.hold(
+        twinConversation(
                 NEWER,
                 """
                 > BITCOUNT k x 1
@@ -40,7 +43,7 @@ class ChangedAnswersTest {
                 > BITCOUNT list 0 1
                 (error) WRONGTYPE Operation against a key holding the wrong kind of value
                 """);
-        Versions.hold(
+        twinConversation(
                 "redis-7.4 redis-8.4",
                 """
                 > BITCOUNT k 0
@@ -48,12 +51,12 @@ class ChangedAnswersTest {
                 > BITCOUNT k 0 x BYTES
                 (error) ERR value is not an integer or out of range
                 """);
-        Versions.hold("valkey-8.0", "> BITCOUNT k 0 x BYTES\n(error) ERR syntax error\n");
+        twinConversation("valkey-8.0", "> BITCOUNT k 0 x BYTES\n(error) ERR syntax error\n");
     }
 
     @Test
     void bitop_of_redis_8_can_compare_the_first_string_with_the_others() {
-        Versions.hold(
+        twinConversation(
                 "redis-8.4",
                 """
                 > MSET a abc b ab c c
@@ -79,12 +82,12 @@ class ChangedAnswersTest {
                 > BITOP ONE k a
                 (integer) 3
                 """);
-        Versions.hold("valkey-9.0", "> BITOP DIFF k a b\n(error) ERR syntax error\n");
+        twinConversation("valkey-9.0", "> BITOP DIFF k a b\n(error) ERR syntax error\n");
     }
 
     @Test
     void valkey_counts_bits_up_to_the_end_if_none_is_said() {
-        Versions.hold(
+        twinConversation(
                 "valkey-8.0 valkey-9.0",
                 """
                 > SET k ab
@@ -96,7 +99,7 @@ class ChangedAnswersTest {
 
     @Test
     void a_cursor_is_neither_empty_nor_negative_and_valkey_knows_the_types() {
-        Versions.hold(
+        twinConversation(
                 "redis-7.4 redis-8.4 valkey-8.0 valkey-9.0",
                 """
                 > SCAN ""
@@ -112,8 +115,8 @@ class ChangedAnswersTest {
                 > SCAN " "
                 (error) ERR invalid cursor
                 """);
-        Versions.hold("redis-8.4", "> SCAN 0 TYPE x\n1) \"0\"\n2) (empty array)\n");
-        Versions.hold(
+        twinConversation("redis-8.4", "> SCAN 0 TYPE x\n1) \"0\"\n2) (empty array)\n");
+        twinConversation(
                 "valkey-8.0 valkey-9.0",
                 """
                 > SCAN 0 TYPE x
@@ -126,7 +129,7 @@ class ChangedAnswersTest {
 
     @Test
     void hscan_can_leave_out_values() {
-        Versions.hold(
+        twinConversation(
                 NEWER,
                 """
                 > HSET h f 1 g 2
@@ -154,7 +157,7 @@ class ChangedAnswersTest {
 
     @Test
     void zscan_of_valkey_can_leave_out_scores() {
-        Versions.hold(
+        twinConversation(
                 "valkey-8.0 valkey-9.0",
                 """
                 > ZADD z 1 a 2 b
@@ -175,7 +178,7 @@ class ChangedAnswersTest {
                 1) "0"
                 2) 1) "a"
                 """);
-        Versions.hold(
+        twinConversation(
                 "redis-8.4",
                 """
                 > ZADD z 1 a 2 b
@@ -187,7 +190,7 @@ class ChangedAnswersTest {
 
     @Test
     void clients_can_be_disconnected_by_age() {
-        Versions.hold(
+        twinConversation(
                 NEWER,
                 """
                 B> PING
@@ -216,7 +219,7 @@ class ChangedAnswersTest {
 
     @Test
     void valkey_takes_multi_in_multi_for_a_mistake_that_aborts() {
-        Versions.hold(
+        twinConversation(
                 "valkey-9.0",
                 """
                 > MULTI
@@ -236,7 +239,7 @@ class ChangedAnswersTest {
                 > EXISTS k
                 (integer) 0
                 """);
-        Versions.hold(
+        twinConversation(
                 "valkey-8.0",
                 """
                 > MULTI
@@ -246,7 +249,7 @@ class ChangedAnswersTest {
                 > EXEC
                 (error) EXECABORT Transaction discarded because of previous errors.
                 """);
-        Versions.hold(
+        twinConversation(
                 "redis-8.4",
                 """
                 > MULTI
@@ -262,7 +265,7 @@ class ChangedAnswersTest {
 
     @Test
     void valkey_calls_itself_by_its_name() {
-        Versions.hold(
+        twinConversation(
                 "valkey-8.0 valkey-9.0",
                 """
                 > EVALSHA ffffffffffffffffffffffffffffffffffffffff 0
@@ -272,13 +275,13 @@ class ChangedAnswersTest {
                 > EVAL "return redis.call('NOTHERE')" 0
                 (error) ERR Unknown command called from script script: 263dea540965d5fcf38da03dc20acb8f0f199d79, on @user_script:1.
                 """);
-        Versions.hold(
+        twinConversation(
                 "valkey-8.0",
                 """
                 > EVAL "return redis.call('MULTI')" 0
                 (error) ERR This Redis command is not allowed from script script: ba922d924f6e7808414359ed93c37767dd0532ce, on @user_script:1.
                 """);
-        Versions.hold(
+        twinConversation(
                 "valkey-9.0",
                 """
                 > EVAL "return redis.call('MULTI')" 0
@@ -290,7 +293,7 @@ class ChangedAnswersTest {
 
     @Test
     void valkey_9_keeps_commands_with_a_large_request_or_reply() {
-        Versions.hold(
+        twinConversation(
                 "valkey-9.0",
                 """
                 > CONFIG SET commandlog-request-larger-than 70 commandlog-reply-larger-than 40
@@ -332,7 +335,7 @@ class ChangedAnswersTest {
 
     @Test
     void valkey_shows_the_text_of_a_script() {
-        Versions.hold(
+        twinConversation(
                 "valkey-8.0 valkey-9.0",
                 """
                 > SCRIPT LOAD "return 1"
@@ -374,15 +377,15 @@ class ChangedAnswersTest {
 
     @Test
     void the_error_for_an_unknown_command_without_arguments_shows_none_in_redis_8() {
-        Versions.hold("redis-8.4", "> NOTHERE\n(error) ERR unknown command 'NOTHERE'\n");
-        Versions.hold(
+        twinConversation("redis-8.4", "> NOTHERE\n(error) ERR unknown command 'NOTHERE'\n");
+        twinConversation(
                 "redis-7.4 redis-8.4 valkey-8.0 valkey-9.0",
                 "> NOTHERE x\n(error) ERR unknown command 'NOTHERE', with args beginning with: 'x' \n");
     }
 
     @Test
     void only_the_last_500_scripts_that_came_by_eval_are_kept() {
-        for (var version : Versions.newer()) {
+        for (var version : TwinConversation.newerVersions()) {
             var client = new TestNode("--hearsay-version", version).connect();
             client.request("SCRIPT", "LOAD", "return 'kept'");
             for (int i = 0; i < 500; i++) client.request("EVAL", "return " + i, "0");

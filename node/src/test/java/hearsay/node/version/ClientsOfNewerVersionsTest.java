@@ -1,10 +1,11 @@
 package hearsay.node.version;
 
+import static hearsay.node.TwinConversation.twinConversation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.Conversation;
 import hearsay.node.TestNode;
-import hearsay.node.Versions;
+import hearsay.node.Transcripts;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Newer versions tell more of clients, and find them by more")
+@Transcripts
 class ClientsOfNewerVersionsTest {
 
     @Test
@@ -131,7 +133,7 @@ class ClientsOfNewerVersionsTest {
 
     @Test
     void a_wrong_filter_is_an_error_in_valkeys_words() {
-        Versions.hold(
+        twinConversation(
                 "valkey-9.0",
                 """
                 > CLIENT LIST ID
@@ -165,7 +167,7 @@ class ClientsOfNewerVersionsTest {
                 > CLIENT KILL NAME a SKIPME
                 (error) ERR syntax error
                 """);
-        Versions.hold(
+        twinConversation(
                 "redis-7.4 redis-8.4 valkey-8.0",
                 """
                 > CLIENT LIST NAME anna
@@ -175,12 +177,12 @@ class ClientsOfNewerVersionsTest {
                 > CLIENT KILL NAME anna
                 (error) ERR syntax error
                 """);
-        Versions.hold(
+        twinConversation(
                 "redis-7.4 redis-8.4",
                 """
                 > CLIENT LIST TYPE primary
                 (error) ERR Unknown client type 'primary'
                 """);
-        Versions.hold("valkey-8.0", "> CLIENT LIST TYPE primary\n\"\"\n");
+        twinConversation("valkey-8.0", "> CLIENT LIST TYPE primary\n\"\"\n");
     }
 }

@@ -1,13 +1,14 @@
 package hearsay.node.version;
 
 import static hearsay.node.Conversation.conversation;
+import static hearsay.node.TwinConversation.twinConversation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.node.Conversation;
 import hearsay.node.TestNetwork;
 import hearsay.node.TestNode;
-import hearsay.node.Versions;
+import hearsay.node.Transcripts;
 import hearsay.node.command.Commands;
 import hearsay.node.config.ConfigError;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("A node speaks as the server that hearsay-version names")
+@Transcripts
 class HearsayVersionTest {
 
     @Test
@@ -79,7 +81,7 @@ class HearsayVersionTest {
 
     @Test
     void hello_and_info_name_it() {
-        Versions.hold(
+        twinConversation(
                 "valkey-9.0",
                 """
                 > EVAL "return {redis.REDIS_VERSION, server.VALKEY_VERSION, server.SERVER_NAME}" 0
@@ -158,7 +160,7 @@ class HearsayVersionTest {
                 > ACL SETUSER ann +delifeq
                 (error) ERR Error in ACL SETUSER modifier '+delifeq': Unknown command or category name in ACL
                 """);
-        Versions.hold(
+        twinConversation(
                 "valkey-9.0",
                 """
                 > ACL SETUSER ann +delifeq

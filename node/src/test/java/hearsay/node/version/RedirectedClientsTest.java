@@ -1,18 +1,20 @@
 package hearsay.node.version;
 
+import static hearsay.node.TwinConversation.twinConversation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.TestNetwork;
-import hearsay.node.Versions;
+import hearsay.node.Transcripts;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("A replica that speaks as Valkey sends clients to its master if they can follow")
+@Transcripts
 class RedirectedClientsTest {
 
     @Test
     void a_replica_sends_writes_to_its_master_and_reads_too_unless_the_client_says_readonly() {
-        Versions.hold(
+        twinConversation(
                 "valkey-8.0 valkey-9.0",
                 """
                 > SET k v
@@ -52,7 +54,7 @@ class RedirectedClientsTest {
                 B> SET k w
                 (error) READONLY You can't write against a read only replica.
                 """);
-        Versions.hold(
+        twinConversation(
                 "redis-7.4 redis-8.4",
                 """
                 > CLIENT CAPA REDIRECT
@@ -64,7 +66,7 @@ class RedirectedClientsTest {
 
     @Test
     void a_replica_sends_a_transaction_to_its_master_as_a_whole() {
-        Versions.hold(
+        twinConversation(
                 "valkey-8.0 valkey-9.0",
                 """
                 > CLIENT CAPA REDIRECT

@@ -1,6 +1,8 @@
 package hearsay.node.version;
 
-import hearsay.node.Versions;
+import static hearsay.node.TwinConversation.twinConversation;
+
+import hearsay.node.Transcripts;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -8,6 +10,7 @@ import org.junit.jupiter.api.Test;
 /// commands of Redis 8.4 first, and goes on with scripts if the error has `ERR syntax error` or
 /// `ERR unknown command` in it: with any other words the application gets the error.
 @DisplayName("Spring Integration's locks")
+@Transcripts
 class SpringLocksTest {
 
     private static final String LOCK =
@@ -28,7 +31,7 @@ class SpringLocksTest {
 
     @Test
     void are_renewed_and_released_by_scripts_where_set_knows_no_ifeq() {
-        Versions.hold(
+        twinConversation(
                 "redis-7.2 redis-7.4 valkey-8.0",
                 LOCK
                         + """
@@ -44,7 +47,7 @@ class SpringLocksTest {
 
     @Test
     void are_released_by_a_script_on_valkey_9_which_has_ifeq_but_no_delex() {
-        Versions.hold(
+        twinConversation(
                 "valkey-9.0",
                 LOCK
                         + """
@@ -60,7 +63,7 @@ class SpringLocksTest {
 
     @Test
     void need_a_script_only_to_lock_on_redis_8_4() {
-        Versions.hold(
+        twinConversation(
                 "redis-8.4",
                 LOCK
                         + """

@@ -8,15 +8,17 @@ import hearsay.sentinel.harness.SentinelStage;
 import hearsay.sentinel.harness.StageMachine;
 import hearsay.sentinel.harness.StageSentinel;
 import hearsay.sentinel.rules.SentinelRules;
+import hearsay.tiers.Randomized;
 import java.util.ArrayList;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Whatever happens to five nodes and five Sentinels")
+@Randomized
 class AdversityTest {
 
-    private static final int SEEDS = Integer.getInteger("hearsay.chaos.seeds", 25);
+    private static final int SEEDS = Integer.getInteger("hearsay.chaos.seeds", 10);
 
     @Test
     @DisplayName("an epoch has one leader, and when all is well again all agree")

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /// The language by itself, as another program would embed it. That it is the same language as
-/// Redis' is what [hearsay.node.fuzz.FuzzTest] finds out.
+/// Redis' is what [hearsay.node.fuzz.FuzzIT] finds out.
 @DisplayName("Lua")
 class LuaTest {
 

@@ -1,10 +1,13 @@
 package hearsay.node.command.collection;
 
-import hearsay.node.Versions;
+import static hearsay.node.TwinConversation.twinConversation;
+
+import hearsay.node.Transcripts;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Fields of a hash expire")
+@Transcripts
 class FieldExpiryCommandsTest {
 
     private static final String ALL = "redis-7.4 redis-8.4 valkey-9.0";
@@ -12,7 +15,7 @@ class FieldExpiryCommandsTest {
     @Test
     void a_mistake_removes_a_key_whose_time_is_over_in_redis_and_not_in_valkey() {
         for (var version : new String[] {"redis-8.4", "valkey-9.0"}) {
-            Versions.hold(
+            twinConversation(
                     version,
                     """
                     > DEBUG SET-ACTIVE-EXPIRE 0
@@ -37,7 +40,7 @@ class FieldExpiryCommandsTest {
 
     @Test
     void each_field_has_its_own_time() {
-        Versions.hold(
+        twinConversation(
                 ALL,
                 """
                 > HSET h a 1 b 2 c 3
@@ -74,7 +77,7 @@ class FieldExpiryCommandsTest {
 
     @Test
     void a_time_is_set_only_on_its_condition() {
-        Versions.hold(
+        twinConversation(
                 ALL,
                 """
                 > HSET h a 1 b 2
@@ -101,7 +104,7 @@ class FieldExpiryCommandsTest {
 
     @Test
     void a_field_is_deleted_at_once_if_its_time_is_over_and_the_last_one_takes_the_key_with_it() {
-        Versions.hold(
+        twinConversation(
                 ALL,
                 """
                 > HSET h a 1 b 2
@@ -121,7 +124,7 @@ class FieldExpiryCommandsTest {
 
     @Test
     void no_command_sees_a_field_that_has_expired() {
-        Versions.hold(
+        twinConversation(
                 ALL,
                 """
                 > HSET h a 1 b 2 c 3
@@ -156,7 +159,7 @@ class FieldExpiryCommandsTest {
 
     @Test
     void fields_and_hashes_without_fields_go_by_themselves() {
-        Versions.hold(
+        twinConversation(
                 ALL,
                 """
                 > HSET short a 1
@@ -178,7 +181,7 @@ class FieldExpiryCommandsTest {
 
     @Test
     void hset_takes_the_time_away_and_counting_leaves_it() {
-        Versions.hold(
+        twinConversation(
                 ALL,
                 """
                 > HSET h a 1 b 1 c 1
@@ -202,7 +205,7 @@ class FieldExpiryCommandsTest {
 
     @Test
     void the_times_go_with_the_hash() {
-        Versions.hold(
+        twinConversation(
                 ALL,
                 """
                 > HSET h a 1 b 2
@@ -241,8 +244,8 @@ class FieldExpiryCommandsTest {
                 > OBJECT ENCODING h
                 "%s"
                 """;
-        Versions.hold("redis-7.4 redis-8.4", conversation.formatted("listpackex"));
-        Versions.hold("valkey-9.0", conversation.formatted("hashtable"));
+        twinConversation("redis-7.4 redis-8.4", conversation.formatted("listpackex"));
+        twinConversation("valkey-9.0", conversation.formatted("hashtable"));
     }
 
     @Test
@@ -256,10 +259,10 @@ class FieldExpiryCommandsTest {
                 > DEBUG DIGEST-VALUE h
                 1) %s
                 """;
-        Versions.hold(
+        twinConversation(
                 "redis-7.4 redis-8.4",
                 conversation.formatted("53a791e3a46d25ef2c4d89c5251bfcbf4c619a2c"));
-        Versions.hold(
+        twinConversation(
                 "valkey-9.0", conversation.formatted("b60c36e529712296d694f27b5914cbe84950995e"));
     }
 
@@ -274,13 +277,13 @@ class FieldExpiryCommandsTest {
                 > HEXPIRETIME h FIELDS 1 a
                 1) (integer) %d
                 """;
-        Versions.hold("redis-7.4 redis-8.4", conversation.formatted(4_000_000_001L));
-        Versions.hold("valkey-9.0", conversation.formatted(4_000_000_000L));
+        twinConversation("redis-7.4 redis-8.4", conversation.formatted(4_000_000_001L));
+        twinConversation("valkey-9.0", conversation.formatted(4_000_000_000L));
     }
 
     @Test
     void redis_7_wants_the_words_in_their_places() {
-        Versions.hold(
+        twinConversation(
                 "redis-7.4",
                 """
                 > SET string v
@@ -310,7 +313,7 @@ class FieldExpiryCommandsTest {
 
     @Test
     void redis_8_takes_the_words_in_any_order() {
-        Versions.hold(
+        twinConversation(
                 "redis-8.4",
                 """
                 > HSET h a 1
@@ -338,7 +341,7 @@ class FieldExpiryCommandsTest {
 
     @Test
     void valkey_has_one_error_for_whatever_is_wrong_with_the_fields() {
-        Versions.hold(
+        twinConversation(
                 "valkey-9.0",
                 """
                 > HEXPIRE h 10 FOO 1 a

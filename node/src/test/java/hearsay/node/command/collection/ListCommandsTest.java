@@ -3,9 +3,11 @@ package hearsay.node.command.collection;
 import static hearsay.node.Conversation.conversation;
 import static hearsay.node.TwinConversation.twinConversation;
 
+import hearsay.node.Transcripts;
 import org.junit.jupiter.api.Test;
 
 /// Commands on lists: the usual case, every option, every mistake.
+@Transcripts
 class ListCommandsTest {
 
     @Test
@@ -169,7 +171,7 @@ class ListCommandsTest {
                 """);
     }
 
-    /// Redis 7.2 cuts the index of LSET to 32 bits; 7.0 does not, and neither do we.
+    /// Except for LSET, whose index Redis truncates to 32 bits.
     @Test
     void an_index_beyond_all_lists_is_out_of_range() {
         twinConversation(
@@ -177,7 +179,7 @@ class ListCommandsTest {
                 > RPUSH l a
                 (integer) 1
                 > LSET l 4294967296 x
-                (error) ERR index out of range
+                OK
                 > LINDEX l 4294967296
                 (nil)
                 > LINDEX l -9223372036854775808

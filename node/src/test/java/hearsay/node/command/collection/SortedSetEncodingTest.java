@@ -3,8 +3,10 @@ package hearsay.node.command.collection;
 import static hearsay.node.Conversation.conversation;
 import static hearsay.node.TwinConversation.twinConversation;
 
+import hearsay.node.Transcripts;
 import org.junit.jupiter.api.Test;
 
+@Transcripts
 class SortedSetEncodingTest {
 
     @Test

@@ -2,8 +2,10 @@ package hearsay.node.command.collection;
 
 import static hearsay.node.TwinConversation.twinConversation;
 
+import hearsay.node.Transcripts;
 import org.junit.jupiter.api.Test;
 
+@Transcripts
 class SortedSetPopTest {
 
     @Test

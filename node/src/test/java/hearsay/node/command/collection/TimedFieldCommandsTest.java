@@ -1,15 +1,18 @@
 package hearsay.node.command.collection;
 
-import hearsay.node.Versions;
+import static hearsay.node.TwinConversation.twinConversation;
+
+import hearsay.node.Transcripts;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Fields are read or set together with their time to live")
+@Transcripts
 class TimedFieldCommandsTest {
 
     @Test
     void hgetex_answers_the_values_and_changes_their_time() {
-        Versions.hold(
+        twinConversation(
                 "redis-8.4 valkey-9.0",
                 """
                 > HSET h a 1 b 2
@@ -39,7 +42,7 @@ class TimedFieldCommandsTest {
 
     @Test
     void hsetex_sets_all_fields_or_none() {
-        Versions.hold(
+        twinConversation(
                 "redis-8.4 valkey-9.0",
                 """
                 > HSETEX h FXX FIELDS 1 a 1
@@ -71,7 +74,7 @@ class TimedFieldCommandsTest {
 
     @Test
     void hgetdel_answers_the_values_and_removes_the_fields() {
-        Versions.hold(
+        twinConversation(
                 "redis-8.4",
                 """
                 > HSET h a 1 b 2
@@ -91,7 +94,7 @@ class TimedFieldCommandsTest {
 
     @Test
     void redis_says_which_option_it_does_not_understand() {
-        Versions.hold(
+        twinConversation(
                 "redis-8.4",
                 """
                 > HGETEX h FOO FIELDS 1 a
@@ -121,7 +124,7 @@ class TimedFieldCommandsTest {
 
     @Test
     void valkey_calls_it_a_syntax_error() {
-        Versions.hold(
+        twinConversation(
                 "valkey-9.0",
                 """
                 > HGETEX h FOO FIELDS 9 a

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.Conversation;
 import hearsay.node.TestNode;
+import hearsay.node.Transcripts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /// SORT and SORT_RO, on lists.
+@Transcripts
 class SortCommandTest {
 
     @Test

@@ -7,10 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.node.Conversation;
 import hearsay.node.TestDisk;
 import hearsay.node.TestNode;
+import hearsay.node.Transcripts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
+@Transcripts
 class AclCommandsTest {
 
     private final TestNode node = new TestNode();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.Conversation;
 import hearsay.node.TestNode;
+import hearsay.node.Transcripts;
 import hearsay.node.command.Commands;
 import hearsay.node.server.Session;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +14,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
+@Transcripts
 class ClientCommandsTest {
 
     private final TestNode node = new TestNode();

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.Conversation;
 import hearsay.node.TestNode;
+import hearsay.node.Transcripts;
 import hearsay.node.server.Session;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
+@Transcripts
 class ConnectionCommandsTest {
 
     private static final String[] WITH_PASSWORD = {"--requirepass", "sesame"};

@@ -3,12 +3,10 @@ package hearsay.node.command.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.Conversation;
-import hearsay.node.RealRedis;
 import hearsay.node.RespText;
 import hearsay.node.TestNode;
 import hearsay.node.info.InfoText;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,33 +16,20 @@ import org.junit.jupiter.api.Test;
 class InfoCommandsTest {
 
     /// Fields of a real Redis 7.0 that we do not print, and why.
-    private static final Map<String, String> NOT_OURS = new TreeMap<>();
+    static final Map<String, String> NOT_OURS = new TreeMap<>();
 
-    /// Fields of ours that Redis 7.0 does not print, and why.
-    private static final Map<String, String> NOT_THEIRS = new TreeMap<>();
+    /// Fields of ours that Redis 7.2 does not print, and why.
+    static final Map<String, String> NOT_THEIRS = new TreeMap<>();
 
     static {
         NOT_OURS.put("expire_cycle_cpu_milliseconds", "not measured");
+        NOT_OURS.put("eventloop_duration_sum", "not measured");
+        NOT_OURS.put("instantaneous_eventloop_duration_usec", "not measured");
         NOT_OURS.put("reply_buffer_shrinks", "our buffers come from a pool");
         NOT_OURS.put("reply_buffer_expands", "our buffers come from a pool");
         NOT_OURS.put("gcc_version", "no C compiler was at work");
         NOT_THEIRS.put("hearsay_version", "who we really are");
         NOT_THEIRS.put("hearsay_heap_limit", "the bound that the JVM sets");
-        for (var name :
-                List.of(
-                        "listener0",
-                        "total_blocking_keys",
-                        "total_blocking_keys_on_nokey",
-                        "evicted_clients",
-                        "eventloop_cycles",
-                        "eventloop_duration_cmd_sum",
-                        "instantaneous_eventloop_cycles_per_sec",
-                        "pubsubshard_channels")) {
-            NOT_THEIRS.put(name, "new in 7.2, or in a later 7.0");
-        }
-        for (var suffix : List.of("auth", "cmd", "key", "channel")) {
-            NOT_THEIRS.put("acl_access_denied_" + suffix, "new in 7.2");
-        }
     }
 
     @Test
@@ -186,55 +171,26 @@ class InfoCommandsTest {
                 .isEqualTo("=34\r\ntxt:# Cluster\r\ncluster_enabled:0\r\n\r\n");
     }
 
-    @Test
-    void sections_and_fields_are_those_of_a_real_redis() {
-        try (var real = RealRedis.startOrSkip()) {
-            for (var key : List.of("a", "b")) real.ask("SET", key, "1");
-            var theirs = parse(String.valueOf(real.ask("INFO", "everything")));
-            var node = new TestNode();
-            var client = node.connect();
-            client.request("SET", "a", "1");
-            client.request("INCR", "a");
-            var ours = fields(node, "INFO", "everything");
-            var missing = names(theirs);
-            missing.removeAll(names(ours));
-            var more = names(ours);
-            more.removeAll(names(theirs));
-            assertThat(missing).allMatch(NOT_OURS::containsKey, "named with a reason");
-            assertThat(more).allMatch(NOT_THEIRS::containsKey, "named with a reason");
-            assertThat(sections(new TestNode(), "INFO"))
-                    .isEqualTo(headings(String.valueOf(real.ask("INFO"))));
-        }
-    }
-
-    /// Without those that depend on which commands were used.
-    private static List<String> names(Map<String, String> fields) {
-        return new ArrayList<>(
-                fields.keySet().stream()
-                        .filter(name -> !name.matches("(cmdstat|latency_percentiles|errorstat)_.*"))
-                        .toList());
-    }
-
-    private static List<String> sections(String... words) {
+    static List<String> sections(String... words) {
         return sections(new TestNode(), words);
     }
 
-    private static List<String> sections(TestNode node, String... words) {
+    static List<String> sections(TestNode node, String... words) {
         return headings(text(node, words));
     }
 
-    private static List<String> headings(String info) {
+    static List<String> headings(String info) {
         return info.lines()
                 .filter(line -> line.startsWith("# "))
                 .map(line -> line.substring(2))
                 .toList();
     }
 
-    private static Map<String, String> fields(TestNode node, String... words) {
+    static Map<String, String> fields(TestNode node, String... words) {
         return parse(text(node, words));
     }
 
-    private static Map<String, String> parse(String info) {
+    static Map<String, String> parse(String info) {
         var fields = new LinkedHashMap<String, String>();
         info.lines()
                 .filter(line -> line.contains(":") && !line.startsWith("#"))

@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.node.Conversation;
 import hearsay.node.RespText;
 import hearsay.node.TestNode;
+import hearsay.node.Transcripts;
 import org.junit.jupiter.api.Test;
 
+@Transcripts
 class ObservationCommandsTest {
 
     private final TestNode node = new TestNode("--enable-debug-command", "yes");

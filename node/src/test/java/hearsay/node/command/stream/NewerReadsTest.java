@@ -1,17 +1,19 @@
 package hearsay.node.command.stream;
 
 import static hearsay.node.Conversation.conversation;
+import static hearsay.node.TwinConversation.twinConversation;
 
-import hearsay.node.Versions;
+import hearsay.node.Transcripts;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Since Redis 7.4 streams can be read in more ways")
+@Transcripts
 class NewerReadsTest {
 
     @Test
     void plus_is_the_last_entry() {
-        Versions.hold(
+        twinConversation(
                 "redis-7.4 valkey-9.0",
                 """
                 > XADD s 1 f v
@@ -49,8 +51,8 @@ class NewerReadsTest {
                 (integer) 1
                 > XREAD STREAMS s +
                 """;
-        Versions.hold("valkey-8.0 valkey-9.0", before + "(nil)\n");
-        Versions.hold(
+        twinConversation("valkey-8.0 valkey-9.0", before + "(nil)\n");
+        twinConversation(
                 "redis-7.4 redis-8.4",
                 before
                         + """
@@ -63,7 +65,7 @@ class NewerReadsTest {
 
     @Test
     void a_client_can_wait_for_the_last_entry() {
-        Versions.hold(
+        twinConversation(
                 "redis-7.4 valkey-9.0",
                 """
                 B> XREAD BLOCK 0 STREAMS s +
@@ -85,7 +87,7 @@ class NewerReadsTest {
 
     @Test
     void scripts_may_say_block_and_never_wait() {
-        Versions.hold(
+        twinConversation(
                 "redis-7.4 valkey-9.0",
                 """
                 > EVAL "return redis.call('XREAD', 'BLOCK', '0', 'STREAMS', 's', '$')" 0
@@ -95,7 +97,7 @@ class NewerReadsTest {
 
     @Test
     void xreadgroup_claim_begins_with_what_others_have_left_lying() {
-        Versions.hold(
+        twinConversation(
                 "redis-8.4",
                 """
                 > XADD s 1 f v
@@ -150,7 +152,7 @@ class NewerReadsTest {
 
     @Test
     void a_client_can_wait_until_an_entry_is_idle_for_long_enough() {
-        Versions.hold(
+        twinConversation(
                 "redis-8.4",
                 """
                 > XADD s 1 f v
@@ -179,7 +181,7 @@ class NewerReadsTest {
 
     @Test
     void a_reader_does_not_claim_an_entry_that_was_deleted() {
-        Versions.hold(
+        twinConversation(
                 "redis-8.4",
                 """
                 > XADD s 1 f v
@@ -200,7 +202,7 @@ class NewerReadsTest {
 
     @Test
     void claim_wants_a_time_and_a_group() {
-        Versions.hold(
+        twinConversation(
                 "redis-8.4",
                 """
                 > XGROUP CREATE s g 0 MKSTREAM

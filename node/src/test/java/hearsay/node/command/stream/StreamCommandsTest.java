@@ -3,9 +3,11 @@ package hearsay.node.command.stream;
 import static hearsay.node.Conversation.conversation;
 import static hearsay.node.TwinConversation.twinConversation;
 
+import hearsay.node.Transcripts;
 import org.junit.jupiter.api.Test;
 
 /// Entries of streams: added, read, deleted, trimmed.
+@Transcripts
 class StreamCommandsTest {
 
     @Test

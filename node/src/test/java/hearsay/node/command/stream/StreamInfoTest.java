@@ -4,9 +4,11 @@ import static hearsay.node.TwinConversation.twinConversation;
 
 import hearsay.node.Conversation;
 import hearsay.node.TestNode;
+import hearsay.node.Transcripts;
 import org.junit.jupiter.api.Test;
 
 /// XINFO, and the replies of RESP3.
+@Transcripts
 class StreamInfoTest {
 
     private static void talk(String expected) {

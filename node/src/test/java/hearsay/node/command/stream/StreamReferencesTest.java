@@ -1,10 +1,13 @@
 package hearsay.node.command.stream;
 
-import hearsay.node.Versions;
+import static hearsay.node.TwinConversation.twinConversation;
+
+import hearsay.node.Transcripts;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Entries of a stream go with what groups know of them, or only if no group needs them")
+@Transcripts
 class StreamReferencesTest {
 
     /// Three entries were delivered in the group g, two of them in h, and one is acknowledged
@@ -33,7 +36,7 @@ class StreamReferencesTest {
             """;
 
     private static void hold(String expected) {
-        Versions.hold("redis-8.4", TWO_GROUPS + expected);
+        twinConversation("redis-8.4", TWO_GROUPS + expected);
     }
 
     @Test

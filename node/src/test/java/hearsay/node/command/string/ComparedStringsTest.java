@@ -1,15 +1,18 @@
 package hearsay.node.command.string;
 
-import hearsay.node.Versions;
+import static hearsay.node.TwinConversation.twinConversation;
+
+import hearsay.node.Transcripts;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("A string is changed only if it is what the client expects")
+@Transcripts
 class ComparedStringsTest {
 
     @Test
     void set_ifeq_compares_with_the_value_that_is_there() {
-        Versions.hold(
+        twinConversation(
                 "redis-8.4 valkey-9.0",
                 """
                 > SET k new IFEQ ""
@@ -45,7 +48,7 @@ class ComparedStringsTest {
 
     @Test
     void set_ifeq_refuses_other_types_and_what_it_does_not_understand() {
-        Versions.hold(
+        twinConversation(
                 "redis-8.4 valkey-9.0",
                 """
                 > RPUSH list a
@@ -67,7 +70,7 @@ class ComparedStringsTest {
 
     @Test
     void redis_takes_nx_and_xx_behind_a_comparison_and_wants_both() {
-        Versions.hold(
+        twinConversation(
                 "redis-8.4",
                 """
                 > SET k a
@@ -87,7 +90,7 @@ class ComparedStringsTest {
 
     @Test
     void valkey_takes_one_condition() {
-        Versions.hold(
+        twinConversation(
                 "valkey-9.0",
                 """
                 > SET k a
@@ -103,7 +106,7 @@ class ComparedStringsTest {
 
     @Test
     void delifeq_removes_a_key_if_its_string_is_this_one() {
-        Versions.hold(
+        twinConversation(
                 "valkey-9.0",
                 """
                 > DELIFEQ k v
@@ -135,7 +138,7 @@ class ComparedStringsTest {
 
     @Test
     void digest_tells_64_bits_of_a_string() {
-        Versions.hold(
+        twinConversation(
                 "redis-8.4",
                 """
                 > DIGEST k
@@ -161,7 +164,7 @@ class ComparedStringsTest {
 
     @Test
     void set_compares_for_difference_and_by_digest_too() {
-        Versions.hold(
+        twinConversation(
                 "redis-8.4",
                 """
                 > SET k v
@@ -189,7 +192,7 @@ class ComparedStringsTest {
 
     @Test
     void delex_removes_a_key_if_a_condition_holds() {
-        Versions.hold(
+        twinConversation(
                 "redis-8.4",
                 """
                 > DELEX k
@@ -231,7 +234,7 @@ class ComparedStringsTest {
 
     @Test
     void msetex_sets_all_keys_or_none_with_one_time_to_live() {
-        Versions.hold(
+        twinConversation(
                 "redis-8.4",
                 """
                 > MSETEX 2 a 1 b 2 XX
@@ -265,7 +268,7 @@ class ComparedStringsTest {
 
     @Test
     void msetex_refuses_numbers_and_words_that_do_not_fit() {
-        Versions.hold(
+        twinConversation(
                 "redis-8.4",
                 """
                 > MSETEX 1 a

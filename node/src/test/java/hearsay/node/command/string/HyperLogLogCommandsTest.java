@@ -4,8 +4,10 @@ import static hearsay.node.TwinConversation.twinConversation;
 
 import hearsay.node.Conversation;
 import hearsay.node.TestNode;
+import hearsay.node.Transcripts;
 import org.junit.jupiter.api.Test;
 
+@Transcripts
 class HyperLogLogCommandsTest {
 
     @Test

@@ -1,6 +1,6 @@
 package hearsay.simulations.helpers;
 
-import java.io.File;
+import hearsay.tiers.ExternalTools;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -13,9 +13,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.Assumptions;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Dimension;
 import org.openqa.selenium.Keys;
@@ -54,20 +52,8 @@ public final class Browser implements AutoCloseable {
     }
 
     public static Browser start() {
-        Optional<Path> browser = onPath("chromium");
-        Optional<Path> helper = onPath("chromedriver");
-        Assumptions.assumeTrue(
-                browser.isPresent() && helper.isPresent(),
-                "no chromium and chromedriver on the PATH (Debian: chromium chromium-driver)");
-        return new Browser(browser.orElseThrow(), helper.orElseThrow());
-    }
-
-    private static Optional<Path> onPath(String program) {
-        String path = System.getenv().getOrDefault("PATH", "");
-        return Arrays.stream(path.split(File.pathSeparator, -1))
-                .map(folder -> Path.of(folder, program))
-                .filter(Files::isExecutable)
-                .findFirst();
+        return new Browser(
+                ExternalTools.require("chromium"), ExternalTools.require("chromedriver"));
     }
 
     /// Loads it anew, also if only the fragment differs from what is shown.

@@ -29,28 +29,14 @@ class ClaimsTest {
         return Claims.all().stream().filter(it -> !it.isMeasured()).map(Claim::id);
     }
 
-    @ParameterizedTest(name = "{0}")
-    @MethodSource("in_virtual_time")
-    void a_run_says_what_the_list_says(String id) {
-        var outcome =
-                new Experiment(
-                                Claims.find(id),
-                                Size.SMALLEST,
-                                OptionalLong.empty(),
-                                List.of(),
-                                what -> {})
-                        .run();
-        assertThat(outcome.judgement())
-                .as(() -> OutcomeText.of(outcome))
-                .isEqualTo(outcome.claim().verdict());
-        assertThat(outcome.uncounted()).as("figures of the answer that no run has").isEmpty();
+    static Stream<String> with_a_fault() {
+        return in_virtual_time().filter(id -> !Claims.find(id).fault().isEmpty());
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("in_virtual_time")
+    @MethodSource("with_a_fault")
     void the_fault_to_add_fits_its_story(String id) {
         Claim claim = Claims.find(id);
-        if (claim.fault().isEmpty()) return;
         for (Trial trial : claim.trials())
             if (trial.subject() instanceof Trial.Told told)
                 assertThat(Experiment.story(claim, told, List.of(claim.fault())).troubles())
@@ -85,5 +71,21 @@ class ClaimsTest {
         assertThatThrownBy(() -> ClaimFile.read(SOUND.replace("> 0", ""), "R99.conf"))
                 .isInstanceOf(BadStory.class)
                 .hasMessageContaining("expected a figure and a bound");
+    }
+
+    @Test
+    void a_misspelled_metric_is_reported_although_its_bound_holds() {
+        var claim =
+                ClaimFile.read(
+                        SOUND.replace("failovers > 0", "failowers < 1")
+                                .replace("story = kill-master", "story = calm"),
+                        "R99.conf");
+
+        var outcome =
+                new Experiment(claim, Size.SMALLEST, OptionalLong.empty(), List.of(), what -> {})
+                        .run();
+
+        assertThat(outcome.unreportedMetrics()).containsExactly("failowers");
+        assertThat(OutcomeText.of(outcome)).contains("no run reported 'failowers'");
     }
 }

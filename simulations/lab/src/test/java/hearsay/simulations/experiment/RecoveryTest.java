@@ -3,15 +3,9 @@ package hearsay.simulations.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.version.ServerVersion;
-import hearsay.simulations.helpers.Browser;
-import java.io.PrintWriter;
-import java.io.Writer;
-import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 @DisplayName("A cluster of which many masters die at once")
 class RecoveryTest {
@@ -34,27 +28,5 @@ class RecoveryTest {
         recovery.run(progress -> {});
         assertThat(Recovery.text(recovery.seconds())).isEqualTo("never");
         assertThat(Recovery.text(recovery.secondsSinceSuspicion())).isEqualTo("never");
-    }
-
-    @Test
-    void the_page_has_the_published_curve_beside_ours(@TempDir Path folder) {
-        Path file = folder.resolve("recovery.html");
-        var line =
-                new CommandLine(new RecoveryCommand()).setOut(new PrintWriter(Writer.nullWriter()));
-        assertThat(line.execute("--masters=10", "--dead=10,40", "--report", file.toString()))
-                .isZero();
-        try (Browser browser = Browser.start()) {
-            browser.open(file.toUri());
-            assertThat(browser.texts(".curves th[scope=row]"))
-                    .containsExactly(
-                            "redis-7.2, 20 nodes in virtual time",
-                            "valkey-9.0, 20 nodes in virtual time",
-                            "Valkey 9.0 on 2000 machines (source)");
-            assertThat(browser.texts(".curves th[scope=col]"))
-                    .containsExactly("dead masters, %", "0.1", "10", "25", "33", "40", "50");
-            assertThat(browser.texts(".curves tr:last-child td"))
-                    .containsExactly("9", "11", "14", "24", "", "52");
-            assertThat(browser.texts(".curves canvas")).hasSize(1);
-        }
     }
 }

@@ -36,7 +36,7 @@ final class Crowd implements AutoCloseable {
                                 "-XX:TieredStopAtLevel=1",
                                 "-XX:+UseSerialGC",
                                 "-cp",
-                                ClassPath.text(),
+                                System.getProperty("java.class.path"),
                                 Crowd.class.getName(),
                                 where,
                                 "" + count)

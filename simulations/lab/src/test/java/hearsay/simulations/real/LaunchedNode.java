@@ -39,7 +39,7 @@ final class LaunchedNode implements AutoCloseable {
                                 "-Xmx64m",
                                 "-XX:-CreateCoredumpOnCrash",
                                 "-cp",
-                                ClassPath.text(),
+                                System.getProperty("java.class.path"),
                                 Main.class.getName()));
         command.addAll(List.of(arguments));
         var process =

@@ -220,7 +220,7 @@ final class PortsForStrangers implements AutoCloseable {
     private void startSentinel() throws Exception {
         var master = ((java.net.InetSocketAddress) get(Kind.PORT).address()).getPort();
         var sentinel =
-                SentinelUnderTest.start(MonitoredTrio.Kind.OURS, master, 1, "auth-pass sesame");
+                SentinelUnderIT.start(MonitoredTrio.Kind.OURS, master, 1, "auth-pass sesame");
         running.push(sentinel);
         int port = sentinel.port();
         ports.put(

@@ -2,7 +2,7 @@ package hearsay.simulations.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
+import hearsay.tiers.ExternalTools;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,8 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 
 /// Redis' own command-line tools, from the machine's PATH.
 final class Tools {
@@ -35,7 +33,7 @@ final class Tools {
     }
 
     static Run runWith(byte[] input, String tool, Object... arguments) throws Exception {
-        var program = programOrSkip(tool);
+        var program = ExternalTools.require(tool);
         var command = new ArrayList<String>(List.of(program.toString()));
         for (var argument : arguments) command.add(argument.toString());
         var in = Files.createTempFile("input", "");
@@ -61,17 +59,5 @@ final class Tools {
 
     private static String read(Path file) throws IOException {
         return Files.readString(file, StandardCharsets.UTF_8);
-    }
-
-    private static Path programOrSkip(String tool) {
-        var path = System.getenv().getOrDefault("PATH", "");
-        var program =
-                Stream.of(path.split(File.pathSeparator))
-                        .map(folder -> Path.of(folder, tool))
-                        .filter(Files::isExecutable)
-                        .findFirst();
-        Assumptions.assumeTrue(
-                program.isPresent(), tool + " is missing on PATH: not tried with our nodes");
-        return program.orElseThrow();
     }
 }

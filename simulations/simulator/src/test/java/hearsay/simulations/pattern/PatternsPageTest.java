@@ -25,9 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @DisplayName("The page of patterns")
 class PatternsPageTest {
 
-    private static final Path PAGE = Path.of("../../client/patterns.md");
-
-    private static final Pattern IN_TABLE = Pattern.compile("`\\./hearsay sim ([^`]+)`");
+    static final Path PAGE = Path.of("../../client/patterns.md");
     private static final Pattern EXAMPLE =
             Pattern.compile("(?m)^\\$ \\./hearsay sim (.+)\\n((?:[^$`].*\\n)+)");
 
@@ -40,33 +38,11 @@ class PatternsPageTest {
         }
     }
 
-    static List<String> commandsInTables() throws IOException {
-        return Files.readString(PAGE)
-                .lines()
-                .filter(line -> line.startsWith("|"))
-                .flatMap(line -> IN_TABLE.matcher(line).results())
-                .map(found -> found.group(1))
-                .filter(command -> !command.endsWith("-random-faults"))
-                .distinct()
-                .toList();
-    }
-
     static List<Example> examples() throws IOException {
         return EXAMPLE.matcher(Files.readString(PAGE))
                 .results()
                 .map(found -> new Example(found.group(1), found.group(2).strip()))
                 .toList();
-    }
-
-    @ParameterizedTest(name = "./hearsay sim {0}")
-    @MethodSource("commandsInTables")
-    @DisplayName("names for each pattern a command that breaks its promise")
-    void a_command_of_the_table_breaks_a_promise(String command) {
-        var result = run(command);
-        var testimony = result.history().testimony();
-        assertThat(testimony.promises())
-                .as("%s answers: %s", command, RunAnswer.of(result))
-                .anyMatch(promise -> !promise.breaches(testimony.entries()).isEmpty());
     }
 
     @ParameterizedTest(name = "./hearsay sim {0}")
@@ -90,7 +66,7 @@ class PatternsPageTest {
         }
     }
 
-    private static Result run(String command) {
+    static Result run(String command) {
         var words = List.of(command.split(" "));
         SortedMap<String, String> settings = new TreeMap<>();
         for (int i = 1; i < words.size(); i += 2) {

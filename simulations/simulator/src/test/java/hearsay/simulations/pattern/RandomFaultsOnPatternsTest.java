@@ -7,6 +7,7 @@ import hearsay.simulations.check.Verdict;
 import hearsay.simulations.story.Catalogue;
 import hearsay.simulations.story.Result;
 import hearsay.simulations.story.StoryRun;
+import hearsay.tiers.Randomized;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// A few seeds; `./hearsay sim lock-random-faults --seeds 1000` runs as many as you like.
 @DisplayName("Patterns keep their promises whatever goes wrong")
+@Randomized
 class RandomFaultsOnPatternsTest {
 
     private static final int SEEDS = Integer.getInteger("hearsay.seeds", 2);

@@ -7,6 +7,7 @@ import hearsay.simulations.check.Verdict;
 import hearsay.simulations.story.Story;
 import hearsay.simulations.story.StoryRun;
 import hearsay.simulations.world.Conduct;
+import hearsay.tiers.Randomized;
 import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @DisplayName("A fault planted in a Sentinel")
+@Randomized
 class PlantedInSentinelTest {
 
     /// So many seeds must suffice to break the law.

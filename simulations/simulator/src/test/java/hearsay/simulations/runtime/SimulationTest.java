@@ -82,7 +82,7 @@ class SimulationTest {
                 if ((i * 7919L) % 13 == due) expected.add(due + ":" + i);
             }
         }
-        while (agenda.next()) assertThat(agenda.waiting()).isNotNegative();
+        for (int left = 9_999; agenda.next(); left--) assertThat(agenda.waiting()).isEqualTo(left);
         assertThat(history).isEqualTo(expected);
         assertThatThrownBy(() -> history.get(10_000)).isInstanceOf(IndexOutOfBoundsException.class);
     }

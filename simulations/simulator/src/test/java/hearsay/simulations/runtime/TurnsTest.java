@@ -1,7 +1,6 @@
 package hearsay.simulations.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +12,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Blocking code in virtual time")
 class TurnsTest {
 
-    private static final long SECOND = 1_000_000_000L;
+    static final long SECOND = 1_000_000_000L;
 
     private final List<String> history = new ArrayList<>();
 
@@ -60,17 +59,6 @@ class TurnsTest {
     }
 
     @Test
-    void a_worker_that_sleeps_in_real_time_is_refused_with_its_line() {
-        try (var simulation = new Simulation(1)) {
-            start(simulation, "a", TurnsTest::sleepsForReal);
-            assertThatThrownBy(() -> simulation.runUntil(SECOND))
-                    .isInstanceOf(BlockedWorld.class)
-                    .hasMessageContaining("a waits in Thread.sleep")
-                    .hasMessageContaining("TurnsTest.sleepsForReal(TurnsTest.java:");
-        }
-    }
-
-    @Test
     void a_thread_of_the_operating_system_takes_turns_as_a_light_one_does() {
         var turns = new AtomicInteger();
         var holder = new TurnThread[1];
@@ -93,7 +81,7 @@ class TurnsTest {
         assertThat(thread.isOver()).isTrue();
     }
 
-    private static void start(Simulation simulation, String name, Runnable work) {
+    static void start(Simulation simulation, String name, Runnable work) {
         simulation.turns().start(name, Runnable::run, work);
     }
 
@@ -101,14 +89,6 @@ class TurnsTest {
         while (true) {
             simulation.turns().sleep(seconds * SECOND);
             history.add(name + " " + simulation.agenda().nanos() / SECOND);
-        }
-    }
-
-    private static void sleepsForReal() {
-        try {
-            Thread.sleep(60_000);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
         }
     }
 }

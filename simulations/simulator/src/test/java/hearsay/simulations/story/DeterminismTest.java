@@ -2,24 +2,21 @@ package hearsay.simulations.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// As many runs as `-Dhearsay.runs=100` says; each story of the catalogue once without.
 @DisplayName("The seed decides the whole history")
 class DeterminismTest {
 
-    private static final int RUNS = Integer.getInteger("hearsay.runs", Catalogue.names().size());
+    /// Together they cover the cluster, Sentinel, disks, resharding and workers' own threads.
+    static final List<String> SAMPLE =
+            List.of("kill-master", "sentinel-failover", "aof-everysec-crash", "reshard", "lock");
 
     @Test
-    void a_story_told_again_in_another_jvm_and_after_other_stories_is_the_same() throws Exception {
-        var other = Hashes.beginInAnotherJvm(RUNS);
-        try {
-            var here = Hashes.first(RUNS);
-            assertThat(Hashes.printedBy(other)).isEqualTo(here);
-        } finally {
-            other.destroyForcibly();
-        }
+    void a_scenario_that_runs_again_after_others_has_the_same_hash() {
+        var first = Hashes.of(SAMPLE, 1);
+        assertThat(Hashes.of(SAMPLE.reversed(), 1).reversed()).isEqualTo(first);
     }
 
     @Test

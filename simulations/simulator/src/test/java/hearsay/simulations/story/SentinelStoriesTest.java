@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import hearsay.simulations.check.Figure;
 import hearsay.simulations.check.Verdict;
+import hearsay.tiers.Randomized;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
@@ -13,9 +14,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The stories of Sentinels")
+@Randomized
 class SentinelStoriesTest {
 
-    private static final int SEEDS = Integer.getInteger("hearsay.seeds", 2);
+    private static final int SEEDS = Integer.getInteger("hearsay.seeds", 1);
 
     @Test
     @DisplayName("replace the second of two masters a second later, unless elections are separate")

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.sentinel.member.Report.MasterAddress;
 import hearsay.sentinel.model.Milestone;
+import hearsay.tiers.Randomized;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("A master that Sentinels watch, in virtual time")
+@Randomized
 class WatchedWorldTest {
 
     private static final long SECOND = 1_000_000_000;

@@ -1,0 +1,54 @@
+package hearsay.client.pattern;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import hearsay.client.OneNode;
+import hearsay.client.routing.RedisClient;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(OneNode.class)
+@DisplayName("A session")
+class SessionsIT {
+
+    private final RedisClient client;
+    private final Sessions sessions;
+
+    SessionsIT(RedisClient client) {
+        this.client = client;
+        sessions = new Sessions(client, "session", Duration.ofMinutes(30));
+    }
+
+    @Test
+    void lasts_for_as_long_as_it_is_used() {
+        var id = sessions.begin(Map.of("user", "Ada"));
+        client.call("PEXPIRE", "session:" + id, "60000");
+        assertThat(sessions.put(id, "basket", "apples")).isTrue();
+        assertThat(Long.parseLong(client.call("TTL", "session:" + id).text())).isGreaterThan(60);
+        assertThat(sessions.find(id)).hasValue(Map.of("user", "Ada", "basket", "apples"));
+    }
+
+    @Test
+    void a_session_that_has_ended_does_not_come_back() {
+        var loggedOut = sessions.begin(Map.of("user", "Ada"));
+        sessions.end(loggedOut);
+        var idle = sessions.begin(Map.of("user", "Ada"));
+        client.call("PEXPIRE", "session:" + idle, "0");
+        for (var id : new String[] {loggedOut, idle, "made up"}) {
+            assertThat(sessions.put(id, "basket", "apples")).isFalse();
+            assertThat(sessions.find(id)).isEmpty();
+        }
+        assertThat(client.call("DBSIZE").text()).isEqualTo("0");
+    }
+
+    @Test
+    void without_a_time_or_values_is_refused() {
+        assertThatThrownBy(() -> new Sessions(client, "session", Duration.ZERO))
+                .hasMessage("the time of an idle session is 1 ms at least, not PT0S");
+        assertThatThrownBy(() -> sessions.begin(Map.of())).hasMessage("a session without values");
+    }
+}

@@ -1,0 +1,87 @@
+package hearsay.client.pattern.queue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import hearsay.client.OneNode;
+import hearsay.client.pattern.queue.WorkQueue.Job;
+import hearsay.client.routing.RedisClient;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(OneNode.class)
+@DisplayName("A work queue")
+class WorkQueueIT {
+
+    private static final Duration LONG = Duration.ofSeconds(30);
+    private static final Duration SHORT = Duration.ofMillis(20);
+
+    private final RedisClient client;
+
+    WorkQueueIT(RedisClient client) {
+        this.client = client;
+    }
+
+    @Test
+    void hands_each_job_to_one_worker() {
+        var queue = new WorkQueue(client, "mails", LONG, 3);
+        queue.add("to Ada");
+        queue.add("to Bob");
+        var first = queue.take("worker 1", LONG).orElseThrow();
+        assertThat(first.text()).isEqualTo("to Ada");
+        assertThat(queue.take("worker 2", LONG).map(Job::text)).hasValue("to Bob");
+        queue.done(first);
+        assertThat(queue.take("worker 1", SHORT)).isEmpty();
+        assertThat(client.call("XLEN", "mails").text()).isEqualTo("1");
+    }
+
+    @Test
+    void hands_a_job_out_again_when_its_worker_is_not_heard_of_and_buries_it_in_the_end() {
+        var queue = new WorkQueue(client, "mails", SHORT, 2);
+        queue.add("to Ada");
+        assertThat(queue.take("worker 1", LONG).map(Job::attempt)).hasValue(1);
+        assertThat(queue.take("worker 2", LONG).map(Job::attempt)).hasValue(2);
+        assertThat(queue.take("worker 1", SHORT.multipliedBy(3))).isEmpty();
+        assertThat(queue.dead(10)).containsExactly("to Ada");
+        assertThat(client.call("XLEN", "mails").text()).isEqualTo("0");
+    }
+
+    @Test
+    void loses_no_job_of_workers_that_crash() throws InterruptedException {
+        var queue = new WorkQueue(client, "mails", SHORT.multipliedBy(5), 100);
+        for (int i = 0; i < 200; i++) queue.add("mail " + i);
+        Set<String> sent = ConcurrentHashMap.newKeySet();
+        var workers = new ArrayList<Thread>();
+        for (int i = 0; i < 4; i++) {
+            var name = "worker " + i;
+            workers.add(Thread.startVirtualThread(() -> work(queue, name, sent)));
+        }
+        for (var worker : workers) worker.join();
+        assertThat(sent).hasSize(200);
+        assertThat(client.call("XLEN", "mails").text()).isEqualTo("0");
+    }
+
+    /// Each seventh job is dropped at its first attempt.
+    private static void work(WorkQueue queue, String worker, Set<String> sent) {
+        while (true) {
+            var job = queue.take(worker, Duration.ofMillis(500)).orElse(null);
+            if (job == null) return;
+            if (job.attempt() == 1 && job.text().hashCode() % 7 == 0) continue;
+            sent.add(job.text());
+            queue.done(job);
+        }
+    }
+
+    @Test
+    void without_time_or_attempts_is_refused() {
+        assertThatThrownBy(() -> new WorkQueue(client, "mails", Duration.ZERO, 1))
+                .hasMessage("the time for a job is 1 ms at least, not PT0S");
+        assertThatThrownBy(() -> new WorkQueue(client, "mails", SHORT, 0))
+                .hasMessage("the number of attempts is 1 at least, not 0");
+    }
+}

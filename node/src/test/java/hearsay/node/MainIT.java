@@ -1,0 +1,245 @@
+package hearsay.node;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.node.disk.FileNames;
+import hearsay.node.host.FreePorts;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A node in a JVM of its own, started from a shell without a locale (`LC_ALL=C`), as containers
+/// and cron have it.
+@EnabledOnOs(OS.LINUX)
+class MainIT {
+
+    private static final int SECONDS = 60;
+
+    private static final int HANGUP = 1;
+    private static final int INTERRUPT = 2;
+
+    /// `grün`, as printf of the shell takes it, and as the bytes it makes.
+    private static final String GREEN = "\"$(printf 'gr\\303\\274n')\"";
+
+    private static final String GREEN_BYTES = "gr\u00C3\u00BCn";
+
+    @TempDir private Path folder = Path.of("");
+
+    private @Nullable Process process;
+
+    @AfterEach
+    void end() throws InterruptedException {
+        if (process != null) process.destroyForcibly().waitFor();
+    }
+
+    @Test
+    void a_password_and_a_folder_are_the_bytes_that_were_typed() throws Exception {
+        int port = FreePorts.oneWithBuses();
+        start(
+                "mkdir " + GREEN + "; cd " + GREEN,
+                "--port " + port + " --cluster-enabled yes --requirepass " + GREEN);
+        awaitOutput("Ready to accept connections");
+
+        assertThat(ask(port, "AUTH wrong\r\n")).startsWith("-WRONGPASS");
+        assertThat(ask(port, "AUTH " + GREEN_BYTES + "\r\n")).isEqualTo("+OK");
+        assertThat(FileNames.path(folder + "/" + GREEN_BYTES + "/nodes.conf")).exists();
+    }
+
+    @Test
+    void a_wrong_line_is_shown_as_it_stands_in_the_file() throws Exception {
+        Files.writeString(folder.resolve("redis.conf"), "maxclients fünf\n");
+        start("true", "redis.conf");
+
+        assertThat(exitCode()).isEqualTo(1);
+        assertThat(output()).contains(">>> 'maxclients fünf'");
+    }
+
+    @Test
+    void the_terminal_has_the_warnings_even_if_there_is_a_logfile() throws Exception {
+        Files.writeString(
+                folder.resolve("redis.conf"),
+                "port "
+                        + FreePorts.oneWithBuses()
+                        + "\nlogfile node.log\nsyslog-enabled yes\ndaemonize yes\n");
+        start("true", "redis.conf");
+        awaitOutput("'daemonize' is accepted without effect");
+        awaitOutput("'syslog-enabled' is accepted without effect");
+    }
+
+    @Test
+    void a_logfile_that_cannot_be_opened_ends_it() throws Exception {
+        start("true", "--port " + FreePorts.oneWithBuses() + " --logfile missing/node.log");
+
+        assertThat(exitCode()).isEqualTo(1);
+        assertThat(output()).contains("Can't open the log file: No such file or directory");
+    }
+
+    @Test
+    void a_cluster_config_file_that_the_jvm_cannot_name_ends_it_with_what_to_do() throws Exception {
+        start(
+                "true",
+                "--port "
+                        + FreePorts.oneWithBuses()
+                        + " --cluster-enabled yes --cluster-config-file "
+                        + GREEN);
+
+        assertThat(exitCode()).isEqualTo(1);
+        assertThat(output()).contains("start the node with LC_ALL=C.UTF-8");
+    }
+
+    @Test
+    void a_node_that_would_listen_nowhere_ends() throws Exception {
+        start("true", "--port 0");
+
+        assertThat(exitCode()).isEqualTo(1);
+        assertThat(output())
+                .contains("Configured to not listen anywhere, exiting.")
+                .doesNotContain("Ready to accept connections");
+    }
+
+    @Test
+    void a_node_whose_port_is_taken_leaves_all_files_as_they_are() throws Exception {
+        try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            start("true", "--appendonly yes --port " + taken.getLocalPort());
+
+            assertThat(exitCode()).isEqualTo(1);
+            assertThat(output()).contains("Failed listening on port " + taken.getLocalPort());
+            assertThat(folder).isDirectoryNotContaining("glob:**appendonlydir");
+        }
+    }
+
+    @Test
+    void ctrl_c_shuts_down_as_shutdown_on_sigint_says() throws Exception {
+        Assumptions.assumeFalse(
+                isIgnored(ProcessHandle.current().pid(), INTERRUPT),
+                "whoever started this test ignores SIGINT");
+        int port = FreePorts.oneWithBuses();
+        start(
+                "true",
+                "--port " + port + " --dbfilename taken.rdb --shutdown-on-sigint save --save ''");
+        awaitOutput("Ready to accept connections");
+        // No file can take the place of a folder.
+        Files.createDirectories(folder.resolve("taken.rdb/by/others"));
+
+        signal("INT");
+        awaitOutput("Error trying to save the DB, can't exit.");
+        assertThat(ask(port, "CONFIG SET shutdown-on-sigint nosave\r\n")).isEqualTo("+OK");
+        signal("INT");
+        assertThat(exitCode()).isZero();
+        assertThat(output()).contains("Received SIGINT scheduling shutdown...");
+    }
+
+    @Test
+    void it_outlives_the_terminal_that_it_was_started_from() throws Exception {
+        int port = FreePorts.oneWithBuses();
+        start("true", "--port " + port + " --save ''");
+        awaitOutput("Ready to accept connections");
+
+        assertThat(isIgnored(process().pid(), HANGUP)).isTrue();
+        signal("HUP");
+        assertThat(ask(port, "PING\r\n")).isEqualTo("+PONG");
+    }
+
+    @Test
+    void a_node_that_cannot_save_goes_on_after_a_sigterm() throws Exception {
+        int port = FreePorts.oneWithBuses();
+        start("true", "--port " + port + " --dbfilename taken.rdb --shutdown-on-sigterm save");
+        awaitOutput("Ready to accept connections");
+        // No file can take the place of a folder.
+        Files.createDirectories(folder.resolve("taken.rdb/by/others"));
+
+        signal("TERM");
+        awaitOutput("Errors trying to shut down the server.");
+        assertThat(ask(port, "CONFIG SET shutdown-on-sigterm nosave\r\n")).isEqualTo("+OK");
+        signal("TERM");
+        assertThat(exitCode()).isZero();
+    }
+
+    /// @param first what the shell does before
+    /// @param arguments as they are typed
+    private void start(String first, String arguments) throws IOException {
+        var java =
+                new ArrayList<>(
+                        List.of(
+                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                                "-XX:TieredStopAtLevel=1",
+                                "-XX:+UseSerialGC",
+                                "-Xmx64m",
+                                "-cp",
+                                "'" + System.getProperty("java.class.path") + "'",
+                                Main.class.getName(),
+                                arguments));
+        var shell =
+                new ProcessBuilder("sh", "-c", first + "; exec " + String.join(" ", java))
+                        .directory(folder.toFile())
+                        .redirectErrorStream(true)
+                        .redirectOutput(folder.resolve("output").toFile());
+        shell.environment().put("LC_ALL", "C");
+        process = shell.start();
+    }
+
+    private Process process() {
+        if (process == null) throw new IllegalStateException("not started");
+        return process;
+    }
+
+    private int exitCode() throws Exception {
+        assertThat(process().waitFor(SECONDS, TimeUnit.SECONDS)).as(output()).isTrue();
+        return process().exitValue();
+    }
+
+    private String output() throws IOException {
+        return Files.readString(folder.resolve("output"), UTF_8);
+    }
+
+    private void awaitOutput(String text) throws Exception {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
+        while (!output().contains(text)) {
+            boolean over = process().waitFor(20, TimeUnit.MILLISECONDS);
+            if (over) assertThat(output()).contains(text);
+            else assertThat(System.nanoTime()).as(output()).isLessThan(deadline);
+        }
+    }
+
+    private void signal(String name) throws Exception {
+        var kill = new ProcessBuilder("kill", "-" + name, Long.toString(process().pid())).start();
+        assertThat(kill.waitFor()).isZero();
+    }
+
+    /// The JVM leaves alone what was ignored when it started, and passes it on.
+    private static boolean isIgnored(long pid, int signal) throws IOException {
+        var ignored =
+                Files.readAllLines(Path.of("/proc/" + pid + "/status")).stream()
+                        .filter(line -> line.startsWith("SigIgn:"))
+                        .findFirst()
+                        .orElseThrow();
+        return (Long.parseUnsignedLong(ignored.substring(7).strip(), 16) >> (signal - 1) & 1) != 0;
+    }
+
+    private static String ask(int port, String line) throws IOException {
+        try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.getOutputStream().write(line.getBytes(ISO_8859_1));
+            var reply = new StringBuilder();
+            for (int b = socket.getInputStream().read(); b >= 0 && b != '\r'; ) {
+                reply.append((char) b);
+                b = socket.getInputStream().read();
+            }
+            return reply.toString();
+        }
+    }
+}

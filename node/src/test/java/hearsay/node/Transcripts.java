@@ -1,0 +1,14 @@
+package hearsay.node;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.Tag;
+
+/// Marks a test class that uses [TwinConversation]. The fast tier checks its transcripts against
+/// our node; the integration tier runs the class again with [RealServerOracle].
+@Target({ElementType.TYPE, ElementType.METHOD})
+@Retention(RetentionPolicy.RUNTIME)
+@Tag("transcripts")
+public @interface Transcripts {}

@@ -1,0 +1,47 @@
+package hearsay.node.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.node.RealRedis;
+import hearsay.node.RespText;
+import hearsay.node.TestNode;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/// The cases of [CommandCommandsTest] that need a real server.
+class CommandCommandsIT {
+
+    @Test
+    @DisplayName("58: COMMAND GETKEYS answers as a real Redis does")
+    void getkeys_answers_as_a_real_redis_does() {
+        try (var real = RealRedis.startOrSkip()) {
+            var client = new TestNode().connect();
+            for (var request : REQUESTS) {
+                for (var question : List.of("GETKEYS", "GETKEYSANDFLAGS")) {
+                    var words = ("COMMAND " + question + " " + request).split(" ");
+                    client.request(words);
+                    var theirs = real.raw(words).getBytes(StandardCharsets.ISO_8859_1);
+                    assertThat(RespText.of(client.take()))
+                            .describedAs(request)
+                            .isEqualTo(RespText.of(theirs));
+                }
+            }
+        }
+    }
+
+    /// Of at least two words: Redis 7.0 still refused shorter ones.
+    private static final List<String> REQUESTS =
+            List.of(
+                    "GET a",
+                    "SET a b",
+                    "SET a b GET",
+                    "SET a b EX 10 get",
+                    "INCR a",
+                    "PING a",
+                    "CONFIG GET a",
+                    "CONFIG NOTHING",
+                    "WATCH a b c",
+                    "nosuch a");
+}

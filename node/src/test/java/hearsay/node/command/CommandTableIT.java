@@ -1,0 +1,56 @@
+package hearsay.node.command;
+
+import static org.assertj.core.api.SoftAssertions.assertSoftly;
+
+import hearsay.node.RealRedis;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// The cases of [CommandTableTest] that need a real server.
+class CommandTableIT {
+
+    @Test
+    void a_real_redis_tells_the_same_of_the_commands_it_has() {
+        try (var real = RealRedis.startOrSkip()) {
+            var client = new hearsay.node.TestNode().connect();
+            assertSoftly(softly -> {
+                for (var command : CommandCommandsTest.allCommands()) {
+                    var name = command.fullName();
+                    if (NEWER_THAN_7_0.contains(name)) continue;
+                    client.request("COMMAND", "INFO", name);
+                    var ours =
+                            RealReply.of(
+                                    new String(
+                                            client.take(),
+                                            java.nio.charset.StandardCharsets.ISO_8859_1));
+                    var theirs = RealReply.of(real.raw("COMMAND", "INFO", name));
+                    softly.assertThat(RealReply.comparable(ours))
+                            .describedAs(name)
+                            .isEqualTo(RealReply.comparable(theirs));
+                }
+            });
+        }
+    }
+
+    /// Commands, or what is said of them, that came or changed after the Redis that Debian has.
+    private static final List<String> NEWER_THAN_7_0 =
+            List.of(
+                    "blmove",
+                    "blmpop",
+                    "blpop",
+                    "brpop",
+                    "brpoplpush",
+                    "bzpopmax",
+                    "bzpopmin",
+                    "client|setinfo",
+                    "client|no-touch",
+                    "command|getkeys",
+                    "command|getkeysandflags",
+                    "cluster|myshardid",
+                    "cluster|shards",
+                    "cluster|slots",
+                    "wait",
+                    "waitaof",
+                    "zrank",
+                    "zrevrank");
+}

@@ -1,0 +1,40 @@
+package hearsay.node.command.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.node.RealRedis;
+import hearsay.node.RespText;
+import hearsay.node.TestNode;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// The cases of [ModuleCommandsTest] that need a real server.
+class ModuleCommandsIT {
+
+    @Test
+    void a_redis_server_without_modules_answers_the_same() {
+        try (var real = RealRedis.startOrSkip()) {
+            var client = new TestNode().connect();
+            for (var request :
+                    List.of(
+                            "MODULE",
+                            "MODULE LIST",
+                            "MODULE LIST x",
+                            "MODULE HELP",
+                            "MODULE LOAD",
+                            "MODULE LOAD x",
+                            "MODULE LOADEX x",
+                            "MODULE UNLOAD",
+                            "MODULE UNLOAD x",
+                            "MODULE NOTHING")) {
+                var words = request.split(" ");
+                client.request(words);
+                // HELP's last words are those of Redis 7.2, not of 7.0.
+                var raw = real.raw(words).replace("Prints this help", "Print this help");
+                var theirs = raw.getBytes(StandardCharsets.ISO_8859_1);
+                assertThat(RespText.of(client.take())).as(request).isEqualTo(RespText.of(theirs));
+            }
+        }
+    }
+}

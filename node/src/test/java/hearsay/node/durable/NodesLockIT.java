@@ -1,0 +1,52 @@
+package hearsay.node.durable;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.node.disk.AtomicFile;
+import hearsay.node.disk.FileDisk;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The cases of [NodesLockTest] that need a second process.
+class NodesLockIT {
+
+    @TempDir Path folder;
+
+    @Test
+    void another_process_is_refused_even_after_saves() throws Exception {
+        Path file = folder.resolve("nodes.conf");
+        try (var lock = NodesLock.of(file)) {
+            new AtomicFile(new FileDisk(), file.toString()).replace(new byte[100]);
+            assertThat(lockInAnotherProcess(file)).isEqualTo(1);
+        }
+        assertThat(lockInAnotherProcess(file)).isEqualTo(0);
+    }
+
+    private static int lockInAnotherProcess(Path file) throws Exception {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        return new ProcessBuilder(
+                        java,
+                        "-Xshare:auto",
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Contender.class.getName(),
+                        file.toString())
+                .inheritIO()
+                .start()
+                .waitFor();
+    }
+
+    /// Another node: exits with 1 when it is refused.
+    static final class Contender {
+        public static void main(String[] arguments) throws IOException {
+            try (var lock = NodesLock.of(Path.of(arguments[0]))) {
+                assertThat(lock).isNotNull();
+            } catch (NodesLock.AlreadyUsed e) {
+                System.exit(1);
+            }
+        }
+    }
+}

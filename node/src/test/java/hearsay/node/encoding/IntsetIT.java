@@ -1,0 +1,30 @@
+package hearsay.node.encoding;
+
+import static hearsay.node.encoding.IntsetTest.setOf;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.node.RealRedis;
+import java.util.Arrays;
+import org.junit.jupiter.api.Test;
+
+/// The cases of [IntsetTest] that need a real server.
+class IntsetIT {
+
+    @Test
+    void the_bytes_are_those_of_redis() {
+        try (var redis = RealRedis.startOrSkip("--rdbcompression", "no")) {
+            for (var numbers :
+                    new long[][] {{5}, {3, 1, -7}, {1, 70_000, -70_000}, {1L << 40, -2, 32_767}}) {
+                redis.raw("DEL", "s");
+                for (long number : numbers) redis.raw("SADD", "s", Long.toString(number));
+                var dump = redis.raw("DUMP", "s").getBytes(ISO_8859_1);
+                // Header of the bulk, type, length; behind it version, checksum and the line's end.
+                int start = String.valueOf(dump.length).length() + 3 + 2;
+                var set = setOf(numbers);
+                assertThat(Arrays.copyOfRange(dump, start, start + set.size()))
+                        .isEqualTo(set.toBytes());
+            }
+        }
+    }
+}

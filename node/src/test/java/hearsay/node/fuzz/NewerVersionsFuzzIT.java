@@ -1,0 +1,38 @@
+package hearsay.node.fuzz;
+
+import hearsay.node.RealRedis;
+import hearsay.node.TwinConversation;
+import hearsay.tiers.Randomized;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Random commands that came after Redis 7.2, to nodes that speak as newer versions and to the
+/// servers themselves, where this JVM is told of some (see [RealRedis#programOf]):
+///
+/// ```
+/// -Dtest=NewerVersionsFuzzIT -Dhearsay.servers=valkey-9.0=/opt/valkey/bin/valkey-server -Dhearsay.fuzz=1000000
+/// ```
+///
+/// Without one, [RepetitionTest] still gives these commands to nodes, and what they repeat to
+/// others.
+@Randomized
+class NewerVersionsFuzzIT {
+
+    static Stream<Arguments> everything() {
+        return TwinConversation.newerVersions().stream()
+                .flatMap(version -> Stream.of(2, 3).map(resp -> Arguments.of(version, resp)));
+    }
+
+    @ParameterizedTest(name = "{0}, RESP{1}")
+    @MethodSource("everything")
+    void newer_commands_go_as_they_do_with_the_server_of_that_version(
+            String version, int protocol) {
+        var program = RealRedis.programOf(version);
+        var generator = Generators.named(version);
+        try (var server = RealRedis.start(program, FuzzCommands.arguments(generator))) {
+            new FuzzRun(getClass(), generator, protocol).against(server);
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package hearsay.node.host;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import hearsay.node.OurNode;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+@SuppressWarnings("NullAway.Init") // Each test starts the node.
+class ClientPortsIT {
+
+    private static final String OK = "+OK\r\n";
+
+    @TempDir private Path folder = Path.of("");
+
+    private OurNode node;
+
+    @AfterEach
+    void end() throws Exception {
+        node.close();
+    }
+
+    @Test
+    void config_set_port_moves_a_node_and_keeps_its_connections() throws Exception {
+        start();
+        int next = FreePorts.one();
+
+        assertThat(node.ask("CONFIG", "SET", "port", "" + next)).isEqualTo(OK);
+
+        assertThat(ping("127.0.0.1", next)).isEqualTo("+PONG");
+        assertRefused("127.0.0.1", node.port());
+        assertThat(node.ask("PING")).isEqualTo("+PONG\r\n");
+        assertThat(node.ask("INFO", "server")).contains("\r\ntcp_port:" + next + "\r\n");
+    }
+
+    @Test
+    void a_node_stays_where_it_is_if_the_new_port_is_taken() throws Exception {
+        start();
+        try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            assertThat(node.ask("CONFIG", "SET", "port", "" + taken.getLocalPort()))
+                    .isEqualTo(
+                            "-ERR CONFIG SET failed (possibly related to argument 'port') - Unable to listen on this port. Check server logs.\r\n");
+        }
+        assertThat(ping("127.0.0.1", node.port())).isEqualTo("+PONG");
+        assertThat(node.ask("CONFIG", "GET", "port")).contains("" + node.port());
+    }
+
+    @Test
+    void port_0_lets_no_more_clients_in() throws Exception {
+        start();
+        assertThat(node.ask("CONFIG", "SET", "port", "0")).isEqualTo(OK);
+        assertRefused("127.0.0.1", node.port());
+
+        assertThat(node.ask("CONFIG", "SET", "port", "" + node.port())).isEqualTo(OK);
+        assertThat(ping("127.0.0.1", node.port())).isEqualTo("+PONG");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX) // elsewhere there is only 127.0.0.1
+    void config_set_bind_opens_and_closes_addresses() throws Exception {
+        start();
+        assertThat(node.ask("CONFIG", "SET", "bind", "127.0.0.2 -192.0.2.1")).isEqualTo(OK);
+        assertThat(ping("127.0.0.2", node.port())).isEqualTo("+PONG");
+        assertRefused("127.0.0.1", node.port());
+
+        assertThat(node.ask("CONFIG", "SET", "bind", "127.0.0.1 999.999.999.999"))
+                .contains("- Failed to bind to specified addresses.");
+        assertThat(ping("127.0.0.2", node.port())).isEqualTo("+PONG");
+        assertRefused("127.0.0.1", node.port());
+
+        assertThat(node.ask("CONFIG", "SET", "bind", "127.0.0.1")).isEqualTo(OK);
+        assertThat(ping("127.0.0.1", node.port())).isEqualTo("+PONG");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void a_node_is_reached_through_its_unix_socket() throws Exception {
+        start("--unixsocket", "redis.sock", "--unixsocketperm", "750");
+        var file = folder.resolve("redis.sock");
+
+        try (var client = SocketChannel.open(StandardProtocolFamily.UNIX)) {
+            client.connect(UnixDomainSocketAddress.of(file));
+            client.write(ByteBuffer.wrap("CLIENT INFO\r\n".getBytes(US_ASCII)));
+            var reply = ByteBuffer.allocate(4096);
+            while (reply.position() == 0 || reply.get(reply.position() - 1) != '\n') {
+                assertThat(client.read(reply)).isPositive();
+            }
+            assertThat(new String(reply.array(), 0, reply.position(), US_ASCII))
+                    .contains(" addr=" + file + ":0 ", " flags=U ");
+        }
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                .isEqualTo("rwxr-x---");
+    }
+
+    /// Linux says of each connection when it will ask whether the other side still lives.
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    @Timeout(300)
+    void tcp_keepalive_is_that_of_the_next_connection() throws Exception {
+        start("--tcp-keepalive", "100");
+        assertThat(secondsToKeepalive()).isBetween(50L, 100L);
+        assertThat(node.ask("CONFIG", "SET", "tcp-keepalive", "5000")).isEqualTo(OK);
+        assertThat(secondsToKeepalive()).isBetween(4000L, 5000L);
+    }
+
+    /// Of a new connection, on the node's side.
+    private long secondsToKeepalive() throws IOException {
+        try (var socket = new Socket("127.0.0.1", node.port())) {
+            socket.getOutputStream().write("PING\r\n".getBytes(US_ASCII));
+            assertThat(socket.getInputStream().readNBytes(7)).hasSize(7);
+            var ends =
+                    Pattern.compile(
+                            ":%04X [0-9A-F]+:%04X 01 [0-9A-F:]+ 02:([0-9A-F]+) "
+                                    .formatted(node.port(), socket.getLocalPort()));
+            var timer = ends.matcher(connections());
+            // Before that it waits for the client to acknowledge its reply.
+            while (!timer.find()) timer = ends.matcher(connections());
+            return Long.parseLong(timer.group(1), 16) / 100;
+        }
+    }
+
+    private static String connections() throws IOException {
+        var text = new StringBuilder();
+        for (var file : new String[] {"/proc/net/tcp", "/proc/net/tcp6"}) {
+            if (Files.exists(Path.of(file))) text.append(Files.readString(Path.of(file)));
+        }
+        return text.toString();
+    }
+
+    private void start(String... arguments) throws Exception {
+        node = new OurNode(folder, arguments);
+    }
+
+    private static void assertRefused(String host, int port) {
+        assertThatThrownBy(() -> ping(host, port)).isInstanceOf(ConnectException.class);
+    }
+
+    private static String ping(String host, int port) throws IOException {
+        try (var socket = new Socket(host, port)) {
+            socket.getOutputStream().write("PING\r\n".getBytes(US_ASCII));
+            return new String(socket.getInputStream().readNBytes(5), US_ASCII);
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package hearsay.node.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+class HostNamesIT {
+
+    private static final String NAME = "master.example";
+
+    @Test
+    @Timeout(300)
+    void a_name_that_moves_to_another_address_is_followed_at_once(@TempDir Path folder)
+            throws Exception {
+        var hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.1 other.example\n");
+        var process =
+                new ProcessBuilder(
+                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                                "-Djdk.net.hosts.file=" + hosts,
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                Lookups.class.getName(),
+                                hosts.toString())
+                        .redirectError(ProcessBuilder.Redirect.INHERIT)
+                        .start();
+        assertThat(process.inputReader().lines())
+                .containsExactly("unknown", "127.0.0.1", "127.0.0.2");
+    }
+
+    /// Runs in a JVM of its own: what a JVM remembers is settled when it looks up the first name.
+    static final class Lookups {
+
+        private Lookups() {}
+
+        public static void main(String[] arguments) throws IOException {
+            var hosts = Path.of(arguments[0]);
+            HostNames.lookUpAlways();
+            System.out.println(address());
+            Files.writeString(hosts, "127.0.0.1 " + NAME + "\n");
+            System.out.println(address());
+            Files.writeString(hosts, "127.0.0.2 " + NAME + "\n");
+            System.out.println(address());
+        }
+
+        private static String address() {
+            try {
+                return InetAddress.getByName(NAME).getHostAddress();
+            } catch (UnknownHostException unknown) {
+                return "unknown";
+            }
+        }
+    }
+}

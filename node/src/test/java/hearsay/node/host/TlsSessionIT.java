@@ -1,0 +1,147 @@
+package hearsay.node.host;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import hearsay.node.OurNode;
+import hearsay.node.TestCertificates;
+import hearsay.tiers.ExternalTools;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.util.ArrayList;
+import java.util.List;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSession;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// What a node and its clients agree on before they speak.
+@Timeout(300)
+@SuppressWarnings("NullAway.Init") // Made before each test.
+class TlsSessionIT {
+
+    private static final String AES_128 = "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256";
+    private static final String AES_256 = "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384";
+    private static final String CHACHA = "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256";
+
+    @TempDir private Path folder = Path.of("");
+
+    private OurNode node;
+    private int port;
+    private SSLContext client;
+
+    @BeforeEach
+    void start() throws Exception {
+        var certificates = TestCertificates.in(folder);
+        port = FreePorts.one();
+        node =
+                new OurNode(
+                        folder,
+                        certificates.arguments(
+                                "--tls-port", "" + port, "--tls-auth-clients", "no"));
+        var trusted = KeyStore.getInstance(KeyStore.getDefaultType());
+        trusted.load(null, null);
+        trusted.setCertificateEntry("authority", certificates.authority().identity().certificate());
+        var managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        managers.init(trusted);
+        client = SSLContext.getInstance("TLS");
+        client.init(null, managers.getTrustManagers(), null);
+    }
+
+    @AfterEach
+    void end() throws Exception {
+        node.close();
+    }
+
+    @Test
+    void protocols_and_ciphers_are_those_of_the_configuration() throws Exception {
+        assertThat(connect("TLSv1.3").getProtocol()).isEqualTo("TLSv1.3");
+        set("tls-protocols", "TLSv1.2");
+        assertThat(connect("TLSv1.2").getProtocol()).isEqualTo("TLSv1.2");
+        assertThatThrownBy(() -> connect("TLSv1.3")).isInstanceOf(SSLException.class);
+
+        set("tls-ciphers", "AES128+AESGCM");
+        assertThat(connect("TLSv1.2", AES_256, AES_128).getCipherSuite()).isEqualTo(AES_128);
+        assertThatThrownBy(() -> connect("TLSv1.2", AES_256)).isInstanceOf(SSLException.class);
+
+        // The JDK knows this one, BoringSSL does not.
+        set("tls-ciphers", "ECDHE-ECDSA-AES256-SHA384");
+        assertThat(connect("TLSv1.2").getCipherSuite()).endsWith("_WITH_AES_256_CBC_SHA384");
+
+        set("tls-protocols", "");
+        set("tls-ciphersuites", "TLS_CHACHA20_POLY1305_SHA256");
+        assertThat(connect("TLSv1.3").getCipherSuite()).isEqualTo("TLS_CHACHA20_POLY1305_SHA256");
+        assertThat(node.ask("CONFIG", "SET", "tls-ciphersuites", "RC4")).startsWith("-ERR ");
+    }
+
+    @Test
+    void the_client_chooses_the_cipher_unless_the_server_wants_to() throws Exception {
+        set("tls-ciphers", "AES256:AES128:CHACHA20");
+        assertThat(connect("TLSv1.2", CHACHA, AES_128).getCipherSuite()).isEqualTo(CHACHA);
+        set("tls-prefer-server-ciphers", "yes");
+        assertThat(connect("TLSv1.2", CHACHA, AES_128).getCipherSuite()).isEqualTo(AES_128);
+    }
+
+    /// Sessions that the node keeps are for clients that take no tickets.
+    @Test
+    void a_client_that_comes_back_goes_on_with_its_session() throws Exception {
+        assertThat(openssl("-no_ticket", "-sess_out", "one")).contains("New, TLSv1.2");
+        assertThat(openssl("-no_ticket", "-sess_out", "two")).contains("New, TLSv1.2");
+        assertThat(openssl("-no_ticket", "-sess_in", "one")).contains("Reused, TLSv1.2");
+
+        set("tls-session-cache-size", "1");
+        assertThat(openssl("-no_ticket", "-sess_out", "one")).contains("New, TLSv1.2");
+        assertThat(openssl("-no_ticket", "-sess_out", "two")).contains("New, TLSv1.2");
+        assertThat(openssl("-no_ticket", "-sess_in", "one")).contains("New, TLSv1.2");
+
+        set("tls-session-caching", "no");
+        assertThat(openssl("-no_ticket", "-sess_out", "one")).contains("New, TLSv1.2");
+        assertThat(openssl("-no_ticket", "-sess_in", "one")).contains("New, TLSv1.2");
+    }
+
+    @Test
+    void tls_session_cache_timeout_limits_how_long_a_client_may_come_back() throws Exception {
+        assertThat(openssl()).contains("ticket lifetime hint: 300 (seconds)");
+        set("tls-session-cache-timeout", "77");
+        assertThat(openssl()).contains("ticket lifetime hint: 77 (seconds)");
+    }
+
+    /// What `openssl s_client` says about a connection.
+    private String openssl(String... options) throws Exception {
+        ExternalTools.require("openssl");
+        var command = new ArrayList<>(List.of("openssl", "s_client", "-tls1_2"));
+        command.addAll(List.of("-connect", "127.0.0.1:" + port));
+        command.addAll(List.of(options));
+        var process =
+                new ProcessBuilder(command)
+                        .directory(folder.toFile())
+                        .redirectErrorStream(true)
+                        .start();
+        process.getOutputStream().close();
+        return new String(process.getInputStream().readAllBytes(), US_ASCII);
+    }
+
+    private void set(String directive, String value) {
+        assertThat(node.ask("CONFIG", "SET", directive, value)).isEqualTo("+OK\r\n");
+    }
+
+    private SSLSession connect(String protocol, String... ciphers) throws IOException {
+        try (var socket = (SSLSocket) client.getSocketFactory().createSocket("127.0.0.1", port)) {
+            socket.setEnabledProtocols(new String[] {protocol});
+            if (ciphers.length > 0) socket.setEnabledCipherSuites(ciphers);
+            socket.getOutputStream().write("PING\r\n".getBytes(US_ASCII));
+            assertThat(socket.getInputStream().readNBytes(7))
+                    .asString(US_ASCII)
+                    .isEqualTo("+PONG\r\n");
+            return socket.getSession();
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package hearsay.node.remote;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.AbstractActor;
+import akka.actor.ActorSystem;
+import akka.actor.Props;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class PeerProbeIT {
+
+    private static final Duration PATIENCE = Duration.ofMillis(300);
+
+    private final ActorSystem system =
+            ActorSystem.create("lifelines", Jvm.config(Jvm.Options.alone()));
+    private final List<Socket> waiting = new ArrayList<>();
+
+    @AfterEach
+    void end() throws Exception {
+        for (var socket : waiting) socket.close();
+        system.terminate();
+        system.getWhenTerminated().toCompletableFuture().get(60, TimeUnit.SECONDS);
+    }
+
+    @Test
+    void a_port_at_which_no_process_listens_is_refused() throws Exception {
+        int port;
+        try (var listener = listen()) {
+            port = listener.getLocalPort();
+        }
+        assertThat(fateOfLineTo(port, Duration.ofMinutes(1)).refused()).isTrue();
+    }
+
+    /// As with a process that is paused or cut off.
+    @Test
+    void a_port_that_does_not_answer_in_time_is_not_refused() throws Exception {
+        try (var listener = listen()) {
+            fillQueueOf(listener);
+            assertThat(fateOfLineTo(listener.getLocalPort(), PATIENCE).refused()).isFalse();
+        }
+    }
+
+    private static ServerSocket listen() throws IOException {
+        return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+    }
+
+    /// Connects until the system leaves a connection unanswered, since none is accepted.
+    private void fillQueueOf(ServerSocket listener) throws IOException {
+        while (true) {
+            var socket = new Socket();
+            waiting.add(socket);
+            try {
+                socket.connect(
+                        new InetSocketAddress(listener.getInetAddress(), listener.getLocalPort()),
+                        (int) PATIENCE.toMillis());
+            } catch (SocketTimeoutException full) {
+                return;
+            }
+        }
+    }
+
+    private PeerProbe.Lost fateOfLineTo(int port, Duration patience) throws Exception {
+        var fate = new CompletableFuture<PeerProbe.Lost>();
+        system.actorOf(Props.create(Owner.class, () -> new Owner(port, patience, fate)));
+        return fate.get(1, TimeUnit.MINUTES);
+    }
+
+    private static final class Owner extends AbstractActor {
+
+        private final CompletableFuture<PeerProbe.Lost> fate;
+
+        Owner(int port, Duration patience, CompletableFuture<PeerProbe.Lost> fate) {
+            this.fate = fate;
+            getContext().actorOf(PeerProbe.props(1, "127.0.0.1", port, patience));
+        }
+
+        @Override
+        public Receive createReceive() {
+            return receiveBuilder().match(PeerProbe.Lost.class, fate::complete).build();
+        }
+    }
+}

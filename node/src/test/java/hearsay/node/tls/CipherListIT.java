@@ -1,0 +1,44 @@
+package hearsay.node.tls;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.tiers.ExternalTools;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// The cases of [CipherListTest] that compare with openssl.
+class CipherListIT {
+
+    @Test
+    void openssl_understands_the_same() throws Exception {
+        ExternalTools.require("openssl");
+        // Some builds of OpenSSL lack whole families, such as DHE.
+        var built = openssl("ALL");
+        assertThat(built).hasSizeGreaterThan(CipherSuite.all().size() / 2);
+        for (var list :
+                List.of(
+                        "DEFAULT",
+                        "HIGH:!aRSA",
+                        "ALL:@STRENGTH",
+                        "ECDHE:-AES256:AES256-SHA:AES256",
+                        "kRSA,SHA256 CHACHA20",
+                        "DHE+AES:+SHA1:!AESGCM:AES")) {
+            var ours = CipherList.parse(list).stream().filter(built::contains).toList();
+            assertThat(ours).as(list).isNotEmpty().isEqualTo(openssl(list));
+        }
+    }
+
+    /// Those of its ciphers that the JDK has too.
+    private static List<String> openssl(String list) throws IOException {
+        var process =
+                new ProcessBuilder("/usr/bin/openssl", "ciphers", "-s", "-tls1_2", list).start();
+        var names = new String(process.getInputStream().readAllBytes(), US_ASCII).strip();
+        return List.of(names.split(":")).stream()
+                .flatMap(name ->
+                        CipherSuite.all().stream().filter(suite -> suite.name().equals(name)))
+                .map(CipherSuite::javaName)
+                .toList();
+    }
+}

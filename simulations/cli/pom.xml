@@ -1,0 +1,172 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>hearsay</groupId>
+    <artifactId>hearsay</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../..</relativePath>
+  </parent>
+
+  <artifactId>cli</artifactId>
+  <description>The main class and the JVM options of the hearsay command, and the tests that need the whole product.</description>
+
+  <properties>
+    <test.jvms>2</test.jvms>
+    <it.jvms>4</it.jvms>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>hearsay</groupId>
+      <artifactId>lab</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>hearsay</groupId>
+      <artifactId>test-helpers</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- The architecture rules cover the test kit too. -->
+    <dependency>
+      <groupId>hearsay</groupId>
+      <artifactId>testkit-classes</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.tngtech.archunit</groupId>
+      <artifactId>archunit</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <finalName>simulations</finalName>
+    <plugins>
+      <!-- target/ gets all that the command needs: simulations.jar, and lib/, which its manifest names. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <archive>
+            <manifest>
+              <addClasspath>true</addClasspath>
+              <classpathPrefix>lib/</classpathPrefix>
+              <mainClass>hearsay.simulations.Launcher</mainClass>
+              <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+            </manifest>
+          </archive>
+        </configuration>
+        <executions>
+          <!-- The same jar at the path of earlier releases, which users compile their workloads against. -->
+          <execution>
+            <id>released-path</id>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <attach>false</attach>
+              <outputDirectory>${project.basedir}/../lab/target</outputDirectory>
+              <archive>
+                <manifest>
+                  <classpathPrefix>../../cli/target/lib/</classpathPrefix>
+                </manifest>
+              </archive>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <excludedGroups>soak | smoke</excludedGroups>
+        </configuration>
+        <executions>
+          <!-- The smoke test starts nodes from the jars, so it runs after packaging. -->
+          <execution>
+            <id>smoke</id>
+            <phase>integration-test</phase>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>**/SmokeTest.java</include>
+              </includes>
+              <excludedGroups>soak</excludedGroups>
+              <forkCount>1</forkCount>
+              <systemPropertyVariables>
+                <hearsay.node.home>${maven.multiModuleProjectDirectory}/node/target</hearsay.node.home>
+              </systemPropertyVariables>
+              <environmentVariables>
+                <HEARSAY_JAVA_OPTS>-XX:TieredStopAtLevel=1</HEARSAY_JAVA_OPTS>
+              </environmentVariables>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <hearsay.node.home>${maven.multiModuleProjectDirectory}/node/target</hearsay.node.home>
+            <hearsay.node.aot>${project.build.directory}/aot/tests-node.aot</hearsay.node.aot>
+          </systemPropertyVariables>
+          <!-- Launched nodes end before the C2 compiler would pay off. -->
+          <environmentVariables>
+            <HEARSAY_JAVA_OPTS>-XX:TieredStopAtLevel=1</HEARSAY_JAVA_OPTS>
+          </environmentVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+
+  <profiles>
+    <profile>
+      <id>it</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <!-- Runs first because it records the AOT cache, with which the nodes of the other tests start three
+                   times as fast. -->
+              <execution>
+                <id>aot-cache</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>integration-test</goal>
+                </goals>
+                <configuration>
+                  <groups>aot-cache</groups>
+                  <forkCount>1</forkCount>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
+</project>

@@ -1,0 +1,339 @@
+package hearsay.simulations;
+
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static java.util.stream.Collectors.flatMapping;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toSet;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import hearsay.client.connection.NettyLoop;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The rules of the house")
+class ArchitectureTest {
+
+    /// The modules, in the order in which they may know each other: none knows one behind it.
+    private static final List<String> HOUSES =
+            List.of(
+                    "gossip",
+                    "lua",
+                    "node",
+                    "client",
+                    "sentinel",
+                    "testkit",
+                    "simulator",
+                    "launcher",
+                    "lab",
+                    "cli");
+
+    private static final Pattern MODULE =
+            Pattern.compile("/(" + String.join("|", HOUSES) + ")(?=[-./])");
+
+    /// Where the outside world is allowed in: everything else is plain Java that a test or a
+    /// simulation can run by itself.
+    private static final String[] SHELLS = {
+        "hearsay.node",
+        "hearsay.node.actor..",
+        "hearsay.node.durable..",
+        "hearsay.node.net..",
+        "hearsay.node.remote..",
+        "hearsay.node.host..",
+        "hearsay.sentinel.actor..",
+        "hearsay.sentinel.host..",
+        "hearsay.simulations.."
+    };
+
+    /// Where clocks and chance of the real world are.
+    private static final DescribedPredicate<JavaClass> REAL_WORLD =
+            resideInAnyPackage(
+                            "hearsay.node.durable..",
+                            "hearsay.node.host..",
+                            "hearsay.node.remote..",
+                            "hearsay.sentinel.host..",
+                            "hearsay.simulations.campaign..")
+                    .or(isPartOf("testkit", "launcher", "lab", "cli"));
+
+    /// What a seed decides: the simulator without its command line and its page.
+    private static final DescribedPredicate<JavaClass> VIRTUAL_WORLD =
+            isPartOf("simulator")
+                    .and(
+                            resideInAnyPackage(
+                                            "hearsay.simulations.campaign..",
+                                            "hearsay.simulations.console..",
+                                            "hearsay.simulations.web..")
+                                    .negate());
+
+    private static final JavaClasses PRODUCTION =
+            new ClassFileImporter()
+                    .withImportOption(new ImportOption.DoNotIncludeTests())
+                    .importPackages("hearsay")
+                    .that(
+                            resideInAnyPackage("hearsay.simulations.helpers..", "hearsay.tiers..")
+                                    .negate());
+
+    /// The client knows the world by its ports; only where the real ones are made is it named.
+    private static final DescribedPredicate<JavaClass> REAL_PORTS_OF_THE_CLIENT =
+            type(NettyLoop.class)
+                    .or(isOneOf("hearsay.client.connection.NettyTls"))
+                    .or(isOneOf("hearsay.client.pattern.RealTimeAndChance"));
+
+    @Test
+    void no_module_knows_one_behind_it() {
+        for (int i = 0; i < HOUSES.size() - 1; i++) {
+            String[] behind = HOUSES.subList(i + 1, HOUSES.size()).toArray(String[]::new);
+            noClasses()
+                    .that(isPartOf(HOUSES.get(i)))
+                    .should()
+                    .dependOnClassesThat(isPartOf(behind))
+                    .check(PRODUCTION);
+        }
+    }
+
+    private static DescribedPredicate<JavaClass> isPartOf(String... modules) {
+        return DescribedPredicate.describe(
+                "are part of " + String.join(", ", modules),
+                resideInAPackage("hearsay..")
+                        .and(
+                                DescribedPredicate.describe(
+                                        "", type -> List.of(modules).contains(moduleOf(type)))));
+    }
+
+    /// The last one that is named by the folder and the jar in which the class was found.
+    private static String moduleOf(JavaClass type) {
+        String place = type.getSource().map(s -> s.getUri().toString()).orElse("");
+        int inside = place.lastIndexOf(type.getPackageName().replace('.', '/'));
+        return MODULE.matcher(place.substring(0, Math.max(0, inside)))
+                .results()
+                .map(found -> found.group(1))
+                .reduce("", (earlier, later) -> later);
+    }
+
+    @Test
+    void no_packages_depend_on_each_other_in_a_circle() {
+        slices().matching("hearsay.(**)").should().beFreeOfCycles().check(PRODUCTION);
+    }
+
+    @Test
+    void at_most_three_files_of_a_package_depend_on_each_other_in_a_circle() {
+        Map<String, Set<String>> known =
+                PRODUCTION.stream()
+                        .collect(
+                                groupingBy(
+                                        ArchitectureTest::fileOf,
+                                        flatMapping(ArchitectureTest::neighbours, toSet())));
+        Set<Set<String>> circles = new HashSet<>();
+        for (String file : known.keySet()) {
+            Set<String> circle = reached(file, known);
+            circle.removeIf(other -> !reached(other, known).contains(file));
+            if (circle.size() > 3) circles.add(new TreeSet<>(circle));
+        }
+        assertThat(circles).isEmpty();
+    }
+
+    private static String fileOf(JavaClass type) {
+        return type.getName().replaceFirst("\\$.*", "");
+    }
+
+    /// Files of the same package that the type needs. An annotation names the extension that obeys
+    /// it, and has no code that would need it.
+    private static Stream<String> neighbours(JavaClass type) {
+        if (type.isAnnotation()) return Stream.of();
+        return type.getDirectDependenciesFromSelf().stream()
+                .map(Dependency::getTargetClass)
+                .filter(other -> other.getPackageName().equals(type.getPackageName()))
+                .map(ArchitectureTest::fileOf);
+    }
+
+    private static Set<String> reached(String file, Map<String, Set<String>> known) {
+        Set<String> reached = new HashSet<>();
+        Deque<String> next = new ArrayDeque<>(known.getOrDefault(file, Set.of()));
+        while (!next.isEmpty()) {
+            String each = next.pop();
+            if (reached.add(each)) next.addAll(known.getOrDefault(each, Set.of()));
+        }
+        return reached;
+    }
+
+    @Test
+    void the_kernel_of_a_node_knows_none_of_its_parts() {
+        noClasses()
+                .that()
+                .resideInAPackage("hearsay.node.server..")
+                .should()
+                .dependOnClassesThat(
+                        resideInAnyPackage(
+                                "hearsay.node.parts..",
+                                "hearsay.node.command..",
+                                "hearsay.node.cluster..",
+                                "hearsay.node.replication..",
+                                "hearsay.node.storage..",
+                                "hearsay.node.script..",
+                                "hearsay.node.migration..",
+                                "hearsay.node.pubsub..",
+                                "hearsay.node.tracking.."))
+                .check(PRODUCTION);
+    }
+
+    @Test
+    void gossip_is_plain_java() {
+        noClasses()
+                .that()
+                .resideInAPackage("hearsay.gossip..")
+                .should()
+                .dependOnClassesThat(
+                        resideInAnyPackage("akka..", "io.netty..", "org.slf4j..", "scala.."))
+                .check(PRODUCTION);
+    }
+
+    @Test
+    void cores_know_neither_akka_nor_netty() {
+        noClasses()
+                .that(
+                        resideInAPackage("hearsay..")
+                                .and(resideInAnyPackage(SHELLS).negate())
+                                .and(REAL_PORTS_OF_THE_CLIENT.negate()))
+                .should()
+                .dependOnClassesThat(resideInAnyPackage("akka..", "io.netty..", "scala.."))
+                .because("protocols must run in a plain unit test")
+                .check(PRODUCTION);
+    }
+
+    @Test
+    void only_the_real_world_reads_a_clock_or_makes_random_numbers() {
+        noClasses()
+                .that(
+                        resideInAPackage("hearsay..")
+                                .and(REAL_WORLD.negate())
+                                .and(REAL_PORTS_OF_THE_CLIENT.negate()))
+                .should()
+                .callMethod(System.class, "currentTimeMillis")
+                .orShould()
+                .callMethod(System.class, "nanoTime")
+                .orShould()
+                .callMethod(Instant.class, "now")
+                .orShould()
+                .callMethod(UUID.class, "randomUUID")
+                .orShould()
+                .callMethod(ThreadLocalRandom.class, "current")
+                .orShould()
+                .callMethod(Math.class, "random")
+                .orShould()
+                .callConstructor(Random.class)
+                .because("a seed must decide the whole history")
+                .check(PRODUCTION);
+    }
+
+    @Test
+    void what_runs_in_both_worlds_knows_files_by_the_disk_port_alone() {
+        noClasses()
+                .that(
+                        resideInAnyPackage(
+                                        "hearsay.gossip..",
+                                        "hearsay.node..",
+                                        "hearsay.client..",
+                                        "hearsay.sentinel..")
+                                .and(REAL_WORLD.negate())
+                                .and(isRealFile().negate()))
+                .should()
+                .dependOnClassesThat(
+                        resideInAPackage("java.nio.file..")
+                                .or(isOneOf("java.io.File", "java.io.FileInputStream"))
+                                .or(isOneOf("java.io.FileOutputStream", "java.io.FileWriter"))
+                                .or(isOneOf("java.io.RandomAccessFile"))
+                                .or(isOneOf("java.nio.channels.FileChannel")))
+                .because("a simulated disk must be able to lose what was not synced")
+                .check(PRODUCTION);
+    }
+
+    /// The files of this machine behind ports, and the programme itself.
+    private static DescribedPredicate<JavaClass> isRealFile() {
+        return isOneOf("hearsay.node.disk.FileDisk")
+                .or(isOneOf("hearsay.node.disk.FileNames"))
+                .or(isOneOf("hearsay.node.disk.SecretFile"))
+                .or(isOneOf("hearsay.node.certificate.CertificateFolder"))
+                .or(isOneOf("hearsay.node.config.DiskConfigFiles"))
+                .or(isOneOf("hearsay.node.log.NodeLog", "hearsay.node.log.Terminal"))
+                .or(isOneOf("hearsay.sentinel.script.MachinePrograms"))
+                .or(isOneOf("hearsay.node.machine.ThisMachine", "hearsay.node.machine.MemoryLeft"))
+                .or(isOneOf("hearsay.node.Main"))
+                .or(isOneOf("hearsay.sentinel.Main"));
+    }
+
+    /// One of the classes, or within one.
+    private static DescribedPredicate<JavaClass> isOneOf(String... names) {
+        return DescribedPredicate.describe(
+                "is " + String.join(" or ", names),
+                type ->
+                        Arrays.stream(names)
+                                .anyMatch(name ->
+                                        type.getName().equals(name)
+                                                || type.getName().startsWith(name + "$")));
+    }
+
+    /// What a seed decides must not know of anything else.
+    @Test
+    void the_virtual_world_knows_nothing_of_processes_sockets_and_threads() {
+        noClasses()
+                .that(VIRTUAL_WORLD)
+                .should()
+                .dependOnClassesThat(
+                        resideInAnyPackage(
+                                "hearsay.simulations.campaign..",
+                                "hearsay.node.host..",
+                                "hearsay.node.net..",
+                                "io.netty.."))
+                .orShould()
+                .callConstructor(Thread.class, Runnable.class)
+                .orShould()
+                .callMethod(Thread.class, "sleep", long.class)
+                .check(PRODUCTION);
+    }
+
+    /// It is there for users who bring JUnit, and for no others.
+    @Test
+    void junit_is_known_to_the_extension_for_users_alone() {
+        noClasses()
+                .that(
+                        resideInAPackage("hearsay..")
+                                .and(resideInAPackage("hearsay.simulations.junit..").negate()))
+                .should()
+                .dependOnClassesThat(
+                        resideInAnyPackage("org.junit..", "hearsay.simulations.junit.."))
+                .check(PRODUCTION);
+    }
+
+    @Test
+    void no_class_uses_java_serialization() {
+        noClasses()
+                .should()
+                .dependOnClassesThat()
+                .haveFullyQualifiedName("java.io.ObjectInputStream")
+                .because("what a stranger sends must not choose what is built here")
+                .check(PRODUCTION);
+    }
+}

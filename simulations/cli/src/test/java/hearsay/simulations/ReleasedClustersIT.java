@@ -1,0 +1,99 @@
+package hearsay.simulations;
+
+import static hearsay.simulations.ReleasedInterfaceTest.RELEASED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.node.host.FreePorts;
+import hearsay.simulations.helpers.Eventually;
+import hearsay.simulations.program.RespConnection;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Starts clusters that the release 6dde047e saved with `down --keep-data`. Only their ports are
+/// changed, to free ones.
+class ReleasedClustersIT {
+
+    private static final Pattern NUMBER = Pattern.compile("\\b\\d+\\b");
+
+    private final Map<String, String> newPorts = new HashMap<>();
+
+    @TempDir private Path directory;
+
+    @AfterEach
+    void stop() {
+        Cli.run("down", "--dir=" + directory).succeeded();
+    }
+
+    @Test
+    void a_saved_cluster_has_its_data_and_the_roles_of_its_last_failover() throws IOException {
+        int first = FreePorts.rowWithBuses(6);
+        movePorts(7000, first, 6);
+        movePorts(17_000, first + 10_000, 6);
+
+        assertThat(start("cluster"))
+                .containsPattern((first + 3) + " +\\d+ +master +0-5460 +edbb309c")
+                .containsPattern(first + " +\\d+ +replica of " + (first + 3));
+
+        Eventually.holds(() -> {
+            assertThat(call(first + 2, "GET", "greeting")).isEqualTo("hello");
+            assertThat(call(first + 2, "LRANGE", "queue", "0", "-1"))
+                    .isEqualTo(List.of("a", "b", "c"));
+            assertThat(call(first + 1, "HGET", "user", "name")).isEqualTo("Ada");
+            long keys = 0;
+            for (int master = first + 1; master <= first + 3; master++)
+                keys += (Long) call(master, "DBSIZE");
+            assertThat(keys).isEqualTo(6);
+        });
+    }
+
+    @Test
+    void a_saved_sentinel_group_has_its_data_and_its_identities() throws IOException {
+        int master = FreePorts.row(2);
+        int sentinel = FreePorts.row(3);
+        movePorts(7100, master, 2);
+        movePorts(26_479, sentinel, 3);
+
+        assertThat(start("sentinels")).contains("sentinel of " + master);
+
+        assertThat(call(master, "GET", "greeting")).isEqualTo("hello");
+        assertThat(call(sentinel, "SENTINEL", "MYID"))
+                .isEqualTo("52073bdb9306a11c76fd64b2764c3c1b1da51129");
+    }
+
+    private void movePorts(int from, int to, int count) {
+        for (int i = 0; i < count; i++) newPorts.put("" + (from + i), "" + (to + i));
+    }
+
+    private String start(String name) throws IOException {
+        Path saved = RELEASED.resolve(name);
+        try (var files = Files.walk(saved)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Path copy = directory.resolve(withNewPorts(saved.relativize(file).toString()));
+                Files.createDirectories(copy.getParent());
+                if (file.toString().matches(".*\\.(conf|state)"))
+                    Files.writeString(copy, withNewPorts(Files.readString(file)));
+                else Files.copy(file, copy);
+            }
+        }
+        return Cli.run("up", "--dir=" + directory, "--timeout=120").succeeded();
+    }
+
+    private String withNewPorts(String text) {
+        return NUMBER.matcher(text)
+                .replaceAll(number -> newPorts.getOrDefault(number.group(), number.group()));
+    }
+
+    private static Object call(int port, String... words) throws IOException {
+        try (var node = RespConnection.to("127.0.0.1", port, 60_000)) {
+            return node.call(words);
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package hearsay.simulations.claim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import hearsay.simulations.console.Refusal;
+import hearsay.tiers.ExternalTools;
+import hearsay.tiers.Soak;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+@DisplayName("Claims about Redis that are measured on real processes")
+@Soak
+class MeasuredClaimsIT {
+
+    /// Those that bytes and counts decide, which are the same on a busy machine.
+    private static final Set<String> WITHOUT_A_CLOCK =
+            Set.of("M05", "M06", "M12", "M13", "P04", "U22");
+
+    static Stream<String> timed() {
+        return Claims.all().stream()
+                .filter(Claim::isMeasured)
+                .map(Claim::id)
+                .filter(id -> !WITHOUT_A_CLOCK.contains(id));
+    }
+
+    static Stream<String> counted() {
+        return WITHOUT_A_CLOCK.stream().sorted();
+    }
+
+    /// Their verdicts depend on the machine, so `./hearsay claims --all` reports them and no test
+    /// asserts them.
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("timed")
+    void a_timed_claim_reports_the_metrics_of_its_answer(String id) {
+        assertThat(measure(id).uncounted()).isEmpty();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("counted")
+    void a_measured_size_says_what_the_list_says(String id) {
+        var outcome = measure(id);
+        assertThat(outcome.judgement())
+                .as(() -> OutcomeText.of(outcome))
+                .isEqualTo(outcome.claim().verdict());
+        // The claim is about redis-server, but our node must keep the same bound.
+        for (Trial trial : outcome.claim().trials()) {
+            String ours = trial.bound().figure().replace(" on redis-server", " on hearsay");
+            assertThat(outcome.of(trial).has(ours)).as(ours).isTrue();
+            assertThat(trial.bound().holds(outcome.of(trial).number(ours)))
+                    .as(() -> ours + " is " + outcome.of(trial).text(ours))
+                    .isEqualTo(outcome.isKept(trial));
+        }
+    }
+
+    @Test
+    void a_bound_on_a_row_that_the_measurement_lacks_is_refused() {
+        ExternalTools.require("redis-server");
+        var renamed =
+                ClaimFile.read(
+                        Claims.find("M05").file().replace("on redis-server >", "on redis >"),
+                        "M05.conf");
+
+        assertThatThrownBy(() ->
+                        new Experiment(
+                                        renamed,
+                                        Size.SMALLEST,
+                                        OptionalLong.empty(),
+                                        List.of(),
+                                        what -> {})
+                                .run())
+                .isInstanceOf(Refusal.class)
+                .hasMessageContaining("has no such metric");
+    }
+
+    private static Outcome measure(String id) {
+        ExternalTools.require("redis-server");
+        return new Experiment(
+                        Claims.find(id), Size.SMALLEST, OptionalLong.empty(), List.of(), what -> {})
+                .run();
+    }
+}

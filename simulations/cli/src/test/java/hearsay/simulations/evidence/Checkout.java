@@ -1,0 +1,35 @@
+package hearsay.simulations.evidence;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/// The checkout in which the tests run.
+public final class Checkout {
+
+    private static final Pattern MODULE = Pattern.compile("<module>(.*)</module>");
+
+    public static final Path ROOT = root();
+
+    private Checkout() {}
+
+    /// Where the sources of the modules are, of their tests too, in the order of the build.
+    public static List<Path> sources() throws IOException {
+        return MODULE.matcher(Files.readString(ROOT.resolve("pom.xml")))
+                .results()
+                .map(module -> ROOT.resolve(module.group(1)).resolve("src"))
+                .filter(Files::isDirectory)
+                .toList();
+    }
+
+    private static Path root() {
+        var folder = Path.of("").toAbsolutePath();
+        while (!Files.exists(folder.resolve("gossip/pom.xml"))) {
+            folder = Objects.requireNonNull(folder.getParent(), "no checkout above here");
+        }
+        return folder;
+    }
+}

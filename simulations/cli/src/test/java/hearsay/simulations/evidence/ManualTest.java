@@ -1,0 +1,120 @@
+package hearsay.simulations.evidence;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.simulations.story.StoryFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/// The pages of the manual: what they point to exists.
+@DisplayName("The manual")
+class ManualTest {
+
+    private static final List<String> MODULES =
+            List.of("gossip", "node", "client", "sentinel", "simulations");
+
+    private static final Pattern LINK = Pattern.compile("]\\(([^)#\\s]*)#?([^)\\s]*)\\)");
+
+    /// `routing/Redirect`, `member/Member#route`, `process/reshard/`.
+    private static final Pattern SOURCE =
+            Pattern.compile("`((?:[a-z]+/)+)([A-Z]\\w*)?(?:[#.]\\w+)?`");
+
+    private static final Pattern STORY = Pattern.compile("(?s)```hocon\\n(.*?)```");
+
+    private final Path root = Checkout.ROOT;
+
+    @Test
+    void every_link_in_the_manual_leads_to_a_file_and_a_heading() throws IOException {
+        var dead = new ArrayList<String>();
+        for (var page : pages()) {
+            var links = LINK.matcher(Files.readString(page));
+            while (links.find()) {
+                if (links.group(1).startsWith("http")) continue;
+                var target = page.resolveSibling(links.group(1)).normalize();
+                if (links.group(1).isEmpty()) target = page;
+                boolean leads =
+                        Files.exists(target)
+                                && (links.group(2).isEmpty()
+                                        || anchors(target).contains(links.group(2)));
+                if (!leads) dead.add(root.relativize(page) + ": " + links.group());
+            }
+        }
+        assertThat(dead).isEmpty();
+    }
+
+    @Test
+    void every_source_file_that_the_manual_names_exists() throws IOException {
+        var missing = new ArrayList<String>();
+        for (var page : pages()) {
+            if (!page.endsWith("README.md")) continue;
+            var named = SOURCE.matcher(Files.readString(page));
+            while (named.find()) {
+                if (named.group(1).matches("(.*/)?(src|build|target)/.*")) continue;
+                var type = named.group(2);
+                if (!isThere(named.group(1) + (type == null ? "" : type + ".java")))
+                    missing.add(root.relativize(page) + ": " + named.group());
+            }
+        }
+        assertThat(missing).isEmpty();
+    }
+
+    @Test
+    void the_story_in_the_manual_can_be_read() throws IOException {
+        var story = STORY.matcher(Files.readString(root.resolve("simulations/stories.md")));
+        assertThat(story.find()).isTrue();
+        var read = StoryFile.read(story.group(1), "manual.conf", new TreeMap<>());
+        assertThat(read.troubles()).hasSize(2);
+    }
+
+    /// It is to be read on one screen or two: what is more belongs to the other pages.
+    @Test
+    void the_readme_has_at_most_eight_kilobytes() throws IOException {
+        assertThat(Files.size(root.resolve("README.md"))).isLessThanOrEqualTo(8 * 1024);
+    }
+
+    static List<Path> pages() throws IOException {
+        var pages = new ArrayList<Path>();
+        for (var name : List.of("README.md", "CONTRIBUTING.md", "CHANGELOG.md", "THIRD-PARTY.md"))
+            pages.add(Checkout.ROOT.resolve(name));
+        for (var module : MODULES) {
+            try (var files = Files.walk(Checkout.ROOT.resolve(module), 3)) {
+                files.filter(file -> file.toString().endsWith(".md"))
+                        .filter(file -> !file.toString().contains("/target/"))
+                        .sorted()
+                        .forEach(pages::add);
+            }
+        }
+        return pages;
+    }
+
+    /// Those of its headings, as they are shown on the web.
+    private static List<String> anchors(Path page) throws IOException {
+        return Files.readString(page)
+                .lines()
+                .filter(line -> line.startsWith("#"))
+                .map(line -> line.replaceFirst("^#+ ", "").toLowerCase(Locale.ROOT))
+                .map(heading -> heading.replaceAll("[^\\w\\- ]", "").replace(' ', '-'))
+                .toList();
+    }
+
+    /// Below the packages of one of the modules, whose names are those of the folders at the root.
+    private static boolean isThere(String source) throws IOException {
+        for (var sources : Checkout.sources()) {
+            for (var kind : List.of("main", "test")) {
+                for (var module : MODULES) {
+                    var packages = sources.resolve(kind + "/java/hearsay/" + module);
+                    if (Files.exists(packages.resolve(source))) return true;
+                }
+            }
+        }
+        return false;
+    }
+}

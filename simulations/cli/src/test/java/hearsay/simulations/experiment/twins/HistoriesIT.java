@@ -1,0 +1,76 @@
+package hearsay.simulations.experiment.twins;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.node.host.FreePorts;
+import hearsay.simulations.Launcher;
+import hearsay.tiers.ExternalTools;
+import hearsay.tiers.Soak;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/// A little of what `hearsay experiment histories --runs 200` does.
+@Execution(ExecutionMode.CONCURRENT)
+@DisplayName("The same history on redis-servers and on our JVMs")
+class HistoriesIT {
+
+    private static final int PORT = FreePorts.rowWithBuses(20);
+
+    private static final int SENTINELS_PORT = FreePorts.rowWithBuses(20);
+
+    @Test
+    @Soak
+    void looks_the_same_to_nodes_and_clients_after_each_step() {
+        ExternalTools.require("redis-server");
+        assertThat(
+                        run(
+                                PORT,
+                                "--schedule",
+                                "kill 0, start 0, cut 1, failover 4, mend 1, move 5 slots from 3298 to 2",
+                                "--node-timeout",
+                                "2000"))
+                .contains("1 histories: 0 with a difference")
+                .endsWith("exit 0");
+    }
+
+    @Test
+    @Soak
+    void looks_the_same_to_sentinels_and_their_clients_after_each_step() {
+        ExternalTools.require("redis-sentinel");
+        assertThat(
+                        run(
+                                SENTINELS_PORT,
+                                "--sentinels",
+                                "--schedule",
+                                "kill 0, failover by sentinel 1"))
+                .contains("1 histories: 0 with a difference")
+                .endsWith("exit 0");
+    }
+
+    @Test
+    void is_refused_with_an_example_if_a_step_is_unknown() {
+        assertThat(run(PORT, "--schedule", "kill 0, dance 1"))
+                .contains("'dance 1' is no step", "failover 3 force")
+                .endsWith("exit 2");
+        assertThat(run(PORT, "--sentinels", "--schedule", "kill 0, failover 1"))
+                .contains("'failover 1' is no step", "failover by sentinel 0")
+                .endsWith("exit 2");
+    }
+
+    private static String run(int port, String... more) {
+        var output = new StringWriter();
+        var line = Launcher.commandLine();
+        line.setOut(new PrintWriter(output, true)).setErr(new PrintWriter(output, true));
+        var words = new ArrayList<>(List.of("experiment", "histories"));
+        words.addAll(List.of("--port", Integer.toString(port)));
+        words.addAll(List.of(more));
+        int code = line.execute(words.toArray(String[]::new));
+        return output + "exit " + code;
+    }
+}

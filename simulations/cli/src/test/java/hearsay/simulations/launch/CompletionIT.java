@@ -1,0 +1,108 @@
+package hearsay.simulations.launch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.simulations.Launcher;
+import hearsay.tiers.ExternalTools;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Asks the shells themselves; those that are not installed are left out.
+@DisplayName("hearsay completion")
+class CompletionIT {
+
+    @TempDir private Path folder = Path.of("");
+
+    @BeforeEach
+    void a_cluster_with_two_nodes_lives_here() throws IOException {
+        Files.createDirectories(folder.resolve(".hearsay/7000"));
+        Files.createDirectories(folder.resolve(".hearsay/7001"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bash", "fish"})
+    void completes_commands_options_directives_and_values(String shell) throws Exception {
+        assertThat(completed(shell, "hearsay stat")).containsExactly("status");
+        assertThat(completed(shell, "hearsay up --mast"))
+                .containsExactlyInAnyOrder("--masters", "--masterauth", "--masteruser");
+        assertThat(completed(shell, "hearsay up --cluster "))
+                .containsExactlyInAnyOrder("yes", "no");
+        assertThat(completed(shell, "hearsay node --maxmemory-p"))
+                .containsExactly("--maxmemory-policy");
+        assertThat(completed(shell, "hearsay completion "))
+                .containsExactlyInAnyOrder("bash", "zsh", "fish");
+        assertThat(completed(shell, "hearsay experiment measure ra")).containsExactly("ranks");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bash", "fish"})
+    void completes_stories_and_the_nodes_of_the_cluster_here(String shell) throws Exception {
+        assertThat(completed(shell, "hearsay sim kill-")).contains("kill-master");
+        assertThat(completed(shell, "hearsay sim museum/data-")).containsExactly("museum/data-age");
+        assertThat(completed(shell, "hearsay kill 70")).containsExactlyInAnyOrder("7000", "7001");
+    }
+
+    @Test
+    void zsh_writes_out_the_only_command_that_it_can_be() throws Exception {
+        assertThat(run("zsh", ZSH)).contains("<hearsay status >");
+    }
+
+    private static final String ZSH =
+            """
+            zmodload zsh/zpty
+            zpty terminal zsh -f -i
+            zpty -w terminal 'autoload -U compinit; compinit -u -D; source ./script'
+            zpty -w terminal 'show() { BUFFER="print \\"<$BUFFER>\\""; zle accept-line }; zle -N show; bindkey "^X" show'
+            zpty -w terminal $'hearsay stat\\t\\C-x'
+            zpty -r terminal output '*<hearsay*>*<hearsay*>*'
+            print -r -- $output
+            zpty -d terminal
+            """;
+
+    private List<String> completed(String shell, String line) throws Exception {
+        String program =
+                shell.equals("fish")
+                        ? "source ./script; complete -C '" + line + "' | string split -f 1 \\t"
+                        : """
+                        source ./script
+                        line='%s'
+                        COMP_WORDS=($line)
+                        if [ "${line%% }" != "$line" ]; then COMP_WORDS+=(''); fi
+                        COMP_CWORD=$((${#COMP_WORDS[@]} - 1))
+                        _hearsay
+                        printf '%%s\\n' "${COMPREPLY[@]}"
+                        """
+                                .formatted(line);
+        return run(shell, program).lines().toList();
+    }
+
+    private String run(String shell, String program) throws Exception {
+        ExternalTools.require(shell);
+        var script = new StringWriter();
+        var hearsay = Launcher.commandLine();
+        hearsay.setOut(new PrintWriter(script));
+        assertThat(hearsay.execute("completion", shell)).isZero();
+        Files.writeString(folder.resolve("script"), script.toString());
+        var builder = new ProcessBuilder(shell, "-c", program).directory(folder.toFile());
+        builder.environment().put("HOME", folder.toString());
+        builder.environment().put("TERM", "dumb");
+        Process process = builder.redirectErrorStream(true).start();
+        String output =
+                new String(
+                        process.getInputStream().readAllBytes(),
+                        java.nio.charset.StandardCharsets.UTF_8);
+        assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
+        return output;
+    }
+}

@@ -1,0 +1,161 @@
+package hearsay.simulations.launch;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.simulations.program.LoneNode;
+import hearsay.simulations.program.NodeKind;
+import hearsay.simulations.program.RespConnection;
+import hearsay.tiers.Soak;
+import java.io.BufferedOutputStream;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.net.Socket;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// What one client can send to a node with a small heap: it gets an answer, an error, or is
+/// disconnected. All others are served.
+@Soak
+class GreedyClientIT {
+
+    private static final int PATIENCE_MILLIS = 60_000;
+
+    /// Between two questions of the other client, so that most of the processor is the node's.
+    private static final int PAUSE_MILLIS = 5;
+
+    private static final String END = "that-was-all";
+    private static final String MEGABYTE = "string.rep('x', 1000000)";
+
+    /// What is sent, in commands as people type them.
+    enum Request {
+        A_VALUE_OF_100_MB("*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$100000000", 100, "x".repeat(1_000_000)),
+        A_SCRIPT_THAT_ADDS_WITHOUT_END(
+                "EVAL \"for i = 1, 1e7 do redis.call('SADD', 's', i) end\" 0"),
+        A_SCRIPT_THAT_KEEPS_WITHOUT_END(
+                "EVAL \"local t = {} for i = 1, 1e7 do t[i] = " + MEGABYTE + " .. i end\" 0"),
+        A_TRANSACTION_OF_500_000_COMMANDS("MULTI", 500_000, "SET key " + "v".repeat(100), "EXEC"),
+        A_PIPELINE_OF_LONG_VALUES("PING", 1000, "SETRANGE key:__ 1000000 x"),
+        REPLIES_THAT_ARE_NOT_READ("SETRANGE k 1000000 x", 500, "GET k"),
+        A_REPLY_OF_ONE_VALUE_500_TIMES("SETRANGE k 1000000 x", 1, "MGET" + " k".repeat(500)),
+        A_UNION_OF_LARGE_SETS(
+                "EVAL \"for i = 1, 2e5 do redis.call('SADD', 's', 'member ' .. i) end\" 0",
+                20,
+                "SUNIONSTORE union:__ s"),
+        COPIES_OF_A_LARGE_VALUE("SETRANGE k 10000000 x", 20, "COPY k copy:__"),
+        A_SORTED_LIST_OF_LARGE_VALUES(
+                "EVAL \"redis.call('SET', 'x1', "
+                        + MEGABYTE
+                        + ") for i = 1, 500 do redis.call('RPUSH', 'l', 1) end\" 0",
+                1,
+                "SORT l BY nosort GET x* STORE sorted"),
+        TEN_MILLION_KEYS("DEBUG POPULATE 10000000"),
+        A_LONG_BITMAP("SETBIT bits 4294967295 1");
+
+        private final String first;
+        private final int times;
+        private final String repeated;
+        private final String last;
+
+        Request(String only) {
+            this(only, 0, "");
+        }
+
+        Request(String first, int times, String repeated) {
+            this(first, times, repeated, "PING");
+        }
+
+        /// @param repeated with `__` for the number of each
+        Request(String first, int times, String repeated, String last) {
+            this.first = first;
+            this.times = times;
+            this.repeated = repeated;
+            this.last = last;
+        }
+
+        /// Reads nothing before all is sent, and then all that was answered, unless the node has
+        /// had enough.
+        void sendTo(int port) {
+            try (var socket = new Socket("127.0.0.1", port)) {
+                socket.setSoTimeout(PATIENCE_MILLIS);
+                var out = new BufferedOutputStream(socket.getOutputStream());
+                out.write(line(first));
+                for (int i = 0; i < times; i++) out.write(line(repeated.replace("__", "" + i)));
+                out.write(line(last));
+                out.write(line("ECHO " + END));
+                out.flush();
+                var in = new InputStreamReader(socket.getInputStream(), US_ASCII);
+                var unused = new BufferedReader(in).lines().anyMatch(END::equals);
+            } catch (IOException | UncheckedIOException disconnected) {
+                assertThat(String.valueOf(disconnected.getMessage()))
+                        .as("a client is answered, or disconnected")
+                        .doesNotContain("timed out");
+            }
+        }
+
+        private static byte[] line(String command) {
+            return (command + "\r\n").getBytes(US_ASCII);
+        }
+    }
+
+    private static LoneNode node;
+
+    @BeforeAll
+    static void start() {
+        node =
+                LoneNode.start(
+                        NodeKind.HEARSAY,
+                        "save \"\"\nenable-debug-command yes\nappendonly yes\n",
+                        List.of("-Xmx128m"));
+    }
+
+    @AfterAll
+    static void end() {
+        node.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void others_are_served_whatever_one_client_sends(Request request) throws Exception {
+        try (var other = node.awaitConnection()) {
+            other.call("FLUSHALL");
+            other.call("SET", "color", "red");
+
+            var sent = CompletableFuture.runAsync(() -> request.sendTo(node.port()));
+
+            while (!isAnswered(sent)) assertThat(color(other, sent)).isEqualTo("red");
+            assertThat(color(other, sent)).isEqualTo("red");
+        }
+    }
+
+    /// A script that takes long says so to others.
+    private static String color(RespConnection client, Future<?> sent) throws Exception {
+        while (true) {
+            try {
+                return client.call("GET", "color");
+            } catch (RespConnection.ReplyError error) {
+                assertThat(error).hasMessageStartingWith("BUSY");
+                var unused = isAnswered(sent);
+            }
+        }
+    }
+
+    /// Whether the greedy client has its answer, after a moment's wait for it.
+    private static boolean isAnswered(Future<?> sent) throws Exception {
+        try {
+            sent.get(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+            return true;
+        } catch (TimeoutException notYet) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,131 @@
+package hearsay.simulations.launch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.node.host.FreePorts;
+import hearsay.simulations.Launcher;
+import hearsay.simulations.helpers.Eventually;
+import hearsay.simulations.program.RespConnection;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.Jedis;
+
+@DisplayName("hearsay partition and hearsay heal")
+class PartitionCommandIT {
+
+    private static final int MASTER = FreePorts.rowWithBuses(20);
+    private static final int REPLICA = MASTER + 3;
+    private static final int WATCHED = MASTER + 8;
+    private static final int FIRST_SENTINEL = MASTER + 12;
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    @TempDir private Path temporary = Path.of("");
+
+    /// The nodes share three JVMs, no replica that of its master.
+    @Test
+    void a_master_that_is_cut_off_is_replaced_and_becomes_a_replica_when_all_is_healed()
+            throws Exception {
+        assertThat(
+                        run(
+                                "up",
+                                "--jvms",
+                                "3",
+                                "--port",
+                                "" + MASTER,
+                                "--cluster-node-timeout",
+                                "1000"))
+                .endsWith("exit 0");
+        try {
+            assertThat(run("partition", "master-of:slot:0"))
+                    .contains(MASTER + " and ", "do not reach each other", "heal")
+                    .endsWith("exit 0");
+
+            await(REPLICA, "role", "master");
+            await(MASTER, "cluster_state", "fail");
+            assertThat(run("status")).contains("Partition: " + MASTER + " and ").endsWith("exit 1");
+
+            assertThat(run("restart", "" + REPLICA)).endsWith("exit 0");
+            try (var restarted = new Jedis("127.0.0.1", REPLICA)) {
+                assertThat(restarted.configGet("hearsay-cut-off"))
+                        .containsEntry("hearsay-cut-off", "" + MASTER);
+            }
+
+            assertThat(run("heal")).contains("All nodes reach each other again").endsWith("exit 0");
+            await(MASTER, "role", "slave");
+            await(MASTER, "master_link_status", "up");
+            assertThat(run("heal")).contains("There is no partition.").endsWith("exit 0");
+        } finally {
+            assertThat(run("down")).endsWith("exit 0");
+        }
+    }
+
+    /// A Sentinel that reaches no node holds its master for down; the others do not.
+    @Test
+    void a_sentinel_that_is_cut_off_is_alone_with_its_opinion_until_all_is_healed()
+            throws Exception {
+        int sentinel = FIRST_SENTINEL + 2;
+        assertThat(
+                        run(
+                                "up",
+                                "--replicas",
+                                "1",
+                                "--port",
+                                "" + WATCHED,
+                                "--sentinels",
+                                "3",
+                                "--sentinel-port",
+                                "" + FIRST_SENTINEL,
+                                "--down-after",
+                                "1000"))
+                .endsWith("exit 0");
+        try {
+            assertThat(run("partition", "" + sentinel))
+                    .contains(sentinel + " and " + WATCHED, "do not reach each other")
+                    .endsWith("exit 0");
+            awaitStatus(sentinel + " .* up, master is sdown");
+            assertThat(run("restart", "" + sentinel)).endsWith("exit 0");
+            awaitStatus(sentinel + " .* up, master is sdown");
+            assertThat(run("status")).containsPattern(FIRST_SENTINEL + " .* up +-");
+
+            assertThat(run("heal")).contains("All nodes reach each other again").endsWith("exit 0");
+            awaitStatus(sentinel + " .* up +-");
+        } finally {
+            assertThat(run("down")).endsWith("exit 0");
+        }
+    }
+
+    private void awaitStatus(String pattern) {
+        Eventually.holdsWithin(PATIENCE, () -> assertThat(run("status")).containsPattern(pattern));
+    }
+
+    /// Asks the node as any client would, which the partition must not touch.
+    private static void await(int port, String field, String value) {
+        boolean isOfCluster = field.startsWith("cluster");
+        String section = isOfCluster ? "CLUSTER" : "INFO";
+        String what = isOfCluster ? "INFO" : "replication";
+        Eventually.holdsWithin(
+                PATIENCE,
+                () -> {
+                    try (var node = RespConnection.to("127.0.0.1", port, 5_000)) {
+                        assertThat(node.fields(section, what)).containsEntry(field, value);
+                    }
+                });
+    }
+
+    private String run(String command, String... arguments) {
+        var output = new StringWriter();
+        var line = Launcher.commandLine();
+        line.setOut(new PrintWriter(output, true)).setErr(new PrintWriter(output, true));
+        List<String> words = new ArrayList<>(List.of(command, "--dir", temporary.toString()));
+        words.addAll(List.of(arguments));
+        int code = line.execute(words.toArray(String[]::new));
+        return output + "exit " + code;
+    }
+}

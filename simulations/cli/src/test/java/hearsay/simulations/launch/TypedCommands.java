@@ -1,0 +1,132 @@
+package hearsay.simulations.launch;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.simulations.Launcher;
+import hearsay.simulations.helpers.Eventually;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The commands of `hearsay` as users of several machines type them: in processes whose folder for
+/// what is known of other machines is a temporary one.
+///
+/// Those that return at once are carried out one after the other by a single process.
+final class TypedCommands implements AutoCloseable {
+
+    private static final Duration MINUTES = Duration.ofMinutes(3);
+    private static final String END = "exit ";
+
+    private final Path folder;
+    private final List<Process> processes = new ArrayList<>();
+
+    TypedCommands(Path folder) {
+        this.folder = folder;
+    }
+
+    /// Begins a command that goes on.
+    Process start(String name, String... arguments) throws IOException {
+        return start(name, List.of(), Launcher.class, arguments);
+    }
+
+    /// The same with one core of this machine, as if it were on another one with a single core.
+    Process startElsewhere(String name, String... arguments) throws IOException {
+        return start(name, List.of("taskset", "-c", "0"), Launcher.class, arguments);
+    }
+
+    private Process start(String name, List<String> by, Class<?> main, String... arguments)
+            throws IOException {
+        List<String> command = new ArrayList<>(by);
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx256m"));
+        command.addAll(List.of("--enable-native-access=ALL-UNNAMED"));
+        command.addAll(List.of("--add-opens", "java.base/java.lang=ALL-UNNAMED"));
+        for (String property : List.of("hearsay.node.home", "hearsay.node.aot")) {
+            String value = System.getProperty(property);
+            if (value != null) command.add("-D" + property + "=" + value);
+        }
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+        command.addAll(List.of(arguments));
+        var builder = new ProcessBuilder(command).directory(folder.toFile());
+        builder.environment().put("XDG_STATE_HOME", folder.resolve("state").toString());
+        builder.redirectError(folder.resolve(name + ".err").toFile());
+        if (main == Launcher.class) builder.redirectOutput(folder.resolve(name + ".txt").toFile());
+        Process process = builder.start();
+        processes.add(process);
+        return process;
+    }
+
+    /// Waits for something that the command prints.
+    void awaitText(String name, String text) {
+        Eventually.holdsWithin(MINUTES, () -> assertThat(said(name)).contains(text));
+    }
+
+    /// What it has printed so far.
+    String said(String name) throws IOException {
+        return Files.readString(folder.resolve(name + ".txt"))
+                + Files.readString(folder.resolve(name + ".err"));
+    }
+
+    /// The next command that `hearsay host` shows, for another machine.
+    String[] invitation(String name) throws IOException {
+        awaitText(name, "--token ");
+        String line = said(name).replaceFirst("(?s).* host (--join \\S+ --token \\S+).*", "$1");
+        return line.split(" ", -1);
+    }
+
+    /// Someone who types one command after the other.
+    User user() throws IOException {
+        return new User(start("user", List.of(), User.class));
+    }
+
+    @Override
+    public void close() throws InterruptedException {
+        for (Process process : processes) process.destroyForcibly().waitFor();
+    }
+
+    /// Has a process of its own, and gives it a command a line.
+    static final class User {
+
+        private final PrintWriter orders;
+        private final BufferedReader answers;
+
+        private User(Process process) {
+            orders = new PrintWriter(process.getOutputStream(), true, UTF_8);
+            answers = new BufferedReader(new InputStreamReader(process.getInputStream(), UTF_8));
+        }
+
+        /// What the command prints, and `exit` with its code.
+        String types(String command) throws IOException {
+            orders.println(command);
+            var said = new StringBuilder();
+            while (true) {
+                String line = answers.readLine();
+                if (line == null) throw new IOException("the process has ended: " + said);
+                said.append(line);
+                if (line.startsWith(END)) return said.toString();
+                said.append('\n');
+            }
+        }
+
+        /// The other side.
+        public static void main(String[] none) throws IOException {
+            var in = new BufferedReader(new InputStreamReader(System.in, UTF_8));
+            for (String line = in.readLine(); line != null; line = in.readLine()) {
+                var said = new StringWriter();
+                var commands = Launcher.commandLine();
+                commands.setOut(new PrintWriter(said, true)).setErr(new PrintWriter(said, true));
+                int code = commands.execute(line.split(" ", -1));
+                System.out.print(said.toString().strip() + "\n" + END + code + "\n");
+                System.out.flush();
+            }
+        }
+    }
+}

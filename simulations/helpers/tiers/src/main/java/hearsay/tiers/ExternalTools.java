@@ -1,0 +1,37 @@
+package hearsay.tiers;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.opentest4j.AssertionFailedError;
+import org.opentest4j.TestAbortedException;
+
+/// Finds the programs that integration tests need. A missing one skips the test on a developer's
+/// machine, and fails it in CI, where a skip would go unnoticed.
+public final class ExternalTools {
+
+    private static final boolean IN_CI = Boolean.parseBoolean(System.getenv("CI"));
+
+    private ExternalTools() {}
+
+    /// Returns the path of a program on the PATH, or ends the test as [#missing] does.
+    public static Path require(String program) {
+        return find(program).orElseThrow(() -> missing(program + " is not on the PATH"));
+    }
+
+    public static Optional<Path> find(String program) {
+        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+                .map(directory -> Path.of(directory, program))
+                .filter(Files::isExecutable)
+                .findFirst();
+    }
+
+    /// Skips the test, or fails it in CI. Never returns: the return type allows `throw missing(…)`.
+    public static RuntimeException missing(String reason) {
+        String message = reason + ". CONTRIBUTING.md lists what the integration tests need.";
+        if (IN_CI) throw new AssertionFailedError(message);
+        throw new TestAbortedException(message);
+    }
+}

@@ -1,0 +1,6 @@
+/// Assigns tests to tiers, and finds the programs that they need. CONTRIBUTING.md describes the
+/// tiers.
+@NullMarked
+package hearsay.tiers;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,109 @@
+package hearsay.simulations.experiment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.simulations.campaign.ManySeeds;
+import hearsay.simulations.experiment.LostWritesExperiment.Kill;
+import hearsay.simulations.experiment.LostWritesReport.Series;
+import hearsay.simulations.helpers.Browser;
+import hearsay.simulations.page.ReportOption;
+import hearsay.simulations.story.Catalogue;
+import hearsay.simulations.story.Result;
+import hearsay.simulations.story.Story;
+import hearsay.simulations.story.StoryRun;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+@DisplayName("An experiment in two worlds, on a page")
+class ExperimentPageIT {
+
+    private static final Map<String, String> SETTINGS = Map.of("rate", "20", "down", "5s");
+
+    @Command
+    private static final class Reporting {
+        @Mixin private ReportOption report = new ReportOption();
+    }
+
+    /// Other seeds stand for the real processes, which take minutes.
+    @Test
+    void both_distributions_stand_side_by_side_with_their_distance_and_a_verdict(
+            @TempDir Path folder) throws Exception {
+        Path file = folder.resolve("both.html");
+        try (Browser browser = Browser.start()) {
+            write(file);
+            browser.open(file.toUri());
+            assertThat(browser.text("#answer .sentences"))
+                    .startsWith("For the time to first write, trust virtual time to within");
+            assertThat(browser.texts(".answers th")).containsExactly("virtual time", "our JVMs");
+            assertThat(browser.text(".spread table"))
+                    .contains("virtual time (20)", "our JVMs (12)", "distance", "(p ");
+            browser.click(".worst button:last-child");
+            browser.awaitText("#cluster .now", "7000 killed");
+            assertThat(browser.address()).contains("on=jvms");
+        }
+    }
+
+    @Test
+    void kills_with_each_appendfsync_have_a_curve_of_their_own(@TempDir Path folder)
+            throws Exception {
+        Path file = folder.resolve("lost.html");
+        var options = new Reporting();
+        var line = new CommandLine(options);
+        line.parseArgs("--report", file.toString());
+        var everysec =
+                new Series(
+                        "everysec",
+                        "hearsay",
+                        List.of(new Kill(900, 0, 0, 0.5), new Kill(1100, 7, 0.012, 0.7)));
+        var always = new Series("always", "hearsay", List.of(new Kill(800, 0, 0, 0.6)));
+        var page = new MeasuredPage("What is left?", line.getCommandSpec());
+        new LostWritesReport(Map.of(), List.of(always, everysec)).addTo(page);
+        page.write(options.report, new PrintWriter(Writer.nullWriter()));
+        try (Browser browser = Browser.start()) {
+            browser.open(file.toUri());
+            assertThat(browser.text("#answer .sentences"))
+                    .endsWith("with appendfsync always: none; appendfsync everysec: up to 7.");
+            assertThat(browser.texts(".answers th"))
+                    .containsExactly(
+                            "our JVMs, appendfsync always", "our JVMs, appendfsync everysec");
+            assertThat(browser.text(".spread h2")).isEqualTo("lost acknowledged writes");
+        }
+    }
+
+    private static void write(Path file) throws Exception {
+        Story story =
+                Catalogue.find("kill-master", new TreeMap<>(SETTINGS))
+                        .lasting(Duration.ofSeconds(18));
+        var silence = new PrintWriter(Writer.nullWriter());
+        var told = new ManySeeds(story, 1, 20, silence, silence).run(Optional.empty());
+        List<Result> others =
+                LongStream.range(100, 112).mapToObj(seed -> StoryRun.watched(story, seed)).toList();
+        var options = new Reporting();
+        new CommandLine(options).parseArgs("--report", file.toString());
+        var page =
+                new ExperimentPage(
+                        options.report, story, "kill-master", SETTINGS, "hearsay experiment …");
+        page.add(told);
+        page.add("jvms", others);
+        page.compare(
+                new WorldComparison(
+                        List.of(
+                                new WorldFigures("virtual", told.figures()),
+                                new WorldFigures(
+                                        "jvms", others.stream().map(Result::figures).toList()))));
+        page.write(silence);
+    }
+}

@@ -1,0 +1,75 @@
+package hearsay.simulations.real;
+
+import static hearsay.simulations.real.ScriptedServer.bulk;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.gossip.topology.Plan;
+import hearsay.simulations.process.Formation;
+import hearsay.simulations.process.LaunchedMember;
+import hearsay.simulations.program.NodeKind;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RealFormationIT {
+
+    private static final String OK = "+OK\r\n";
+
+    @TempDir private Path folder = Path.of("");
+
+    @Test
+    void a_node_that_gave_up_a_handshake_is_introduced_again() throws Exception {
+        try (var first = new ScriptedServer(request -> OK);
+                var second = new ScriptedServer(request -> OK)) {
+            String both = line('a', first, "myself,master") + line('b', second, "master");
+            first.script(request ->
+                    !request.contains("NODES")
+                            ? OK
+                            : bulk(
+                                    isMet(first, second)
+                                            ? both
+                                            : line('a', first, "myself,master")));
+            second.script(request -> request.contains("NODES") ? bulk(both) : OK);
+
+            // Each look at the clock takes half a second.
+            var clock = new AtomicLong();
+            try (var formation =
+                    new Formation(
+                            folder,
+                            new Plan(2, 0, first.port(), true),
+                            List.of(member(first), member(second)),
+                            () -> clock.addAndGet(Duration.ofMillis(500).toNanos()),
+                            Duration.ofSeconds(60).toNanos())) {
+                formation.awaitAnswers(Map.of());
+                formation.introduce();
+            }
+            assertThat(second.requests()).contains("CLUSTER MEET 127.0.0.1 " + first.port());
+            assertThat(isMet(first, second)).isTrue();
+        }
+    }
+
+    private static boolean isMet(ScriptedServer node, ScriptedServer other) {
+        return node.requests().contains("CLUSTER MEET 127.0.0.1 " + other.port());
+    }
+
+    private static String line(char id, ScriptedServer node, String flags) {
+        return "%s 127.0.0.1:%d@%d %s - 0 0 1 connected\n"
+                .formatted(
+                        Character.toString(id).repeat(40),
+                        node.port(),
+                        node.port() + 10_000,
+                        flags);
+    }
+
+    private static LaunchedMember member(ScriptedServer node) {
+        var process = ProcessHandle.current();
+        long started = process.info().startInstant().map(Instant::toEpochMilli).orElseThrow();
+        return new LaunchedMember(
+                "127.0.0.1", node.port(), NodeKind.HEARSAY, process.pid(), started);
+    }
+}

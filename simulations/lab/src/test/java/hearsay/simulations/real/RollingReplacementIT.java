@@ -1,0 +1,66 @@
+package hearsay.simulations.real;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.simulations.helpers.Eventually;
+import hearsay.simulations.real.MixedCluster.Kind;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// A cluster changes its program while it serves: each master gets a replica of the other kind,
+/// which takes over when it is told to; then the former master is removed.
+final class RollingReplacementIT {
+
+    private static final int MASTERS = 3;
+    private static final Duration GIVEN_UP = Duration.ofSeconds(7);
+
+    @Test
+    void redis_servers_are_replaced_by_our_nodes_and_back_without_a_lost_write() throws Exception {
+        try (var cluster = new MixedCluster()) {
+            List<Integer> masters = new ArrayList<>();
+            for (int i = 0; i < MASTERS; i++) masters.add(cluster.start(Kind.REDIS_SERVER));
+            cluster.create(masters);
+            try (var writer = KeyWriter.start(masters.getFirst(), "order")) {
+                writer.awaitAcknowledged(100);
+                for (Kind next : List.of(Kind.OURS, Kind.REDIS_SERVER)) {
+                    for (int i = 0; i < MASTERS; i++)
+                        masters.set(i, replace(cluster, masters.get(i), next));
+                }
+                long then = writer.acknowledged();
+                writer.awaitAcknowledged(then + 100);
+                assertThat(writer.stop(then).lost()).isEmpty();
+            }
+        }
+    }
+
+    private static int replace(MixedCluster cluster, int master, Kind kind) throws Exception {
+        int successor = cluster.start(kind);
+        cluster.addReplica(successor, master);
+        takeOver(cluster, successor);
+        Eventually.holds(
+                () -> assertThat(cluster.replication(master)).containsEntry("role", "slave"));
+        cluster.awaitHealth();
+        cluster.remove(master);
+        return successor;
+    }
+
+    /// A manual failover that has taken five seconds is given up, which happens on a busy machine:
+    /// then an operator asks for it again.
+    private static void takeOver(MixedCluster cluster, int replica) throws Exception {
+        for (int attempt = 1; ; attempt++) {
+            assertThat(MixedCluster.text(replica, "CLUSTER FAILOVER")).isEqualTo("OK");
+            try {
+                Eventually.holdsWithin(
+                        GIVEN_UP,
+                        () ->
+                                assertThat(cluster.replication(replica))
+                                        .containsEntry("role", "master"));
+                return;
+            } catch (AssertionError notYet) {
+                if (attempt == 3) throw notYet;
+            }
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package hearsay.simulations.real;
+
+import static hearsay.simulations.real.ScriptedServer.bulk;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.node.host.FreePorts;
+import hearsay.simulations.helpers.Eventually;
+import hearsay.simulations.real.MonitoredTrio.Kind;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// Rules of Redis' Sentinel that decide how long a failover takes, each tried on ours and on a
+/// redis-sentinel. What it watches, and the other Sentinels, are played by the test.
+@DisplayName("A Sentinel, ours or Redis',")
+final class SentinelRulesIT {
+
+    private static final String VOTER = "a".repeat(40);
+
+    @ParameterizedTest
+    @EnumSource(Kind.class)
+    @DisplayName("asks for votes in the current epoch, not in that of its failover")
+    void votes_are_asked_for_in_the_current_epoch(Kind kind) throws Exception {
+        try (var master = PretendedRedis.master();
+                var voter = new ScriptedServer(request -> voter(request, "*", 0));
+                var sentinel = SentinelUnderIT.start(kind, master.port(), 2)) {
+            sentinel.isGreetedBy(VOTER, voter.port(), 0, master.port());
+            String id = sentinel.says("SENTINEL MYID");
+            Eventually.holds(() -> assertThat(voter.requests()).contains("PING"));
+            sentinel.set("down-after-milliseconds", 300);
+            master.close();
+            Eventually.holds(() -> assertThat(asked(voter)).contains("1 " + id));
+            // Another master's failover has begun meanwhile.
+            sentinel.isGreetedBy(VOTER, voter.port(), 9, master.port());
+            Eventually.holds(() -> assertThat(asked(voter)).contains("9 " + id));
+            assertThat(sentinel.events()).doesNotContain("+elected-leader");
+            voter.script(request -> voter(request, id, 9));
+            Eventually.holds(() -> assertThat(sentinel.events()).contains("+elected-leader"));
+        }
+    }
+
+    /// Another Sentinel, for which the master is down, and which voted for `leader` in `epoch`.
+    private static String voter(List<String> request, String leader, long epoch) {
+        return switch (request.getFirst().toUpperCase(Locale.ROOT)) {
+            case "PING" -> "+PONG\r\n";
+            case "SENTINEL" -> "*3\r\n:1\r\n" + bulk(leader) + ":" + epoch + "\r\n";
+            default -> "+OK\r\n";
+        };
+    }
+
+    /// Epoch and candidate of each question whether the master is down.
+    private static List<String> asked(ScriptedServer voter) {
+        return voter.requests().stream()
+                .filter(line -> line.toLowerCase(Locale.ROOT).contains("is-master-down-by-addr"))
+                .map(line -> line.replaceFirst("^(\\S+ ){4}", ""))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @EnumSource(Kind.class)
+    @DisplayName(
+            "lets one replica that does not obey hold up all others with parallel-syncs 1, for two"
+                    + " failover-timeouts")
+    void a_replica_that_does_not_obey_holds_up_the_others(Kind kind) throws Exception {
+        try (var master = PretendedRedis.master();
+                var heir = master.replica(1, true);
+                var one = master.replica(100, false);
+                var other = master.replica(100, false);
+                var sentinel =
+                        SentinelUnderIT.start(kind, master.port(), 1, "failover-timeout 4000")) {
+            sentinel.says("SENTINEL DEBUG slave-reconf-timeout 500");
+            sentinel.says("SENTINEL DEBUG info-period 500");
+            Eventually.holds(() ->
+                    assertThat(sentinel.pretty("SENTINEL REPLICAS " + SentinelUnderIT.MASTER))
+                            .contains("\"slave-priority\" => \"1\""));
+            sentinel.set("down-after-milliseconds", 1000);
+            master.close();
+            Eventually.holds(() -> assertThat(sentinel.events()).contains("+switch-master"));
+            assertThat(sentinel.events())
+                    .containsSubsequence(
+                            "+promoted-slave",
+                            "+slave-reconf-sent",
+                            "+failover-end-for-timeout",
+                            "+failover-end",
+                            "+slave-reconf-sent-be",
+                            "+switch-master")
+                    .containsOnlyOnce("+slave-reconf-sent")
+                    .doesNotContain("-slave-reconf-sent-timeout");
+            assertThat(heir.orders()).isEqualTo(1);
+            // The last order never leaves: its connection is closed with the old configuration.
+            Eventually.holds(() -> assertThat(sentinel.events()).contains("+fix-slave-config"));
+            Eventually.holds(() ->
+                    assertThat(
+                                    List.of(
+                                            one.connectionsBeforeOrder(),
+                                            other.connectionsBeforeOrder()))
+                            .containsExactlyInAnyOrder(1L, 2L));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Kind.class)
+    @DisplayName("forgets another one that names an address where no Sentinel can be")
+    void a_sentinel_with_an_impossible_address_is_forgotten(Kind kind) throws Exception {
+        try (var master = PretendedRedis.master();
+                var sentinel = SentinelUnderIT.start(kind, master.port(), 2)) {
+            sentinel.isGreetedBy(VOTER, FreePorts.oneWithBuses(), 0, master.port());
+            assertThat(sentinel.says("INFO sentinel")).contains("sentinels=2");
+            sentinel.isGreetedBy(VOTER, 70_000, 0, master.port());
+            assertThat(sentinel.says("INFO sentinel")).contains("sentinels=1");
+            assertThat(sentinel.events()).contains("+sentinel-address-switch");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Kind.class)
+    @DisplayName("shows a master that refuses its password as disconnected")
+    void a_master_that_refuses_the_password_shows_as_disconnected(Kind kind) throws Exception {
+        try (var master = new ScriptedServer(request -> "-NOAUTH Authentication required.\r\n");
+                var sentinel = SentinelUnderIT.start(kind, master.port(), 1, "auth-pass wrong")) {
+            Eventually.holds(() ->
+                    assertThat(sentinel.pretty("SENTINEL MASTER " + SentinelUnderIT.MASTER))
+                            .contains("\"master,disconnected\""));
+        }
+    }
+}

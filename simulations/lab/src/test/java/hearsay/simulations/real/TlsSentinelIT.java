@@ -1,0 +1,87 @@
+package hearsay.simulations.real;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.node.certificate.Authority;
+import hearsay.node.certificate.CertificateFolder;
+import hearsay.node.certificate.Validity;
+import hearsay.node.host.FreePorts;
+import hearsay.simulations.helpers.Eventually;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// One of our Sentinels and a redis-sentinel, which need each other's vote, watch a redis-server
+/// and one of our nodes. Every address that they know is one where only TLS is spoken.
+final class TlsSentinelIT {
+
+    @TempDir private Path folder = Path.of("");
+
+    @Test
+    void sentinels_agree_and_replace_a_master_by_tls() throws Exception {
+        makeCertificates();
+        int masterPort = FreePorts.oneWithBuses();
+        int replicaPort = FreePorts.oneWithBuses();
+        try (var master = RedisProcess.start(words(directives(masterPort)));
+                var replica = RealNode.start(directives(replicaPort).toArray(String[]::new))) {
+            replica.text("REPLICAOF 127.0.0.1 " + masterPort);
+            Eventually.holds(() ->
+                    assertThat(replica.field("INFO replication", "master_link_status"))
+                            .isEqualTo("up"));
+            try (var ours = sentinel(MonitoredTrio.Kind.OURS, masterPort);
+                    var theirs = sentinel(MonitoredTrio.Kind.REDIS, masterPort)) {
+                for (var each : List.of(ours, theirs)) {
+                    Eventually.holds(() ->
+                            assertThat(each.says("INFO sentinel"))
+                                    .contains("status=ok", "slaves=1,sentinels=2"));
+                }
+                master.kill();
+
+                var found = "SENTINEL get-master-addr-by-name " + SentinelUnderIT.MASTER;
+                for (var each : List.of(ours, theirs)) {
+                    Eventually.holds(
+                            () -> assertThat(each.pretty(found)).contains("\"" + replicaPort));
+                }
+                assertThat(replica.text("SET key value")).isEqualTo("OK");
+            }
+        }
+    }
+
+    private SentinelUnderIT sentinel(MonitoredTrio.Kind kind, int masterPort) throws Exception {
+        var lines =
+                directives(FreePorts.oneWithBuses()).stream()
+                        .map(line -> line.replaceFirst("--", ""));
+        return SentinelUnderIT.start(
+                kind,
+                masterPort,
+                2,
+                lines.toList(),
+                "down-after-milliseconds 500",
+                "failover-timeout 3000");
+    }
+
+    private void makeCertificates() throws IOException {
+        var validity = Validity.of(Instant.now(), Duration.ofDays(1));
+        var authority = Authority.create("authority", validity);
+        var files = new CertificateFolder(folder);
+        files.write("authority", authority.identity());
+        files.write("redis", authority.issue("redis", List.of("127.0.0.1"), validity));
+    }
+
+    private List<String> directives(int tlsPort) {
+        return List.of(
+                "--tls-port " + tlsPort,
+                "--tls-replication yes",
+                "--tls-cert-file " + folder.resolve("redis.crt"),
+                "--tls-key-file " + folder.resolve("redis.key"),
+                "--tls-ca-cert-file " + folder.resolve("authority.crt"));
+    }
+
+    private static String[] words(List<String> directives) {
+        return String.join(" ", directives).split(" ");
+    }
+}

@@ -1,0 +1,200 @@
+package hearsay.simulations.hosts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import hearsay.node.certificate.Authority;
+import hearsay.node.certificate.Validity;
+import hearsay.node.host.FreePorts;
+import hearsay.simulations.console.Refusal;
+import hearsay.simulations.helpers.Eventually;
+import hearsay.simulations.machines.HostedCluster;
+import hearsay.simulations.process.StateFile;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.SocketException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Three agents on three addresses of this machine, which to them are three machines. No outgoing
+/// connection takes its port there.
+@DisplayName("Agents")
+class AgentsIT {
+
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+
+    @TempDir private Path folder = Path.of("");
+    private final Authority authority =
+            Authority.create("hosts", Validity.of(Instant.now(), Duration.ofDays(1)));
+    private final List<Agent> agents = new ArrayList<>();
+    private final StringWriter said = new StringWriter();
+    private KnownHost first = new KnownHost("a", new HostAddress("127.0.0.5", 1));
+
+    @BeforeEach
+    void the_first_agent_runs() throws IOException {
+        first = new KnownHost("a", new HostAddress("127.0.0.5", FreePorts.row(2)));
+        start(first, authority, List.of());
+    }
+
+    @AfterEach
+    void end_them() {
+        agents.parallelStream().forEach(Agent::close);
+    }
+
+    @Test
+    void agents_that_have_joined_with_a_token_each_are_known_to_all() throws IOException {
+        String token = token();
+        Joining second = join(token, "127.0.0.6");
+        assertThat(second.own().name()).isEqualTo("b");
+        assertThatThrownBy(() -> join(token, "127.0.0.7"))
+                .isInstanceOf(Refusal.class)
+                .hasMessageStartingWith("This token was used by b, and each is for one machine.");
+        Joining third = join(token(), "127.0.0.7");
+        for (Path each : List.of(folder.resolve("a"), folder.resolve("c")))
+            Eventually.holdsWithin(
+                    MINUTE,
+                    () ->
+                            assertThat(
+                                            Hosts.find(List.of(new HostFolder(each)))
+                                                    .orElseThrow()
+                                                    .all())
+                                    .containsExactly(first, second.own(), third.own()));
+    }
+
+    /// It is told of no other agent, so that it stays off their list for as long as the test looks.
+    @Test
+    void an_agent_that_was_started_anew_is_reached_before_the_others_list_it() throws IOException {
+        Joining second = join(token(), "127.0.0.6");
+        Hosts hosts = Hosts.find(List.of(new HostFolder(folder.resolve("a")))).orElseThrow();
+        Eventually.holdsWithin(MINUTE, () -> assertThat(hosts.all()).contains(second.own()));
+        agents.removeLast().close();
+        Eventually.holdsWithin(MINUTE, () -> assertThat(hosts.all()).containsExactly(first));
+        assertThat(hosts.returning("b")).isEmpty();
+        start(second.own(), second.authority(), List.of());
+        assertThat(hosts.returning("b")).contains(second.own());
+        assertThat(hosts.returning("c")).isEmpty();
+    }
+
+    /// The first agent has not heard of the machine that came through the second one.
+    @Test
+    void machines_that_join_through_different_agents_at_once_get_different_names()
+            throws IOException {
+        Joining second = join(token(), "127.0.0.6");
+        Eventually.holdsWithin(
+                MINUTE,
+                () -> assertThat(said.toString()).contains("Host a has come", "Host b has come"));
+        Joining third = ask(second.own(), token(second.own()), "127.0.0.7");
+        Joining fourth = ask(first, token(), "127.0.0.8");
+        assertThat(List.of(third.own().name(), fourth.own().name())).containsExactly("c", "d");
+    }
+
+    @Test
+    void agents_tell_a_stranger_nothing_and_one_with_another_token_that_it_is_unknown()
+            throws IOException {
+        JoinToken wrong = JoinToken.create(authority.identity().certificate());
+        try (var stranger =
+                Conversation.with(first.address(), PinnedAuthority.context(wrong), 60_000)) {
+            assertThatThrownBy(() -> stranger.ask(Message.of(Agent.ASK, Agent.HOSTS)))
+                    .isInstanceOfAny(EOFException.class, SocketException.class);
+        }
+        assertThatThrownBy(() -> join(wrong.toString(), "127.0.0.6"))
+                .isInstanceOf(Refusal.class)
+                .hasMessageContaining("does not know this token");
+        var others = Authority.create("others", Validity.of(Instant.now(), Duration.ofDays(1)));
+        JoinToken ofOthers = JoinToken.create(others.identity().certificate());
+        assertThatThrownBy(() -> join(ofOthers.toString(), "127.0.0.6"))
+                .isInstanceOf(Refusal.class)
+                .hasMessageContaining("is no agent that gave out this token");
+    }
+
+    /// The second machine was lost, and meanwhile `down` reached only the first one.
+    @Test
+    void an_agent_that_returns_does_not_start_the_nodes_of_a_cluster_that_was_ended()
+            throws IOException {
+        Joining second = ask(first, token(), "127.0.0.6");
+        Path nodes = Files.createDirectories(folder.resolve("b/cluster"));
+        Files.writeString(
+                nodes.resolve(HostedCluster.ALL_NODES), "a 127.0.0.5 7000\nb 127.0.0.6 7001\n");
+        leaveNode(nodes, "127.0.0.6 7001");
+        Files.writeString(nodes.resolve(HostedCluster.IDENTITY), "one");
+        Path next = Files.createDirectories(folder.resolve("a/cluster"));
+        Files.writeString(next.resolve(HostedCluster.ALL_NODES), "a 127.0.0.5 7000\n");
+        Files.writeString(next.resolve(HostedCluster.IDENTITY), "another");
+        leaveNode(next, "127.0.0.5 7000");
+        start(second.own(), second.authority(), second.others());
+        Eventually.holdsWithin(
+                MINUTE,
+                () -> assertThat(said.toString()).contains("The cluster has been ended meanwhile"));
+        assertThat(said.toString()).doesNotContain("Starting the nodes");
+        assertThat(nodes).doesNotExist();
+        assertThat(folder.resolve("b/ended-1").resolve(StateFile.NAME)).exists();
+    }
+
+    /// The second machine was lost, and meanwhile `remove` reached only the first one.
+    @Test
+    void an_agent_that_returns_forgets_a_node_that_was_removed() throws IOException {
+        Joining second = ask(first, token(), "127.0.0.6");
+        Path here = Files.createDirectories(folder.resolve("a/cluster"));
+        Path there = Files.createDirectories(folder.resolve("b/cluster"));
+        for (Path nodes : List.of(here, there))
+            Files.writeString(nodes.resolve(HostedCluster.IDENTITY), "the same");
+        Files.writeString(here.resolve(HostedCluster.ALL_NODES), "a 127.0.0.5 7000\n");
+        Files.writeString(
+                there.resolve(HostedCluster.ALL_NODES), "a 127.0.0.5 7000\nb 127.0.0.6 7001\n");
+        leaveNode(here, "127.0.0.5 7000");
+        leaveNode(there, "127.0.0.6 7001");
+        start(second.own(), second.authority(), second.others());
+        Eventually.holdsWithin(
+                MINUTE, () -> assertThat(there.resolve(HostedCluster.IDENTITY)).doesNotExist());
+        assertThat(said.toString())
+                .contains("Node 7001 has been removed from its cluster meanwhile")
+                .doesNotContain("Starting the nodes");
+    }
+
+    /// What a node that has ended leaves behind.
+    private static void leaveNode(Path cluster, String address) throws IOException {
+        Files.writeString(
+                cluster.resolve(StateFile.NAME),
+                "hearsay 1\ncluster yes\nnode %s hearsay 0 0\n".formatted(address));
+    }
+
+    private Joining join(String token, String ip) throws IOException {
+        Joining joined = ask(first, token, ip);
+        start(joined.own(), joined.authority(), joined.others());
+        return joined;
+    }
+
+    private static Joining ask(KnownHost agent, String token, String ip) throws IOException {
+        var own = new HostAddress(ip, FreePorts.row(2));
+        return Joining.by(JoinToken.parse(token).orElseThrow(), agent.address(), own);
+    }
+
+    private void start(KnownHost own, Authority hosts, List<KnownHost> others) throws IOException {
+        var place = new HostFolder(folder.resolve(own.name()));
+        place.write(hosts);
+        place.write(own, others);
+        agents.add(new Agent(own, hosts, others, place, new PrintWriter(said, true)));
+    }
+
+    private String token() {
+        return token(first);
+    }
+
+    /// That of the line which the agent has printed last.
+    private String token(KnownHost agent) {
+        String text = said.toString();
+        String line = text.substring(text.lastIndexOf("--join " + agent.address()));
+        return line.lines().findFirst().orElseThrow().replaceFirst(".* ", "");
+    }
+}

@@ -1,0 +1,56 @@
+package hearsay.simulations.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.simulations.packets.Direction;
+import hearsay.simulations.program.NodeKind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The case of [PartitionsTest] that changes a cluster.
+class PartitionsIT {
+
+    @TempDir private Path folder = Path.of("");
+
+    private StateFile cluster() throws IOException {
+        List<LaunchedMember> members =
+                List.of(7000, 7001, 7002).stream()
+                        .map(port -> new LaunchedMember("127.0.0.1", port, NodeKind.HEARSAY, 0, 0))
+                        .toList();
+        for (LaunchedMember member : members) {
+            Files.createDirectories(member.folder(folder));
+            Files.writeString(conf(member.port()), "port " + member.port() + "\nmaxmemory 1mb\n");
+        }
+        return new StateFile(true, List.of(), members);
+    }
+
+    private Path conf(int port) {
+        return folder.resolve(Integer.toString(port)).resolve("redis.conf");
+    }
+
+    /// So that it still holds when a node is started again.
+    @Test
+    void each_node_finds_its_own_rule_in_its_redis_conf() throws IOException {
+        var partitions = new Partitions(folder, cluster());
+        var cuts = Direction.between(List.of(7000), List.of(7001, 7002), false);
+        cuts.addAll(Direction.between(List.of(7001), List.of(7002), true));
+
+        assertThat(partitions.set(cuts)).isEmpty();
+
+        assertThat(conf(7000)).hasContent("port 7000\nmaxmemory 1mb\nhearsay-cut-off 7001 7002");
+        assertThat(conf(7001)).hasContent("port 7001\nmaxmemory 1mb\nhearsay-cut-off 7000 to:7002");
+        assertThat(conf(7002))
+                .hasContent("port 7002\nmaxmemory 1mb\nhearsay-cut-off 7000 from:7001");
+        assertThat(partitions.inForce()).isEqualTo(cuts);
+
+        partitions.set(new TreeSet<>());
+
+        assertThat(conf(7001)).hasContent("port 7001\nmaxmemory 1mb");
+        assertThat(partitions.inForce()).isEmpty();
+    }
+}

@@ -1,0 +1,64 @@
+package hearsay.simulations.bus;
+
+import hearsay.gossip.model.Address;
+import hearsay.node.certificate.Authority;
+import hearsay.node.certificate.Validity;
+import hearsay.node.host.FreePorts;
+import hearsay.node.remote.Jvm;
+import hearsay.simulations.helpers.BusContract;
+import hearsay.simulations.helpers.Heard;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+
+@DisplayName("The bus over Akka remoting")
+class AkkaBusIT extends BusContract {
+
+    private static final String HOST = "127.0.0.1";
+    private static final int INTRODUCED = 100;
+
+    private final Authority authority =
+            Authority.create("test", Validity.of(Instant.now(), Duration.ofDays(1)));
+    private final List<Jvm> jvms = new ArrayList<>();
+
+    @Override
+    protected End start(int number) {
+        var jvm = Jvm.start(Jvm.Options.clustered(authority, HOST, 0).surviving());
+        if (!jvms.isEmpty()) introduce(jvms.getFirst(), jvm);
+        jvms.add(jvm);
+        var heard = new Heard();
+        var bus = jvm.bus(number, new SplittableRandom(number), heard);
+        return new End(bus, heard, new Address(HOST, number, 0, jvm.port(), ""));
+    }
+
+    /// Two JVMs may need longer for their first words than a bus waits for an answer, if the
+    /// machine is busy. A node then tries again, and so do two that no test looks at.
+    private static void introduce(Jvm first, Jvm second) {
+        var heard = new Heard();
+        var bus = first.bus(INTRODUCED, new SplittableRandom(INTRODUCED), heard);
+        second.bus(INTRODUCED, new SplittableRandom(INTRODUCED), new Heard());
+        var address = new Address(HOST, INTRODUCED, 0, second.port(), "");
+        long link = 0;
+        do {
+            bus.open(++link, address);
+            int answers = (int) link;
+            heard.await(events -> events.size() == answers);
+        } while (!heard.events().getLast().what().equals("opened"));
+        bus.close(link);
+    }
+
+    @Override
+    protected Address unused() {
+        return new Address(HOST, 1, 0, FreePorts.one(), "");
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        for (var jvm : jvms) jvm.stop().toCompletableFuture().get(20, TimeUnit.SECONDS);
+    }
+}

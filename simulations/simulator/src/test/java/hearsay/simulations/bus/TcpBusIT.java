@@ -1,0 +1,103 @@
+package hearsay.simulations.bus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.gossip.bus.BusMessage;
+import hearsay.gossip.bus.Payload;
+import hearsay.gossip.model.Address;
+import hearsay.node.host.FreePorts;
+import hearsay.node.net.Loops;
+import hearsay.node.net.TcpBus;
+import hearsay.simulations.helpers.BusContract;
+import hearsay.simulations.helpers.Heard;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The bus over Redis' own connections")
+class TcpBusIT extends BusContract {
+
+    private static final String HOST = "127.0.0.1";
+    private static final String LOOP = "bus-";
+    private static final int MEGABYTE = 1024 * 1024;
+
+    private final BlockingQueue<String> log = new LinkedBlockingQueue<>();
+    private int lastPort;
+
+    @Override
+    protected End start(int number) throws Exception {
+        var heard = new Heard();
+        var bus =
+                new TcpBus(
+                        Loops.named(LOOP + number),
+                        heard,
+                        Optional::empty,
+                        () -> null,
+                        log::add,
+                        System::nanoTime);
+        var channel = bus.listen(new InetSocketAddress(HOST, 0), 16);
+        lastPort = ((InetSocketAddress) channel.localAddress()).getPort();
+        return new End(bus, heard, new Address(HOST, 1, 0, lastPort, ""));
+    }
+
+    @Override
+    protected Address unused() {
+        return new Address(HOST, 1, 0, FreePorts.one(), "");
+    }
+
+    /// On the node's event loop.
+    @Override
+    protected void on(End end, Runnable deed) {
+        int number = end.address().busPort() == lastPort ? 2 : 1;
+        Loops.named(LOOP + number).submit(deed).syncUninterruptibly();
+    }
+
+    @AfterEach
+    void stop() throws InterruptedException {
+        Loops.close(List.of(LOOP + 1, LOOP + 2), 10_000);
+    }
+
+    @Test
+    @DisplayName("23: what a peer does not take is known to be unsent")
+    void bytes_that_a_peer_does_not_read_are_counted_as_unsent() throws Exception {
+        var end = start(2);
+        try (var mute = new ServerSocket(0, 1, InetAddress.getByName(HOST))) {
+            var address = new Address(HOST, 1, 0, mute.getLocalPort(), "");
+            on(end, () -> end.bus().open(1, address));
+            end.heard().await(events -> events.size() == 1);
+            var payload = new Payload(new byte[MEGABYTE]);
+            var message = new BusMessage.Publish(header(1), Payload.of("news"), payload);
+            on(
+                    end,
+                    () -> {
+                        for (int i = 0; i < 20; i++) end.bus().send(1, message);
+                    });
+            // Loopback's own buffers take a few.
+            on(end, () -> assertThat(end.bus().unsentBytes(1)).isGreaterThan(5 * MEGABYTE));
+        }
+        end.heard().await(events -> events.contains(new Heard.Event("closed", 1, null)));
+        on(end, () -> assertThat(end.bus().unsentBytes(1)).isZero());
+    }
+
+    @Test
+    void a_peer_that_sends_no_packets_is_logged_and_disconnected() throws Exception {
+        try (var socket = new Socket(HOST, lastPort)) {
+            socket.getOutputStream()
+                    .write("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            assertThat(socket.getInputStream().read()).isEqualTo(-1);
+        }
+        assertThat(log.poll(10, TimeUnit.SECONDS))
+                .startsWith("Bad message length or signature received on the Cluster bus from")
+                .contains(HOST);
+    }
+}

@@ -1,0 +1,160 @@
+package hearsay.simulations.campaign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.simulations.helpers.Browser;
+import hearsay.simulations.page.ManyRunsData;
+import hearsay.simulations.page.SavedPage;
+import hearsay.simulations.story.Catalogue;
+import hearsay.simulations.story.Story;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+
+@DisplayName("Many seeds on a page")
+@TestInstance(Lifecycle.PER_CLASS)
+class SeedsPageIT {
+
+    private static final int SEEDS = 30;
+    private static final Map<String, String> SETTINGS = Map.of("rate", "20", "down", "5s");
+
+    private Story story;
+    private Browser browser;
+    private List<Summary> summaries;
+    private Path file;
+
+    @BeforeAll
+    void a_master_is_killed_thirty_times(@TempDir Path folder) throws Exception {
+        browser = Browser.start();
+        story =
+                Catalogue.find("kill-master", new TreeMap<>(SETTINGS))
+                        .lasting(Duration.ofSeconds(18));
+        var silence = new PrintWriter(Writer.nullWriter());
+        summaries =
+                new ManySeeds(story, 1, SEEDS, silence, silence).run(Optional.empty()).summaries();
+        var seeds = new SeedsPage(story, summaries, command());
+        ManyRunsData page = seeds.alone("1.." + SEEDS);
+        seeds.openWorst(page);
+        file = folder.resolve("seeds.html");
+        new SavedPage(file).write(page);
+    }
+
+    @AfterAll
+    void end() {
+        if (browser != null) browser.close();
+    }
+
+    private static CommandText command() {
+        return new CommandText("kill-master", new TreeMap<>(SETTINGS), List.of());
+    }
+
+    private Distribution failovers() {
+        return new FigureTable(summaries)
+                .distributions().stream()
+                        .filter(figure -> figure.name().equals("failover"))
+                        .findFirst()
+                        .orElseThrow();
+    }
+
+    private long worst() {
+        return failovers().sorted().getLast().seed();
+    }
+
+    @Test
+    void it_begins_with_the_answer_and_shows_published_figures_beside_ours() {
+        browser.open(file.toUri());
+        assertThat(browser.text("#answer .sentences")).contains("refuses writes for", "at worst");
+        assertThat(browser.texts(".spread h2")).startsWith("failover", "time to first write");
+        assertThat(browser.text(".spread .known")).startsWith("2.5 s to 5.0 s: what the times in");
+    }
+
+    @Test
+    void the_worst_seed_opens_as_a_timeline_and_leads_back() {
+        browser.open(file.toUri());
+        browser.clickText("seed " + worst());
+        browser.awaitText("#cluster .now", "7000 killed");
+        assertThat(browser.text("#answer .title")).contains("seed " + worst());
+        browser.clickText("all 30 runs");
+        browser.awaitText(".spread h2", "failover");
+    }
+
+    /// Where the curve of the first figure has that seed.
+    private void clickOnCurve(long seed) {
+        List<Distribution.Sample> sorted = failovers().sorted();
+        int rank = 0;
+        while (sorted.get(rank).seed() != seed) rank++;
+        double share = (rank + 1.0) / sorted.size();
+        double low = Math.min(2500, sorted.getFirst().number());
+        double high = Math.max(5000, sorted.getLast().number());
+        double room = 0.04 * (high - low);
+        double along = (sorted.get(rank).number() - low + room) / (high - low + 2 * room);
+        browser.clickWithin(".spread .u-over", along, 1 - share / 1.03);
+    }
+
+    /// A click takes a run that can be opened, if one is near.
+    @Test
+    void a_click_on_a_seed_that_is_not_in_the_file_shows_the_command_that_runs_it() {
+        browser.open(file.toUri());
+        String opened =
+                browser.script(
+                        "return Object.keys(JSON.parse(document.getElementById('data').textContent).runs).join()");
+        List<Distribution.Sample> sorted = failovers().sorted();
+        long lonely =
+                sorted.stream()
+                        .filter(sample -> !isIn(opened, sample))
+                        .max(
+                                Comparator.comparingDouble(sample ->
+                                        sorted.stream()
+                                                .filter(other -> isIn(opened, other))
+                                                .mapToDouble(other ->
+                                                        Math.abs(other.number() - sample.number()))
+                                                .min()
+                                                .orElse(0)))
+                        .orElseThrow()
+                        .seed();
+        clickOnCurve(lonely);
+        browser.awaitText(
+                ".chosen", "sim kill-master --set down=5s --set rate=20 --watch --seed " + lonely);
+        browser.press(Keys.ESCAPE);
+        assertThat(browser.script("return document.querySelector('.chosen').hidden"))
+                .isEqualTo("true");
+    }
+
+    private static boolean isIn(String opened, Distribution.Sample sample) {
+        return List.of(opened.split(",", -1)).contains("virtual " + sample.seed());
+    }
+
+    @Test
+    void a_server_runs_any_seed_again() throws Exception {
+        ManyRunsData page = new SeedsPage(story, summaries, command()).alone("1.." + SEEDS);
+        try (var site = new SeedsSite(story, page, command(), Optional.of(0))) {
+            browser.open(URI.create(site.address()));
+            browser.clickText("seed " + worst());
+            browser.awaitText("#cluster .now", "7000 killed");
+            assertThat(browser.texts(".whatif .go")).containsExactly("Run it");
+        }
+    }
+
+    @Test
+    void a_thousand_seeds_fit_into_a_mail() throws Exception {
+        // Thirty have taken their room already; each further one adds its figures.
+        String figures = new SeedsPage(story, summaries, command()).alone("1..30").json();
+        assertThat(Files.size(file) + 1000.0 / SEEDS * figures.length()).isLessThan(5_000_000);
+    }
+}

@@ -1,0 +1,168 @@
+package hearsay.simulations.campaign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.simulations.campaign.Machines.Host;
+import hearsay.simulations.story.Catalogue;
+import hearsay.simulations.story.Story;
+import hearsay.simulations.story.StoryFile;
+import hearsay.simulations.story.StoryRun;
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayName("A campaign on several machines")
+class SeveralMachinesIT {
+
+    private static final SeedRange SEEDS = new SeedRange(1, 8);
+
+    private static final String SHORT =
+            """
+            about = "A master ends, and comes back."
+            lasts = 6s
+            settles = 10s
+            world { masters = 3, replicas = 1, node-timeout = 1s }
+            workloads = [{ kind = counters, clients = 2, rate = 50 }]
+            troubles = [{ at = 2s, crash = any 1 masters, for = 2s }]
+            """;
+
+    private final Story story = StoryFile.read(SHORT, "short.conf", new TreeMap<>());
+
+    @TempDir private Path folder = Path.of("");
+
+    @Test
+    void a_campaign_on_several_machines_has_the_report_and_files_of_one_on_this_machine()
+            throws Exception {
+        String here = report(Optional.empty(), "here");
+        String there = report(Optional.of(new Elsewhere(new Threads(100), false)), "there");
+        assertThat(there).isEqualTo(here);
+        try (var files = Files.list(folder.resolve("here"))) {
+            for (Path file : files.toList())
+                assertThat(folder.resolve("there").resolve(file.getFileName()))
+                        .hasSameBinaryContentAs(file);
+        }
+    }
+
+    @Test
+    void a_campaign_goes_on_when_a_machine_is_lost_and_on_another_day() throws Exception {
+        var first = new Threads(2);
+        SeedJournal journal = SeedJournal.open(first.folder(), story, false);
+        for (long seed : List.of(3L, 5L)) journal.add(Summary.of(StoryRun.of(story, seed)));
+        journal.close();
+        String here = report(Optional.empty(), "here");
+        assertThat(report(Optional.of(new Elsewhere(first, true)), "there")).isEqualTo(here);
+        try (var left = Files.list(first.folder())) {
+            assertThat(left).isEmpty();
+        }
+    }
+
+    /// A second process would only take the time of the first; none at all is needed where the
+    /// command was typed.
+    @Test
+    void an_agent_runs_no_seeds_while_another_one_runs_them_on_the_same_cores() throws Exception {
+        List<Host> hosts = List.of(new Host("a", "one"), new Host("b", "one"));
+        var well = new Threads(100, hosts);
+        String alone = report(Optional.empty(), "here");
+        assertThat(report(Optional.of(new Elsewhere(well, false)), "there")).isEqualTo(alone);
+        assertThat(well.begun).containsExactly("a");
+        var failing = new Threads(3, hosts);
+        assertThat(report(Optional.of(new Elsewhere(failing, false)), "there")).isEqualTo(alone);
+        assertThat(failing.begun).containsExactly("a", "b");
+        var here = new Threads(100, List.of(new Host("a", "here"), new Host("b", "here")));
+        assertThat(report(Optional.of(new Elsewhere(here, false)), "there")).isEqualTo(alone);
+        assertThat(here.begun).isEmpty();
+    }
+
+    @Test
+    void the_journal_keeps_every_byte_of_what_came_of_a_seed() throws IOException {
+        for (String name : List.of("kill-master", "partition-minority")) {
+            Summary summary = Summary.of(StoryRun.of(Catalogue.story(name), 7));
+            var bytes = new ByteArrayOutputStream();
+            RecordBytes.write(summary, new DataOutputStream(bytes));
+            assertThat(RecordBytes.read(Summary.class, RecordBytes.stream(bytes.toByteArray())))
+                    .isEqualTo(summary);
+        }
+    }
+
+    /// Without the first line, which says how long it took.
+    private String report(Optional<Elsewhere> elsewhere, String name) throws Exception {
+        var out = new StringWriter();
+        var errors = new PrintWriter(new StringWriter(), true);
+        new ManySeeds(story, SEEDS, 2, true, elsewhere, new PrintWriter(out, true), errors)
+                .run(Optional.of(folder.resolve(name)));
+        String text = out.toString();
+        return text.substring(text.indexOf('\n')).replace(folder.resolve(name).toString(), "");
+    }
+
+    /// Two machines that are threads; the first is lost after some answers, and comes back.
+    private final class Threads implements Machines {
+
+        private final int answersUntilLost;
+        private final List<Host> hosts;
+        private final List<String> begun = new CopyOnWriteArrayList<>();
+
+        Threads(int answersUntilLost) {
+            this(answersUntilLost, List.of(new Host("a", "one"), new Host("b", "two")));
+        }
+
+        Threads(int answersUntilLost, List<Host> hosts) {
+            this.answersUntilLost = answersUntilLost;
+            this.hosts = hosts;
+        }
+
+        @Override
+        public List<Host> hosts() {
+            return hosts;
+        }
+
+        @Override
+        public String ownCores() {
+            return "here";
+        }
+
+        @Override
+        public Worker begin(String name) throws IOException {
+            begun.add(name);
+            return name.equals("a") ? WorkerHere.begin(Limited::new) : WorkerHere.begin();
+        }
+
+        @Override
+        public Path folder() {
+            return folder.resolve("campaigns");
+        }
+
+        /// Closes in the middle.
+        private final class Limited extends OutputStream {
+
+            private final OutputStream out;
+            private int answers;
+
+            Limited(OutputStream out) {
+                this.out = out;
+            }
+
+            @Override
+            public void write(int octet) throws IOException {
+                out.write(octet);
+            }
+
+            @Override
+            public void write(byte[] bytes, int from, int length) throws IOException {
+                if (++answers > answersUntilLost) out.close();
+                out.write(bytes, from, length);
+            }
+        }
+    }
+}

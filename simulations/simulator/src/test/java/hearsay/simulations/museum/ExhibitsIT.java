@@ -1,0 +1,61 @@
+package hearsay.simulations.museum;
+
+import static hearsay.simulations.museum.ExhibitsTest.manual;
+import static hearsay.simulations.museum.ExhibitsTest.shortName;
+import static hearsay.simulations.museum.ExhibitsTest.story;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.simulations.check.Verdict;
+import hearsay.tiers.Soak;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Runs every exhibit of the bug museum under both of its rules.
+@Soak
+class ExhibitsIT {
+
+    private static final Pattern TIME = Pattern.compile("\\d+(\\.\\d+)? m?s\\b");
+
+    @ParameterizedTest
+    @MethodSource("hearsay.simulations.museum.ExhibitsTest#names")
+    void a_bug_is_seen_under_the_old_rule_and_not_under_the_mended_one(String name)
+            throws IOException, InterruptedException {
+        var exhibit = Exhibit.of(name);
+
+        var showing =
+                Showing.of(
+                        exhibit,
+                        story(name, exhibit.oldRule()),
+                        story(name, exhibit.newRule()),
+                        exhibit.seed());
+
+        assertThat(Showing.isSeen(exhibit, showing.then())).as(showing.told()).isTrue();
+        assertThat(Showing.isSeen(exhibit, showing.now())).as(showing.toldOfNow()).isFalse();
+        assertThat(showing.now().verdicts()).noneMatch(Verdict.Broken.class::isInstance);
+        assertThat(showing.told() + showing.toldOfNow()).doesNotContain("{", "}");
+        assertThat(showing.partedAt()).isPositive();
+
+        assertThat(times(figuresInManual(exhibit)))
+                .as("times in the manual, and today's")
+                .isSubsetOf(times(showing.told() + showing.toldOfNow()));
+    }
+
+    /// `writes refused for 41.4 s; now 7.7 s`
+    private static String figuresInManual(Exhibit exhibit) throws IOException {
+        var row =
+                Files.readAllLines(manual()).stream()
+                        .filter(line -> line.startsWith("| `" + shortName(exhibit) + "` |"))
+                        .findFirst()
+                        .orElseThrow();
+        return row.substring(row.lastIndexOf("| ", row.length() - 2) + 2, row.length() - 2);
+    }
+
+    private static List<String> times(String text) {
+        return TIME.matcher(text).results().map(MatchResult::group).toList();
+    }
+}

@@ -1,0 +1,69 @@
+package hearsay.simulations.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.simulations.branch.Branch;
+import hearsay.simulations.helpers.Browser;
+import hearsay.simulations.story.Catalogue;
+import hearsay.simulations.story.Story;
+import hearsay.simulations.story.StoryFile;
+import hearsay.simulations.story.StoryRun;
+import java.net.URI;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayName("Two histories of one seed on a page")
+class BranchPageIT {
+
+    private static final List<String> FAULT = List.of("pause = 7001, for = 8s");
+
+    @Test
+    void both_stand_side_by_side_with_their_figures_and_the_saved_story_has_the_same_hash(
+            @TempDir Path folder) throws Exception {
+        try (Browser browser = Browser.start()) {
+            Story story =
+                    Catalogue.find(
+                            "kill-master", new TreeMap<>(Map.of("rate", "50", "down", "5s")));
+            Branch branch = Branch.of(story, 7, Duration.ofSeconds(22), FAULT);
+            Path file = folder.resolve("branch.html");
+            new SavedPage(file).write(BranchData.of(branch, FAULT, "./hearsay sim …"));
+            browser.resize(1280, 900);
+            browser.open(URI.create(file.toUri().toString()));
+
+            assertThat(browser.text("#comparison")).contains("until 22.000 s the same history");
+            assertThat(browser.texts("#pair h2"))
+                    .containsExactly("As it was", "With pause = 7001, for = 8s");
+            assertThat(browser.texts("#pair .chip")).anyMatch(chip -> chip.endsWith("outage"));
+            assertThat(places(browser)).as("left, top, bottom of the lanes").isEqualTo("true");
+
+            String saved = browser.script("return document.querySelector('a[download]').href");
+            String text =
+                    URLDecoder.decode(
+                            saved.substring(saved.indexOf(',') + 1).replace("+", "%2B"),
+                            StandardCharsets.UTF_8);
+            Story again = StoryFile.read(text, "what-if.conf", new TreeMap<>());
+            assertThat(StoryRun.of(again, again.seed().orElseThrow()).hash())
+                    .isEqualTo(branch.changed().hash());
+        }
+    }
+
+    /// Whether the lanes of both are beside each other, at the same height, and seen without
+    /// scrolling, in either direction.
+    private static String places(Browser browser) {
+        return browser.script(
+                """
+                const [one, other] = [...document.querySelectorAll('#pair article')]
+                    .map(article => article.querySelector('canvas').getBoundingClientRect());
+                return one.top === other.top && one.right <= other.left && one.bottom < innerHeight
+                    && document.documentElement.scrollWidth <= innerWidth;
+                """);
+    }
+}

@@ -1,0 +1,94 @@
+package hearsay.testkit;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.simulations.junit.Cluster;
+import hearsay.simulations.junit.HearsayCluster;
+import hearsay.simulations.junit.Protection;
+import hearsay.simulations.junit.Redis;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/// The kit as users have it: on this test's class path are its API and JUnit, and the nodes are
+/// data beside the API.
+@HearsayCluster(masters = 3, replicas = 1)
+class KitIT {
+
+    /// As class files write it.
+    private static final int JAVA_17 = 61;
+
+    @Test
+    void only_the_api_is_on_the_class_path() throws IOException, URISyntaxException {
+        var kit =
+                Path.of(Cluster.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        var packages = new TreeSet<String>();
+        try (var files = Files.walk(kit)) {
+            files.filter(file -> file.toString().endsWith(".class"))
+                    .map(file -> kit.relativize(file.getParent()).toString())
+                    .forEach(packages::add);
+        }
+        assertThat(packages)
+                .containsExactly(
+                        "",
+                        "hearsay/client/connection",
+                        "hearsay/gossip/bus",
+                        "hearsay/gossip/model",
+                        "hearsay/gossip/routing",
+                        "hearsay/node/resp",
+                        "hearsay/simulations/hosting",
+                        "hearsay/simulations/junit",
+                        "hearsay/simulations/reply");
+    }
+
+    /// A class that is not was not meant to be here, and would hide the nodes' own.
+    @Test
+    void every_class_of_the_api_is_one_for_java_17() throws IOException, URISyntaxException {
+        var kit =
+                Path.of(Cluster.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        var later = new TreeSet<String>();
+        try (var files = Files.walk(kit)) {
+            for (var file : files.filter(f -> f.toString().endsWith(".class")).toList()) {
+                try (var in = new DataInputStream(Files.newInputStream(file))) {
+                    in.skipNBytes(6); // What all classes begin with, and the minor version.
+                    if (in.readUnsignedShort() != JAVA_17) later.add(kit.relativize(file) + "");
+                }
+            }
+        }
+        assertThat(later).isEmpty();
+    }
+
+    @Test
+    void nodes_speak_tls_without_a_library_of_the_test() throws IOException {
+        try (var redis = Redis.start(Protection.TLS);
+                var client =
+                        redis.tls()
+                                .context()
+                                .getSocketFactory()
+                                .createSocket(redis.host(), redis.port())) {
+            client.getOutputStream().write("PING\r\n".getBytes(US_ASCII));
+            assertThat(client.getInputStream().readNBytes(7))
+                    .asString(US_ASCII)
+                    .isEqualTo("+PONG\r\n");
+        }
+    }
+
+    @Test
+    void nodes_that_run_beside_the_class_path_fail_over(Cluster cluster) {
+        int slot = Cluster.slot("basket");
+        cluster.master(slot).call("SET", "basket", "apples");
+        cluster.awaitReplicated(slot);
+        var dead = cluster.killMaster(slot);
+        var successor = cluster.awaitFailover(slot);
+        assertThat(successor).isNotEqualTo(dead);
+        assertThat(successor.call("GET", "basket").text()).isEqualTo("apples");
+        assertThat(cluster.diary())
+                .contains(dead.port() + "  --- killed")
+                .contains("is sent SET basket apples");
+    }
+}

@@ -1,0 +1,81 @@
+package hearsay.simulations.junit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisAccessControlException;
+
+/// What a test's own users may do, and that the kit gets in whichever they are.
+@SuppressWarnings("NullAway.Init") // The extension fills the fields.
+final class UsersIT {
+
+    @Nested
+    @HearsayRedis(users = {"default off", "app on >secret ~app:* +@all"})
+    class OfARedis {
+
+        private Redis redis;
+
+        @Test
+        void each_may_do_what_its_rules_say() {
+            var app = DefaultJedisClientConfig.builder().user("app").password("secret").build();
+            try (var jedis = new Jedis(redis.host(), redis.port(), app)) {
+                jedis.set("app:price", "3");
+                assertThatThrownBy(() -> jedis.set("price", "3"))
+                        .isInstanceOf(JedisAccessControlException.class)
+                        .hasMessageContaining("NOPERM");
+            }
+            try (var jedis = new Jedis(redis.uri())) {
+                assertThatThrownBy(() -> jedis.get("app:price")).hasMessageContaining("NOAUTH");
+            }
+            assertThat(redis.call("GET", "app:price").text()).isEqualTo("3");
+            assertThat(redis.diary()).contains("is sent SET app:price 3").doesNotContain("secret");
+        }
+    }
+
+    @Nested
+    @HearsayCluster(users = {"default off", "app on >secret ~* +@all"})
+    class OfACluster {
+
+        @Test
+        void keep_neither_replicas_nor_moving_keys_out(Cluster cluster) {
+            int slot = Cluster.slot("basket");
+            cluster.master(slot).call("SET", "basket", "apples");
+            cluster.migrate(slot, cluster.master((slot + 8192) % 16384)).finish();
+            cluster.awaitReplicated(slot);
+            cluster.killMaster(slot);
+            assertThat(cluster.awaitFailover(slot).call("GET", "basket").text())
+                    .isEqualTo("apples");
+        }
+    }
+
+    @Nested
+    @HearsaySentinel(
+            downAfterMillis = 30_000,
+            users = {"default off", "app on >secret ~* +@all"})
+    class OfAMasterWithSentinels {
+
+        @Test
+        void do_not_keep_sentinels_from_a_failover(Sentinels sentinels) {
+            sentinels.master().call("SET", "basket", "apples");
+            sentinels.awaitReplicated();
+            assertThat(sentinels.failover().call("GET", "basket").text()).isEqualTo("apples");
+        }
+    }
+
+    @Nested
+    @HearsayCluster(replicas = 0, redisConf = "requirepass \"a secret\"")
+    class WithAPasswordForAll {
+
+        @Test
+        void keys_still_move_to_another_node(Cluster cluster) {
+            int slot = Cluster.slot("basket");
+            cluster.master(slot).call("SET", "basket", "apples");
+            cluster.migrate(slot, cluster.master((slot + 8192) % 16384)).finish();
+            assertThat(cluster.master(slot).call("GET", "basket").text()).isEqualTo("apples");
+        }
+    }
+}
