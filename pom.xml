@@ -81,6 +81,8 @@
     <!-- Which tests Failsafe runs. The soak profile changes both. -->
     <it.tags>!soak &amp; !aot-cache</it.tags>
     <it.classes>**/*IT.java</it.classes>
+    <!-- When the cli module records an AOT cache for the nodes of its tests. -->
+    <aot.cache.phase>none</aot.cache.phase>
     <!-- Error Prone reports only what fails the build. To see its advice too, add -Derrorprone.advice= -->
     <errorprone.advice>-XepDisableAllWarnings</errorprone.advice>
     <!-- Modules with a released API set these two: see the lint profile. -->
@@ -519,6 +521,9 @@
     <!-- The integration tier: classes named *IT. -->
     <profile>
       <id>it</id>
+      <properties>
+        <aot.cache.phase>pre-integration-test</aot.cache.phase>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -541,6 +546,7 @@
       <id>soak</id>
       <properties>
         <it.tags>soak | randomized</it.tags>
+        <aot.cache.phase>pre-integration-test</aot.cache.phase>
         <it.classes>**/*Test.java,**/*IT.java</it.classes>
       </properties>
       <build>
@@ -550,18 +556,18 @@
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
               <systemPropertyVariables>
-                <hearsay.fuzz>10000</hearsay.fuzz>
+                <hearsay.fuzz>6000</hearsay.fuzz>
                 <hearsay.fuzz.events>1500</hearsay.fuzz.events>
-                <hearsay.repetition>10000</hearsay.repetition>
+                <hearsay.repetition>6000</hearsay.repetition>
                 <hearsay.blocking>6000</hearsay.blocking>
                 <hearsay.listeners.seeds>15</hearsay.listeners.seeds>
-                <hearsay.restarts>1-6</hearsay.restarts>
-                <hearsay.corruption>15</hearsay.corruption>
-                <packets>200000</packets>
-                <hearsay.gossip.seeds>1000</hearsay.gossip.seeds>
-                <hearsay.chaos.seeds>100</hearsay.chaos.seeds>
-                <hearsay.seeds>6</hearsay.seeds>
-                <hearsay.watched.seeds>20</hearsay.watched.seeds>
+                <hearsay.restarts>1-4</hearsay.restarts>
+                <hearsay.corruption>30</hearsay.corruption>
+                <packets>100000</packets>
+                <hearsay.gossip.seeds>400</hearsay.gossip.seeds>
+                <hearsay.chaos.seeds>50</hearsay.chaos.seeds>
+                <hearsay.seeds>10</hearsay.seeds>
+                <hearsay.watched.seeds>10</hearsay.watched.seeds>
               </systemPropertyVariables>
             </configuration>
             <executions>

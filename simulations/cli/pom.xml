@@ -137,36 +137,22 @@
             <HEARSAY_JAVA_OPTS>-XX:TieredStopAtLevel=1</HEARSAY_JAVA_OPTS>
           </environmentVariables>
         </configuration>
+        <executions>
+          <!-- Runs first because it records the AOT cache, with which the nodes of the other tests start three
+               times as fast. -->
+          <execution>
+            <id>aot-cache</id>
+            <phase>${aot.cache.phase}</phase>
+            <goals>
+              <goal>integration-test</goal>
+            </goals>
+            <configuration>
+              <groups>aot-cache</groups>
+              <forkCount>1</forkCount>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>it</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <executions>
-              <!-- Runs first because it records the AOT cache, with which the nodes of the other tests start three
-                   times as fast. -->
-              <execution>
-                <id>aot-cache</id>
-                <phase>pre-integration-test</phase>
-                <goals>
-                  <goal>integration-test</goal>
-                </goals>
-                <configuration>
-                  <groups>aot-cache</groups>
-                  <forkCount>1</forkCount>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

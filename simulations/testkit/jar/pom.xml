@@ -16,6 +16,8 @@
   <description>Real Redis nodes for a user's tests: its own API on the class path, and nothing else.</description>
 
   <properties>
+    <!-- -Dmaven.javadoc.skip=false also builds the Javadoc jar. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- So that a JVM that is too old for the nodes can say so. -->
     <maven.compiler.release>17</maven.compiler.release>
     <!-- The oldest JUnit that the kit works with. -->

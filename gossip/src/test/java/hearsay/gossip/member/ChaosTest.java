@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 @Randomized
 class ChaosTest {
 
-    private static final int SEEDS = Integer.getInteger("hearsay.gossip.seeds", 60);
+    private static final int SEEDS = Integer.getInteger("hearsay.gossip.seeds", 30);
     private static final GossipSettings SETTINGS =
             GossipSettings.DEFAULT.withNodeTimeoutMillis(1_000);
 

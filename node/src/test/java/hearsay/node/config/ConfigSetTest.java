@@ -183,7 +183,8 @@ class ConfigSetTest {
     @Test
     void is_seen_by_the_tests_that_are_named_here() throws IOException {
         var sources = new TreeMap<String, Path>();
-        for (var module : List.of("node", "simulations/simulator", "simulations/cli")) {
+        for (var module :
+                List.of("node", "simulations/simulator", "simulations/lab", "simulations/cli")) {
             try (var files = Files.walk(Path.of("..", module, "src/test/java"))) {
                 files.forEach(file -> sources.put(file.getFileName().toString(), file));
             }

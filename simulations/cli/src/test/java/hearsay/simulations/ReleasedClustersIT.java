@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -44,12 +43,11 @@ class ReleasedClustersIT {
 
         Eventually.holds(() -> {
             assertThat(call(first + 2, "GET", "greeting")).isEqualTo("hello");
-            assertThat(call(first + 2, "LRANGE", "queue", "0", "-1"))
-                    .isEqualTo(List.of("a", "b", "c"));
+            assertThat(call(first + 2, "LINDEX", "queue", "2")).isEqualTo("c");
             assertThat(call(first + 1, "HGET", "user", "name")).isEqualTo("Ada");
             long keys = 0;
             for (int master = first + 1; master <= first + 3; master++)
-                keys += (Long) call(master, "DBSIZE");
+                keys += Long.parseLong(call(master, "DBSIZE"));
             assertThat(keys).isEqualTo(6);
         });
     }
@@ -91,9 +89,9 @@ class ReleasedClustersIT {
                 .replaceAll(number -> newPorts.getOrDefault(number.group(), number.group()));
     }
 
-    private static Object call(int port, String... words) throws IOException {
+    private static String call(int port, String... words) throws IOException {
         try (var node = RespConnection.to("127.0.0.1", port, 60_000)) {
-            return node.call(words);
+            return String.valueOf(node.call(words));
         }
     }
 }

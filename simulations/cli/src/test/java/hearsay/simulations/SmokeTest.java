@@ -33,7 +33,7 @@ class SmokeTest {
         try {
             try (var node = RespConnection.to("127.0.0.1", master, 60_000)) {
                 Eventually.holds(() -> node.call("SET", KEY, "apples"));
-                assertThat(node.call("WAIT", "1", "0")).isEqualTo(1L);
+                assertThat(node.call("WAIT", "1", "0")).isEqualTo("1");
             }
 
             assertThat(Cli.run("kill", dir, "master-of:slot:0").succeeded())

@@ -268,11 +268,11 @@ class LaunchOverHostsIT {
             Eventually.holds(() ->
                     assertThat(browser.send(page, HttpResponse.BodyHandlers.ofString()).body())
                             .contains("The cluster on the hosts a, b, c"));
-            // Each node logs its new id at its first start, whichever tests ran before this one.
+            // Each node logs its id when it starts, whether or not another test has restarted it.
             var ids = new TreeSet<String>();
             try (var lines = browser.send(events, HttpResponse.BodyHandlers.ofLines()).body()) {
                 for (var line = lines.iterator(); ids.size() < 12; )
-                    ids.addAll(found("calls itself (\\w+)", line.next()));
+                    ids.addAll(found("(?:calls itself|nodes.conf, and is) (\\w+)", line.next()));
             }
             browser.shutdownNow();
         }

@@ -3,10 +3,11 @@ package hearsay.simulations.claim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.simulations.check.Figure;
 import hearsay.simulations.console.Refusal;
 import hearsay.simulations.story.BadStory;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -75,15 +76,10 @@ class ClaimsTest {
 
     @Test
     void a_misspelled_metric_is_reported_although_its_bound_holds() {
-        var claim =
-                ClaimFile.read(
-                        SOUND.replace("failovers > 0", "failowers < 1")
-                                .replace("story = kill-master", "story = calm"),
-                        "R99.conf");
+        var claim = ClaimFile.read(SOUND.replace("failovers > 0", "failowers < 1"), "R99.conf");
 
-        var outcome =
-                new Experiment(claim, Size.SMALLEST, OptionalLong.empty(), List.of(), what -> {})
-                        .run();
+        var run = new Figures(List.of(List.of(Figure.count("failovers", 1))));
+        var outcome = new Outcome(claim, Map.of(claim.trials().getFirst(), run), List.of(), 1);
 
         assertThat(outcome.unreportedMetrics()).containsExactly("failowers");
         assertThat(OutcomeText.of(outcome)).contains("no run reported 'failowers'");

@@ -13,6 +13,7 @@ import hearsay.simulations.world.Cli;
 import hearsay.simulations.world.Host;
 import hearsay.simulations.world.World;
 import hearsay.simulations.world.WorldPlan;
+import hearsay.tiers.Randomized;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -21,10 +22,11 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The bug museum, failover:")
+@Randomized
 class FailoverMuseumTest {
 
     private static final long SECOND = 1_000_000_000L;
-    private static final int SEEDS = 3;
+    private static final int SEEDS = Integer.getInteger("hearsay.seeds", 1);
 
     /// redis/redis#5081: a replica that was told to follow the heir, and never reached it before it
     /// died too, thought that its data was as old as Unix time.

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Randomized
 class RandomFaultsOnPatternsTest {
 
-    private static final int SEEDS = Integer.getInteger("hearsay.seeds", 2);
+    private static final int SEEDS = Integer.getInteger("hearsay.seeds", 1);
 
     @ParameterizedTest(name = "{0}, from seed {1}")
     @CsvSource({

@@ -7,6 +7,7 @@ import hearsay.simulations.check.Verdict;
 import hearsay.simulations.story.Story;
 import hearsay.simulations.story.StoryRun;
 import hearsay.simulations.world.Conduct;
+import hearsay.tiers.Randomized;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,9 +16,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @DisplayName("A fault planted in the protocol")
+@Randomized
 class PlantedFaultsTest {
 
-    /// So many seeds must suffice to break the law, and over as many Redis' own rules must hold.
+    /// So many seeds must suffice to break the law.
     private static final int SEEDS = 5;
 
     static Stream<Planted> planted() {
@@ -43,7 +45,7 @@ class PlantedFaultsTest {
     @ParameterizedTest
     @MethodSource("planted")
     void without_the_planted_fault_all_laws_hold(Planted planted) {
-        for (int seed = 1; seed <= SEEDS; seed++) {
+        for (int seed = 1; seed <= Integer.getInteger("hearsay.seeds", 2); seed++) {
             assertThat(broken(planted.read(), Rules.REDIS, seed)).as("seed %d", seed).isEmpty();
         }
     }

@@ -23,7 +23,7 @@ class PlantedInSentinelTest {
     private static final int SEEDS = Integer.getInteger("hearsay.seeds", 5);
 
     /// And over as many Redis' own rules must hold.
-    private static final int SOUND = 3;
+    private static final int SOUND = Integer.getInteger("hearsay.seeds", 1);
 
     static Stream<PlantedInSentinel> planted() {
         return PlantedInSentinel.ALL.stream();

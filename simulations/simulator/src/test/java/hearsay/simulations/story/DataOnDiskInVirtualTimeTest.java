@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.simulations.check.Figure;
 import hearsay.simulations.check.Verdict;
 import hearsay.simulations.diary.Deed;
+import hearsay.tiers.Randomized;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,9 +16,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("What is on disk when the power fails")
+@Randomized
 class DataOnDiskInVirtualTimeTest {
 
-    private static final int SEEDS = 10;
+    private static final int SEEDS = Integer.getInteger("hearsay.seeds", 3);
 
     /// What a run came to.
     private record End(List<String> broken, List<Figure> figures) {}

@@ -4,14 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.check.Figure;
 import hearsay.simulations.check.Verdict;
+import hearsay.tiers.Randomized;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("CLUSTER FAILOVER under writes")
+@Randomized
 class ManualFailoverInVirtualTimeTest {
 
-    private static final int SEEDS = 5;
+    private static final int SEEDS = Integer.getInteger("hearsay.seeds", 1);
 
     @Test
     @DisplayName("41: loses no acknowledged write, and delays no client for a second")

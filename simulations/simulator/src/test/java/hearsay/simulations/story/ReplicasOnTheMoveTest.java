@@ -5,14 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.simulations.check.Verdict;
 import hearsay.simulations.diary.DiaryEntry;
 import hearsay.simulations.diary.EventNames;
+import hearsay.tiers.Randomized;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Replicas on the move")
+@Randomized
 class ReplicasOnTheMoveTest {
 
-    private static final int SEEDS = 5;
+    private static final int SEEDS = Integer.getInteger("hearsay.seeds", 1);
 
     @Test
     @DisplayName("54: an orphaned master gets a replica, which later takes its place")

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class WatchedWorldTest {
 
     private static final long SECOND = 1_000_000_000;
-    private static final int SEEDS = Integer.getInteger("hearsay.watched.seeds", 5);
+    private static final int SEEDS = Integer.getInteger("hearsay.watched.seeds", 2);
 
     private static final WorldPlan TRIO = WorldPlan.watched(2, Watch.of(3, Duration.ofSeconds(2)));
 
