@@ -130,4 +130,11 @@ final class ListsGenerator implements Generator {
         var name = words[0].toUpperCase(Locale.ROOT);
         return !name.startsWith("B") && !name.equals("CONFIG") && !name.equals("OBJECT");
     }
+
+    /// The defaults of the directives that a script changes, so that the next script starts with
+    /// them.
+    @Override
+    public List<String> arguments() {
+        return List.of("--list-max-listpack-size", "-2", "--list-compress-depth", "0");
+    }
 }

@@ -112,7 +112,16 @@ final class StreamsGenerator implements Generator {
     public List<KnownDifference> knownDifferences() {
         return List.of(
                 KnownDifference.of("XINFO HELP", "the words are ours"),
-                KnownDifference.of("XGROUP HELP", "the words are ours"));
+                KnownDifference.of("XGROUP HELP", "the words are ours"),
+                new KnownDifference(
+                        "a group's lag is counted as in 7.2.6; 7.2.11 counts it differently after a deletion or SETID",
+                        (words, ours, theirs) ->
+                                words[0].equalsIgnoreCase("XINFO")
+                                        && withoutLag(ours).equals(withoutLag(theirs))));
+    }
+
+    private static String withoutLag(String reply) {
+        return moments(reply).replaceAll("\r\n(lag|entries-read)\r\n[^\r]*\r\n", "\r\n$1\r\n");
     }
 
     /// The id is of the moment, which is not the same for both.

@@ -30,6 +30,10 @@ class ReleasedInterfaceTest {
 
     private static final Path SCENARIOS = RELEASED.resolve("scenarios");
 
+    /// Scenarios that violate an invariant on purpose.
+    private static final Set<String> VIOLATING =
+            Set.of("museum/disputed-slot.conf", "museum/stolen-slots.conf", "naive-stock.conf");
+
     /// A line is `hearsay up: --port= --json`. An option with `=` takes a value.
     static List<String> commands() throws IOException {
         return Files.readAllLines(RELEASED.resolve("options.txt"));
@@ -73,7 +77,8 @@ class ReleasedInterfaceTest {
     @ParameterizedTest
     @ValueSource(strings = {"saved-by-sim.conf", "sentinel-failover.conf"})
     void a_released_scenario_runs(String name) {
-        Cli.run("sim", SCENARIOS.resolve(name).toString()).succeeded();
+        var sim = Cli.run("sim", SCENARIOS.resolve(name).toString());
+        assertThat(sim.exitCode()).as(sim.output()).isEqualTo(VIOLATING.contains(name) ? 1 : 0);
     }
 
     @Soak
