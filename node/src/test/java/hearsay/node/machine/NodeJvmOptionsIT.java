@@ -28,6 +28,18 @@ class NodeJvmOptionsIT {
         assertThat(printed).isEqualToIgnoringNewLines("0");
     }
 
+    @Test
+    void a_large_machine_keeps_the_short_references_that_the_aot_cache_needs() throws Exception {
+        var command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java"));
+        command.addAll(options());
+        command.addAll(List.of("-XX:MaxRAM=200g", "-XX:+PrintFlagsFinal", "-version"));
+
+        var process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        var printed = new String(process.getInputStream().readAllBytes());
+
+        assertThat(printed).containsPattern(" UseCompressedOops += true");
+    }
+
     /// As the launcher's script reads them: `23-:` before an option means JDK 23 and newer.
     private static List<String> options() throws IOException {
         List<String> options = new ArrayList<>();
