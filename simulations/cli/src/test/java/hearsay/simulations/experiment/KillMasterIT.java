@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.node.host.FreePorts;
 import hearsay.simulations.Launcher;
 import hearsay.simulations.launch.PortHolder;
+import hearsay.tiers.Soak;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A master of ours is killed for real, once, as `hearsay experiment` does it; by TLS, which has
 /// all that there is without it.
+@Soak
 class KillMasterIT {
 
     private static final int PORT = FreePorts.rowWithBuses(6);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.host.FreePorts;
 import hearsay.simulations.helpers.Eventually;
+import hearsay.tiers.Soak;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -143,6 +144,7 @@ class LaunchOverHostsIT {
 
     /// The machine takes its agent and its nodes with it. When the agent is back, it starts them.
     @Test
+    @Soak
     void a_host_that_is_lost_is_replaced_by_the_others_and_taken_back_with_its_nodes()
             throws Exception {
         String before = user.types("status");
@@ -160,6 +162,7 @@ class LaunchOverHostsIT {
     }
 
     @Test
+    @Soak
     void a_host_that_is_cut_off_loses_its_masters_until_all_is_healed() throws IOException {
         assertThat(user.types("partition host:a"))
                 .contains("do not reach each other.", "heal --on hosts")
@@ -183,6 +186,7 @@ class LaunchOverHostsIT {
     }
 
     @Test
+    @Soak
     void a_replica_on_another_host_takes_over_and_slots_move_between_hosts() throws IOException {
         String replica = found("([0-9]+) +[0-9]+ +replica of ", user.types("status")).getFirst();
         assertThat(user.types("failover " + replica)).startsWith(replica + " is the master now");
@@ -197,6 +201,7 @@ class LaunchOverHostsIT {
     }
 
     @Test
+    @Soak
     void a_host_with_too_many_masters_is_named_with_what_to_do() throws IOException {
         int replica = FIRST_PORT + 6;
         assertThat(user.types("status")).doesNotContain("no majority");
@@ -227,6 +232,7 @@ class LaunchOverHostsIT {
 
     /// Its slots go to the others, and so do its replicas: none to a master on its own host.
     @Test
+    @Soak
     void a_master_that_is_removed_leaves_no_replica_beside_its_new_master() throws IOException {
         String added = Integer.toString(FIRST_PORT + 12);
         assertThat(user.types("add --timeout 300"))
@@ -244,6 +250,7 @@ class LaunchOverHostsIT {
     }
 
     @Test
+    @Soak
     void a_host_is_taken_out_after_its_masters_have_handed_over() throws IOException {
         assertThat(user.types("hosts --drain b"))
                 .contains("The 4 nodes on host b have stopped")

@@ -8,6 +8,7 @@ import hearsay.simulations.live.LiveSite;
 import hearsay.simulations.process.ClusterSight;
 import hearsay.simulations.process.StateFile;
 import hearsay.tiers.ExternalTools;
+import hearsay.tiers.Soak;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -83,6 +84,7 @@ class WatchPageIT {
     }
 
     @Test
+    @Soak
     void redis_servers_lose_a_master_and_slots_by_click_and_the_page_shows_votes_and_outage()
             throws Exception {
         ExternalTools.require("redis-server");

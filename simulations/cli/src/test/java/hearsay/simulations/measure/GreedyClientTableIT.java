@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.helpers.Eventually;
 import hearsay.simulations.program.NodeKind;
+import hearsay.tiers.Soak;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+@Soak
 class GreedyClientTableIT {
 
     @Test

@@ -5,6 +5,7 @@ import static hearsay.simulations.real.MonitoredTrio.Kind.REDIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.helpers.Eventually;
+import hearsay.tiers.Soak;
 import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -36,6 +37,7 @@ final class MixedSentinelsIT {
     }
 
     @Test
+    @Soak
     void three_of_ours_fail_our_master_over_and_know_it_again_after_a_restart() throws Exception {
         try (var trio = MonitoredTrio.of(List.of(OURS, OURS, OURS), List.of(OURS, OURS, OURS))) {
             int promoted;

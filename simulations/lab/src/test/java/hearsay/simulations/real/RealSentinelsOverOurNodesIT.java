@@ -5,6 +5,7 @@ import static hearsay.simulations.real.MonitoredTrio.Kind.REDIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.helpers.Eventually;
+import hearsay.tiers.Soak;
 import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -36,6 +37,7 @@ final class RealSentinelsOverOurNodesIT {
     }
 
     @Test
+    @Soak
     void real_sentinels_prefer_our_replica_with_the_lowest_priority() throws Exception {
         try (var trio = MonitoredTrio.of(OUR_NODES, THEIR_SENTINELS)) {
             trio.node(1, "CONFIG SET replica-priority 0");

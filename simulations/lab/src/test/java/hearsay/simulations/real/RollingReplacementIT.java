@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.helpers.Eventually;
 import hearsay.simulations.real.MixedCluster.Kind;
+import hearsay.tiers.Soak;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /// A cluster changes its program while it serves: each master gets a replica of the other kind,
 /// which takes over when it is told to; then the former master is removed.
+@Soak
 final class RollingReplacementIT {
 
     private static final int MASTERS = 3;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.host.FreePorts;
 import hearsay.simulations.Launcher;
+import hearsay.tiers.Soak;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Soak
 class ReviewExperimentIT {
 
     private static final int PORT = FreePorts.rowWithBuses(6);

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The report that the README shows")
-class ExampleReportTest {
+class ExampleReportIT {
 
     private static final String RENEW =
             "if not, write it again with the command at the end of page.md";

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Large values go into a snapshot in pieces, and are those of its moment whatever happens
 /// meanwhile.
-class SnapshotWriterTest {
+class SnapshotWriterIT {
 
     private static final int MANY = 10_000;
     private static final String TEXT =

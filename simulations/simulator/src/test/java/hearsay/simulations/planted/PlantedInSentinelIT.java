@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @DisplayName("A fault planted in a Sentinel")
 @Randomized
-class PlantedInSentinelTest {
+class PlantedInSentinelIT {
 
     /// So many seeds must suffice to break the law.
     private static final int SEEDS = Integer.getInteger("hearsay.seeds", 5);

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("hearsay sim and hearsay replay")
-class SimCommandTest {
+class SimCommandIT {
 
     private static final Pattern HASH = Pattern.compile("hash ([0-9a-f]{16})");
 

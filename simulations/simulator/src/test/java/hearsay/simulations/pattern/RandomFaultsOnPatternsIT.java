@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// A few seeds; `./hearsay sim lock-random-faults --seeds 1000` runs as many as you like.
 @DisplayName("Patterns keep their promises whatever goes wrong")
 @Randomized
-class RandomFaultsOnPatternsTest {
+class RandomFaultsOnPatternsIT {
 
     private static final int SEEDS = Integer.getInteger("hearsay.seeds", 1);
 

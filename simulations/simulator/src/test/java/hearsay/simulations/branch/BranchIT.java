@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("A run that is continued with other faults from a moment on")
-class BranchTest {
+class BranchIT {
 
     /// With few requests, whose number says nothing here.
     private static final Story KILL_MASTER =

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The stories of Sentinels")
 @Randomized
-class SentinelStoriesTest {
+class SentinelStoriesIT {
 
     private static final int SEEDS = Integer.getInteger("hearsay.seeds", 1);
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What people ask of their Sentinels again and again.
-class WatchedAnswerTest {
+class WatchedAnswerIT {
 
     @TempDir private Path folder = Path.of("");
 

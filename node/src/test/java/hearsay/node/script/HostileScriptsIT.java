@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// A script a line, as a user writes it by accident.
 @DisplayName("A script that would take all time or all memory")
-class HostileScriptsTest {
+class HostileScriptsIT {
 
     private static final long HEAP = 256 << 20;
 

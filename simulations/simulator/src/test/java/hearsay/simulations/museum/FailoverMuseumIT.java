@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("The bug museum, failover:")
 @Randomized
-class FailoverMuseumTest {
+class FailoverMuseumIT {
 
     private static final long SECOND = 1_000_000_000L;
     private static final int SEEDS = Integer.getInteger("hearsay.seeds", 1);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("People's own code in virtual time, as the manual shows it")
-class OwnCodeTest {
+class OwnCodeIT {
 
     private static final Path MANUAL = Path.of("../stories.md");
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The diary for ShiViz")
-class ShivizLogTest {
+class ShivizLogIT {
 
     /// What ShiViz offers when a log is pasted into it.
     private static final Pattern SHIVIZ =

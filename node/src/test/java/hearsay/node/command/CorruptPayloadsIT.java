@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 /// it, it can be dumped and restored, and its memory is counted.
 @Timeout(300)
 @Randomized
-class CorruptPayloadsTest {
+class CorruptPayloadsIT {
 
     /// Bytes before the checksum: the version.
     private static final int SUM = 8;
@@ -251,7 +251,7 @@ class CorruptPayloadsTest {
     }
 
     private String ask(String... words) {
-        return ask(Arrays.stream(words).map(CorruptPayloadsTest::bytes).toList());
+        return ask(Arrays.stream(words).map(CorruptPayloadsIT::bytes).toList());
     }
 
     private String ask(List<byte[]> words) {

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.random.RandomGeneratorFactory;
 import org.junit.jupiter.api.Test;
 
-class HyperLogLogTest {
+class HyperLogLogIT {
 
     private static final long ALWAYS_SPARSE = 1 << 20;
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The bug museum, slots on the move:")
-class ReshardingMuseumTest {
+class ReshardingMuseumIT {
 
     private static final long SECOND = 1_000_000_000L;
     private static final int SLOT = 3300; // That of the key b, owned by 7000.
