@@ -297,7 +297,7 @@ class RealRedisConfigIT {
                         List.of("--timeout", "5", "--hz", "20"),
                         List.of("--timeout 5", "--hz", "20"),
                         List.of("--client-output-buffer-limit", "pubsub", "1mb", "2", "3"),
-                        List.of("--client-output-buffer-limit", "pubsub 1mb 2 3 normal 1 2 3"),
+                        List.of("--client-output-buffer-limit", "pubsub 1mb 2 3 normal 1gb 2gb 3"),
                         List.of("--masterauth", "--secret"),
                         List.of("--shutdown-on-sigint", "nosave force"),
                         List.of("--save", "60", "1", "--timeout", "7"),

@@ -33,6 +33,12 @@ class SyncFromDiskIT {
                 "");
     }
 
+    /// Skips the master's periodic PING, which may come between any two commands.
+    private static String nextWrite(Asking replica) throws Exception {
+        String command = replica.command();
+        return command.equals("PING") ? nextWrite(replica) : command;
+    }
+
     /// Saving is slowed down to a millisecond a key.
     @Test
     void replicas_that_come_while_the_file_is_saved_get_the_same_one() throws Exception {
@@ -54,10 +60,10 @@ class SyncFromDiskIT {
                         assertThat(second.line()).isEqualTo(begun);
                         master.ask("A", "CONFIG SET rdb-key-save-delay 0");
                         assertThat(first.snapshot()).isEqualTo(second.snapshot()).isNotEmpty();
-                        assertThat(first.command()).isEqualTo("SELECT");
-                        assertThat(second.command()).isEqualTo("SELECT");
-                        assertThat(first.command()).isEqualTo("SET");
-                        assertThat(second.command()).isEqualTo("SET");
+                        assertThat(nextWrite(first)).isEqualTo("SELECT");
+                        assertThat(nextWrite(second)).isEqualTo("SELECT");
+                        assertThat(nextWrite(first)).isEqualTo("SET");
+                        assertThat(nextWrite(second)).isEqualTo("SET");
                     }
                     assertThat(master.info("sync_full")).isEqualTo("2");
                     assertThat(master.info("rdb_saves")).isEqualTo("1");
