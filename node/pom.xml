@@ -15,7 +15,7 @@
 
   <properties>
     <test.jvms>2</test.jvms>
-    <it.jvms>4</it.jvms>
+    <it.jvms>3</it.jvms>
   </properties>
 
   <dependencies>
