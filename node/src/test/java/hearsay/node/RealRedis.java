@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Assumptions;
 /// Texts are byte strings: a character is a byte.
 public final class RealRedis implements AutoCloseable {
 
-    /// conda-forge has no such server, so CI cannot compare with it.
+    /// CI cannot install this server, so it does not compare with it.
     static final String NOT_INSTALLABLE = "valkey-8.0";
 
     private static final Map<Path, String> VERSIONS = new ConcurrentHashMap<>();
