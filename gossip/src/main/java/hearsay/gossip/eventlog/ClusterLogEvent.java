@@ -259,6 +259,12 @@ public sealed interface ClusterLogEvent {
                     + " importing state.")
     record KeysOfAnother(int slot) implements ClusterLogEvent {}
 
+    /// A master has keys in another node's slot and deletes them.
+    @LogLineFormat(
+            "I have keys for slot {slot}, but the slot is assigned to another node. Deleting keys in"
+                    + " the slot.")
+    record UnownedKeysDeleted(int slot) implements ClusterLogEvent {}
+
     /// A change of `cluster_state`. A change to `fail` is logged as a warning.
     @LogLineFormat("Cluster state changed: {state}")
     record StateChanged(State state) implements ClusterLogEvent {

@@ -229,18 +229,22 @@ final class ClusterAdminCommands {
         saveAndUpdate();
     }
 
-    /// Reconciles a master's keys with its slots at startup. Unowned slots that contain keys are
-    /// claimed. Slots that contain keys but belong to another node are marked as importing, for
-    /// redis-cli to repair.
+    /// Reconciles a master's keys with its slots. Unowned slots that contain keys are claimed.
+    /// Slots that contain keys but belong to another node are marked as importing, for redis-cli to
+    /// repair; Valkey deletes their keys instead.
     void adoptKeys(SlotSet slotsWithKeys) {
         if (!state.self().isMaster()) return;
         var unassigned = new SlotSet.Builder();
+        var foreign = new SlotSet.Builder();
         for (int slot = slotsWithKeys.next(0); slot >= 0; slot = slotsWithKeys.next(slot + 1)) {
             var owner = state.view.slots.owner(slot);
             if (owner == state.self() || state.view.openSlots.isImporting(slot)) continue;
             if (owner == null) {
                 state.out.log(new ClusterLogEvent.KeysAdopted(slot));
                 unassigned.add(slot);
+            } else if (state.has(Difference.UNOWNED_KEYS_ARE_DELETED)) {
+                state.out.log(new ClusterLogEvent.UnownedKeysDeleted(slot));
+                foreign.add(slot);
             } else {
                 state.out.log(new ClusterLogEvent.KeysOfAnother(slot));
                 state.view.openSlots.importFrom(slot, owner);
@@ -248,6 +252,8 @@ final class ClusterAdminCommands {
             state.out.saveSync();
         }
         state.view.bind(state.self(), unassigned.build());
+        var deleted = foreign.build();
+        if (!deleted.isEmpty()) state.out.add(new Effect.DropKeysInSlots(deleted));
     }
 
     private void saveAndUpdate() {

@@ -39,6 +39,9 @@ public sealed interface Effect {
     /// Stops replicating and keeps the data.
     record BecomeMaster() implements Effect {}
 
+    /// Reports the slots that contain keys to [Member#adoptKeys].
+    record CheckKeys() implements Effect {}
+
     /// Deletes the keys in `slots`, which now belong to a master that this node does not replicate.
     record DropKeysInSlots(SlotSet slots) implements Effect {}
 

@@ -236,5 +236,6 @@ final class FailoverCoordinator {
         state.out.saveSync();
         heartbeats.broadcastPong(false);
         state.endManualFailover();
+        if (state.has(Difference.PROMOTION_CHECKS_KEYS)) state.out.add(new Effect.CheckKeys());
     }
 }

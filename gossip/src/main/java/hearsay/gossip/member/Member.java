@@ -360,7 +360,7 @@ public final class Member {
         return runCommand(nowMillis, state.out::saveSync);
     }
 
-    /// Reconciles slot ownership with the data loaded at startup.
+    /// Reconciles slot ownership with the data, at startup and after [Effect.CheckKeys].
     public List<Effect> adoptKeys(SlotSet slotsWithKeys, long nowMillis) {
         return runCommand(nowMillis, () -> adminCommands.adoptKeys(slotsWithKeys));
     }

@@ -110,6 +110,10 @@ public enum Difference {
             "A slot migration continues with the replica that replaces its source or target."),
     CLAIMS_END_IMPORTS("-", "8.0",
             "An import ends when another shard claims the slot, and completes when the source stops claiming it."),
+    UNOWNED_KEYS_ARE_DELETED("-", "8.0",
+            "A master that starts with keys in another node's slot deletes them instead of importing the slot."),
+    PROMOTION_CHECKS_KEYS("-", "9.0",
+            "A promoted replica checks its keys as at a start, and so deletes those in other nodes' slots."),
     SHARDS_SKIPS_FAILED_MASTER("8.0, 7.2.11, 7.4.7", "8.0",
             "CLUSTER SHARDS lists a shard's slots while its former master is down."),
 

@@ -78,7 +78,8 @@ class ClusterLogEventTest {
                                     new ClusterLogEvent.UpdateSent(A, B),
                                     new ClusterLogEvent.UpdateDiscarded(),
                                     new ClusterLogEvent.KeysAdopted(0),
-                                    new ClusterLogEvent.KeysOfAnother(16383)),
+                                    new ClusterLogEvent.KeysOfAnother(16383),
+                                    new ClusterLogEvent.UnownedKeysDeleted(1)),
                             forEachValue(State.values(), ClusterLogEvent.StateChanged::new),
                             List.of(
                                     new ClusterLogEvent.ManualFailoverAccepted(),

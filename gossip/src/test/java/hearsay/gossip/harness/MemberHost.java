@@ -157,6 +157,7 @@ public final class MemberHost {
             case Effect.BecomeMaster become -> replicationSource = null;
             case Effect.DropKeysInSlots(SlotSet slots) -> droppedSlots = droppedSlots.union(slots);
             case Effect.DropAllKeys all -> offset = 0;
+            case Effect.CheckKeys check -> {}
             case Effect.PauseClients pause -> {
                 paused = true;
                 cluster.schedule(0, () -> on(new Event.OffsetUpdated(offset)));

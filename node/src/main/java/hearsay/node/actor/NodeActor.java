@@ -15,8 +15,6 @@ import hearsay.gossip.member.FastPath;
 import hearsay.gossip.member.Member;
 import hearsay.gossip.member.NodesConf;
 import hearsay.gossip.model.Address;
-import hearsay.gossip.model.Slot;
-import hearsay.gossip.model.SlotSet;
 import hearsay.gossip.rules.RuleVariants;
 import hearsay.gossip.rules.Rules;
 import hearsay.node.bus.Bus;
@@ -165,6 +163,7 @@ public final class NodeActor {
     private final NodeComponents components;
     private final Dispatcher dispatcher;
     private final @Nullable Membership membership;
+    private final NodeClusterActions clusterActions;
     private final ClientLinkHandler clients;
     private boolean isSnapshotScheduled;
     private boolean isStorageScheduled;
@@ -202,6 +201,7 @@ public final class NodeActor {
         scheduler = context.getSystem().scheduler();
         server = new Server(environment, config.settings(), config.file());
         components = NodeComponents.forDataNode(server);
+        clusterActions = new NodeClusterActions(components, this::abort);
         dispatcher = Commands.startDispatcher(components, Commands.table(config));
         clients =
                 new ClientLinkHandler(
@@ -224,20 +224,9 @@ public final class NodeActor {
         owner.onLoaded();
         components.replication().onDataLoaded();
         if (membership == null) return;
-        if (!server.keyspaces().get(0).isEmpty()) adoptKeys(membership);
+        // nodes.conf may be older than the data.
+        clusterActions.checkKeys();
         membership.onLoaded(server.nowMillis());
-    }
-
-    /// Claims unassigned slots for which the node has keys, because nodes.conf may be older than
-    /// the data.
-    private void adoptKeys(Membership clusterMembership) {
-        var keys = server.keyspaces().get(0).slotKeys();
-        var populatedSlots = new SlotSet.Builder();
-        for (int slot = 0; slot < Slot.COUNT; slot++) {
-            if (keys.count(slot) > 0) populatedSlots.add(slot);
-        }
-        clusterMembership.applyEffects(
-                clusterMembership.member().adoptKeys(populatedSlots.build(), server.nowMillis()));
     }
 
     /// Starts the cron timer directly on the scheduler. Akka's timers check the actor's log level
@@ -268,7 +257,7 @@ public final class NodeActor {
                         member,
                         clusterDeps.busFactory().apply(new BusMailbox()),
                         createNodesConfWriter(context, clusterDeps),
-                        new NodeClusterActions(components, this::abort),
+                        clusterActions,
                         server.log());
         clusterMembership.attach(owner.fastPath());
         clusterMembership.buffers().setLimit(server.settings().cluster().linkSendbufLimit());

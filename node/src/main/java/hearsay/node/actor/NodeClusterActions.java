@@ -73,6 +73,14 @@ public final class NodeClusterActions implements ClusterActions {
     }
 
     @Override
+    public void checkKeys() {
+        var membership = components.membership();
+        if (membership == null || server.keyspaces().isEmpty()) return;
+        membership.applyEffects(
+                membership.member().adoptKeys(server.keyspaces().slotsWithKeys(), server.nowMillis()));
+    }
+
+    @Override
     public void dropKeys(SlotSet slots) {
         var db = server.keyspaces().get(0);
         for (int slot = slots.next(0); slot >= 0; slot = slots.next(slot + 1)) {

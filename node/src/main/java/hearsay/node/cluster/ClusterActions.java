@@ -20,6 +20,9 @@ public interface ClusterActions {
     /// Stops replicating and keeps the data.
     void becomeMaster();
 
+    /// Reconciles the keys with the slots that this node owns.
+    void checkKeys();
+
     void dropKeys(SlotSet slots);
 
     void dropAllKeys();

@@ -302,6 +302,7 @@ public final class Membership {
             case Effect.ReplicateFrom(var master, var address) -> actions.replicateFrom(address);
             case Effect.ForgetOffset() -> actions.forgetOffset();
             case Effect.BecomeMaster() -> actions.becomeMaster();
+            case Effect.CheckKeys() -> actions.checkKeys();
             case Effect.DropKeysInSlots(var slots) -> actions.dropKeys(slots);
             case Effect.DropAllKeys() -> actions.dropAllKeys();
             case Effect.PauseClients(long untilMillis) -> {

@@ -1,5 +1,7 @@
 package hearsay.node.keyspace;
 
+import hearsay.gossip.model.Slot;
+import hearsay.gossip.model.SlotSet;
 import hearsay.node.encoding.Dictionary;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -256,6 +258,20 @@ public final class Keyspaces implements Dictionary.GrowthCheck {
 
     public boolean isEmpty() {
         return databases.stream().allMatch(Keyspace::isEmpty);
+    }
+
+    /// Returns the number of keys in a hash slot, in all databases. Only for cluster mode.
+    public int countKeysInSlot(int slot) {
+        int count = 0;
+        for (int i = 0; i < usedDatabaseCount; i++) count += databases.get(i).slotKeys().count(slot);
+        return count;
+    }
+
+    /// Returns the hash slots that contain keys. Only for cluster mode.
+    public SlotSet slotsWithKeys() {
+        var slots = new SlotSet.Builder();
+        for (int slot = 0; slot < Slot.COUNT; slot++) if (countKeysInSlot(slot) > 0) slots.add(slot);
+        return slots.build();
     }
 
     public void clear() {

@@ -359,6 +359,9 @@ class MembershipTest {
         }
 
         @Override
+        public void checkKeys() {}
+
+        @Override
         public void dropAllKeys() {
             effects.add("drop all keys");
         }

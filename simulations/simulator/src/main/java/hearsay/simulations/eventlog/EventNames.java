@@ -85,6 +85,7 @@ public final class EventNames {
         NAMES.put(ClusterLogEvent.UpdateDiscarded.class,         "ignores-update");
         NAMES.put(ClusterLogEvent.KeysAdopted.class,             "adopts-slot");
         NAMES.put(ClusterLogEvent.KeysOfAnother.class,           "imports-slot");
+        NAMES.put(ClusterLogEvent.UnownedKeysDeleted.class,      "deletes-keys");
         NAMES.put(ClusterLogEvent.ManualFailoverAccepted.class,  "manual-failover");
         NAMES.put(ClusterLogEvent.ForcedFailoverAccepted.class,  "forced-failover");
         NAMES.put(ClusterLogEvent.TakeoverAccepted.class,        "takeover");

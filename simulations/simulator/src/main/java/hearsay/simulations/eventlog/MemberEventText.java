@@ -119,6 +119,9 @@ final class MemberEventText {
             case ClusterLogEvent.KeysOfAnother e ->
                     "has keys in slot %s, which another node serves: imports it"
                             .formatted(e.slot());
+            case ClusterLogEvent.UnownedKeysDeleted e ->
+                    "has keys in slot %s, which another node serves: deletes them"
+                            .formatted(e.slot());
             case ClusterLogEvent.StateChanged e ->
                     e.state() == State.OK
                             ? "serves clients: cluster_state:ok"
