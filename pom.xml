@@ -35,6 +35,7 @@
     <module>simulations/launcher</module>
     <module>simulations/lab</module>
     <module>simulations/serve</module>
+    <module>simulations/clients</module>
     <module>simulations/cli</module>
     <module>simulations/install</module>
   </modules>
@@ -135,6 +136,11 @@
       <dependency>
         <groupId>hearsay</groupId>
         <artifactId>serve</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>hearsay</groupId>
+        <artifactId>clients</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

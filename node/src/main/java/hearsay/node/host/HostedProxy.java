@@ -97,6 +97,21 @@ public final class HostedProxy implements AutoCloseable {
         return loop.call(() -> loop.listen(address, bound -> listener));
     }
 
+    /// Closes or reopens the port for a server, so that clients are refused while it is down, as
+    /// they would be without the proxy.
+    ///
+    /// @throws IOException if the server is unknown, or its port has been taken in the meantime
+    public void setListening(NodeAddress server, boolean isListening) throws IOException {
+        loop.call(() -> {
+            var port = ports.get(server);
+            if (port == null) throw new IOException("the proxy has no port for " + server);
+            loop.stopListening(port);
+            if (!isListening) return port;
+            return loop.listen(
+                    new InetSocketAddress(bindHost, port), bound -> listener(server, bound));
+        });
+    }
+
     private int portOf(NodeAddress server) throws IOException {
         var known = ports.get(server);
         if (known != null) return known;

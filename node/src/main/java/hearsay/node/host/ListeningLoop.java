@@ -6,10 +6,13 @@ import hearsay.node.net.EventLoops;
 import hearsay.node.net.LoopTimers;
 import hearsay.node.net.NetworkErrors;
 import hearsay.node.net.TcpLinks;
+import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -24,6 +27,7 @@ final class ListeningLoop implements AutoCloseable {
 
     private final String name;
     private final EventLoopGroup loop;
+    private final Map<Integer, Channel> channels = new HashMap<>();
 
     ListeningLoop(String namePrefix) {
         name = namePrefix + "-" + LOOP_COUNT.incrementAndGet();
@@ -49,6 +53,7 @@ final class ListeningLoop implements AutoCloseable {
             var channel = links(TcpLinks.PLAIN).bind(address, BACKLOG, () -> 0, () -> listener[0]);
             int port = ((InetSocketAddress) channel.localAddress()).getPort();
             listener[0] = listenerOfPort.apply(port);
+            channels.put(port, channel);
             channel.config().setAutoRead(true);
             return port;
         } catch (Exception failed) {
@@ -62,6 +67,13 @@ final class ListeningLoop implements AutoCloseable {
                                     NetworkErrors.of(failed)),
                     failed);
         }
+    }
+
+    /// Closes a listening port, and leaves its connections open. Call on the loop.
+    void stopListening(int port) {
+        var channel = channels.remove(port);
+        if (channel == null) return;
+        var unused = channel.close();
     }
 
     /// Runs a task on the loop and waits for its result.

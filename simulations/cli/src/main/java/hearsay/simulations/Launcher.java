@@ -4,6 +4,7 @@ import hearsay.node.log.LibraryLog;
 import hearsay.simulations.campaign.ReplayCommand;
 import hearsay.simulations.campaign.SimCommand;
 import hearsay.simulations.claim.ClaimsCommand;
+import hearsay.simulations.clients.ClientsCommand;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.experiment.ExperimentCommand;
@@ -88,6 +89,7 @@ public final class Launcher {
                     ReviewCommand.class,
                     ReplayCommand.class,
                     ClaimsCommand.class,
+                    ClientsCommand.class,
                     ServeCommand.class,
                     HostCommand.class,
                     HostsCommand.class,

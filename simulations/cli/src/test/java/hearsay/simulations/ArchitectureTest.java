@@ -51,6 +51,7 @@ class ArchitectureTest {
                     "launcher",
                     "lab",
                     "serve",
+                    "clients",
                     "cli");
 
     private static final Pattern MODULE =
@@ -78,7 +79,7 @@ class ArchitectureTest {
                             "hearsay.node.remote..",
                             "hearsay.sentinel.host..",
                             "hearsay.simulations.campaign..")
-                    .or(isPartOf("testkit", "launcher", "lab", "serve", "cli"));
+                    .or(isPartOf("testkit", "launcher", "lab", "serve", "clients", "cli"));
 
     /// The deterministic code: the simulator without its command line and its web page.
     private static final DescribedPredicate<JavaClass> SIMULATOR_CORE =

@@ -50,6 +50,7 @@ public final class HelpPage {
                   review      Simulates your own cluster, and reports which failures would take it down
                   claims      Tests common claims about Redis, and reports whether they hold
         Compare   experiment  Injects faults into real clusters, and compares Hearsay with redis-server
+                  clients     Puts client libraries or your application through failovers, and judges them
         Machines  host        Adds this machine to a group that shares campaigns and clusters
                   hosts       Lists the machines, and prints the command to add another
         Test      serve       Starts nodes and injects faults over HTTP, for tests in any language

@@ -1,0 +1,96 @@
+package hearsay.simulations.clients.driver;
+
+import hearsay.simulations.clients.input.Keywords;
+import hearsay.simulations.clients.situation.Topology;
+import hearsay.simulations.clients.verdict.Finding;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/// The description of a driver and its library.
+///
+/// @param name the name in tables and file names, with `@VERSION` if that is overridden
+/// @param arguments the command-line arguments that select this driver
+/// @param packages the versions of further packages
+/// @param files the contents of the driver's files, by name
+/// @param isShared whether one process serves many sessions
+/// @param isBlocking whether it reads no order while a call runs
+/// @param install the shell script that installs the library; empty for none
+/// @param run the shell command that starts the driver
+/// @param settings the code of the tuned configuration
+public record Manifest(
+        String name, List<String> arguments, String title, boolean isQueue, String version, Map<String, String> packages,
+        Map<String, String> files, Set<Topology> topologies, boolean isShared, boolean isBlocking, List<Need> needs,
+        String install, String run, Map<Topology, String> settings, List<Note> tradeOffs, List<Note> causes, List<KnownBug> bugs) {
+
+    private static final Pattern VERSION = Pattern.compile("[0-9A-Za-z][0-9A-Za-z._+-]{0,63}");
+
+    /// The programs of which one must be on the PATH, and what to install otherwise.
+    public record Need(List<String> anyOf, String advice) {}
+
+    /// The documented price or the traced cause of a finding.
+    ///
+    /// @param situations glob patterns
+    public record Note(Finding finding, List<String> situations, Set<Settings> settings, String text, String source) {
+
+        boolean appliesTo(Finding found, String situation, Settings used) {
+            return finding == found && settings.contains(used) && Keywords.matchesAny(situations, situation);
+        }
+    }
+
+    /// A public bug, which a situation shows in one version and not in another.
+    public record KnownBug(String title, String link, String situation, Finding finding, String affected, String fixed, Settings settings) {}
+
+    /// Describes a driver of which only the command is known.
+    public static Manifest ofCommand(String name, String command) {
+        return new Manifest(name, List.of("--driver", command), name, false, "", Map.of(), Map.of(),
+                Set.of(Topology.values()), false, false, List.of(), "", command, Map.of(), List.of(), List.of(), List.of());
+    }
+
+    /// Returns this driver with another version of its library. The traced causes are dropped,
+    /// because they describe the source of the pinned version.
+    ///
+    /// @throws IllegalArgumentException if the text is no version
+    public Manifest withVersion(String other) {
+        if (other.equals(version)) return this;
+        var selecting = new ArrayList<>(arguments);
+        int index = selecting.getFirst().equals("--driver") ? 1 : 0;
+        selecting.set(index, selecting.get(index) + "@" + checkVersion(other));
+        return with(name + "@" + other, selecting, other, packages);
+    }
+
+    /// Returns this driver with another version of one of its further packages.
+    ///
+    /// @throws IllegalArgumentException if the text is no version
+    public Manifest withPackage(String packageName, String other) {
+        if (!packages.containsKey(packageName)) return this;
+        var versions = new TreeMap<>(packages);
+        versions.put(packageName, checkVersion(other));
+        var selecting = new ArrayList<>(arguments);
+        selecting.addAll(List.of("--package", packageName + "=" + other));
+        return with(name, selecting, version, versions);
+    }
+
+    private Manifest with(String newName, List<String> newArguments, String newVersion, Map<String, String> newPackages) {
+        return new Manifest(newName, newArguments, title, isQueue, newVersion, newPackages, files, topologies, isShared,
+                isBlocking, needs, install, run, settings, tradeOffs, List.of(), bugs);
+    }
+
+    /// Versions become part of paths and of shell commands.
+    static String checkVersion(String text) {
+        if (VERSION.matcher(text).matches()) return text;
+        throw new IllegalArgumentException("expected a version such as 5.3.2, but was '" + text + "'");
+    }
+
+    public Optional<Note> tradeOff(Finding finding, String situation, Settings used) {
+        return tradeOffs.stream().filter(note -> note.appliesTo(finding, situation, used)).findFirst();
+    }
+
+    public Optional<Note> cause(Finding finding, String situation, Settings used) {
+        return causes.stream().filter(note -> note.appliesTo(finding, situation, used)).findFirst();
+    }
+}

@@ -1,0 +1,3 @@
+/// Reads HOCON files from the jar and from the user.
+@org.jspecify.annotations.NullMarked
+package hearsay.simulations.clients.input;

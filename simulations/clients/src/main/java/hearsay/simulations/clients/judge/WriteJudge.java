@@ -1,0 +1,245 @@
+package hearsay.simulations.clients.judge;
+
+import hearsay.node.fault.LoggedCommand;
+import hearsay.node.fault.LoggedCommand.Outcome;
+import hearsay.simulations.clients.driver.Call;
+import hearsay.simulations.clients.driver.Order;
+import hearsay.simulations.clients.load.Load;
+import hearsay.simulations.clients.situation.Situation;
+import hearsay.simulations.clients.situation.Step;
+import hearsay.simulations.clients.situation.Topology;
+import hearsay.simulations.clients.situation.Workload;
+import hearsay.simulations.clients.verdict.Finding;
+import hearsay.simulations.text.Durations;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.regex.Pattern;
+
+/// Compares each write's executions in the command log with what the application was told.
+final class WriteJudge {
+
+    /// Allowance for a command that left before its call failed, but that a busy server read later.
+    private static final long LATE_ON_NEW_CONNECTION_MILLIS = 1_000;
+
+    private static final long LATE_ON_OLD_CONNECTION_MILLIS = 5_000;
+
+    /// Time for a client to act on a Sentinel's event. Redis demotes the old master after 8 s or more.
+    private static final long STALE_MILLIS = 3_000;
+
+    /// Matches errors that a busy machine can cause, whatever the server answered.
+    private static final Pattern TIMEOUT = Pattern.compile("(?i)time ?out|timed ?out");
+
+    private static final Pattern REDIRECTION = Pattern.compile("^(MOVED|ASK) ");
+
+    private final Evidence evidence;
+    private final ConnectionStates states;
+    private final List<Call> calls;
+    private final Map<String, List<LoggedCommand>> entriesByAmount = new HashMap<>();
+
+    WriteJudge(Evidence evidence) {
+        this.evidence = evidence;
+        states = new ConnectionStates(evidence.log());
+        calls = evidence.calls().stream().filter(call -> !call.order().writes().isEmpty()).toList();
+        for (LoggedCommand entry : evidence.log())
+            entriesByAmount.computeIfAbsent(entry.args().getLast(), key -> new ArrayList<>()).add(entry);
+    }
+
+    void judge(Assessment assessment) {
+        List<Call> before = calls.stream().filter(call -> call.sentAt() < evidence.faultAt()).toList();
+        List<Call> after = calls.subList(before.size(), calls.size());
+        // A driver for an old library may leave out the user.
+        boolean hasUser = before.stream().flatMap(call -> executions(call).stream()).anyMatch(entry -> entry.user().equals(evidence.user()));
+
+        var baseline = new Assessment();
+        for (Call call : before.subList(Math.max(0, before.size() - Load.STREAK), before.size())) inspect(call, hasUser, baseline);
+        if (!baseline.examples().isEmpty()) {
+            assessment.doubt("even without a fault, " + baseline.examples().values().iterator().next().getFirst());
+            return;
+        }
+        for (Call call : after) inspect(call, hasUser, assessment);
+        if (evidence.workload().kind() == Workload.Kind.SLOW_WATCH) checkPause(after, assessment);
+        judgeRecovery(after, assessment);
+    }
+
+    private void inspect(Call call, boolean hasUser, Assessment assessment) {
+        List<Order.Write> writes = call.order().writes();
+        for (int i = 0; i < writes.size(); i++) inspectWrite(call, i, assessment);
+        for (LoggedCommand entry : executions(call)) inspectExecution(call, entry, hasUser, assessment);
+        if (call.is(Order.Op.TRANSACTION)) inspectTransaction(call, assessment);
+        if (call.succeeded()) inspectOrder(writes, assessment);
+        else if (call.isAnswered()) inspectFailure(call, assessment);
+    }
+
+    private void inspectWrite(Call call, int index, Assessment assessment) {
+        Order.Write write = call.order().writes().get(index);
+        List<LoggedCommand> executions = executions(write);
+        long uncertain = entries(write).stream().filter(this::isUncertain).count();
+        if (executions.size() > 1)
+            assessment.add(Finding.DUPLICATE, "%s ran %s times, and the call %s"
+                    .formatted(describe(write), executions.size(), call.succeeded() ? "reported success" : "did not succeed"));
+        else if (executions.size() + uncertain > 1) assessment.doubt("the log does not show how often " + describe(write) + " ran");
+
+        Optional<String> result = call.result(index);
+        if (result.isEmpty() || executions.stream().anyMatch(entry -> entry.reply().equals(result.get()))) return;
+        if (executions.isEmpty() && uncertain == 0 && result.get().equals("" + write.amount()))
+            assessment.add(Finding.NOT_EXECUTED, describe(write) + " reported success, but the log has no execution");
+        else
+            assessment.add(Finding.WRONG_REPLY, "%s returned %s, but the servers' replies to it were %s"
+                    .formatted(describe(write), result.get(), entries(write).stream().map(LoggedCommand::reply).toList()));
+    }
+
+    private void inspectExecution(Call call, LoggedCommand entry, boolean hasUser, Assessment assessment) {
+        var state = states.before(entry);
+        String command = String.join(" ", entry.args());
+        if (hasUser && !entry.user().equals(evidence.user()))
+            assessment.add(Finding.WRONG_SESSION, command + " ran as user " + entry.user());
+        if (!state.database().equals("" + evidence.workload().database()))
+            assessment.add(Finding.WRONG_SESSION, command + " ran in database " + state.database());
+        if (isOnFormerMaster(entry) && entry.timeMillis() > evidence.readyAt() + STALE_MILLIS)
+            assessment.add(Finding.STALE_WRITE, "%s ran on the old master %s after the failover"
+                    .formatted(command, Durations.formatMillis((double) (entry.timeMillis() - evidence.readyAt()))));
+        if (isLate(call, entry))
+            assessment.add(Finding.LATE_EXECUTION, "%s arrived %s after its call had failed"
+                    .formatted(command, Durations.formatMillis((double) (entry.timeMillis() - call.answeredAt()))));
+    }
+
+    /// A node that was paused, or a fault that holds traffic, reads commands long after they were
+    /// sent, so their time of arrival proves nothing.
+    private boolean isLate(Call call, LoggedCommand entry) {
+        if (!call.isAnswered() || call.succeeded() || call.is(Order.Op.CANCEL)) return false;
+        for (Step step : evidence.situation().steps()) {
+            if (step.keyword().equals("silence") || step.keyword().equals("delay-command")) return false;
+            if (step.keyword().equals("pause") && evidence.outages().stream().anyMatch(outage -> outage.node() == entry.node())) return false;
+        }
+        boolean isNewConnection = states.before(entry).openedAt() > call.answeredAt();
+        return entry.timeMillis() - call.answeredAt() > (isNewConnection ? LATE_ON_NEW_CONNECTION_MILLIS : LATE_ON_OLD_CONNECTION_MILLIS);
+    }
+
+    private void inspectTransaction(Call call, Assessment assessment) {
+        List<Order.Write> writes = call.order().writes();
+        boolean hasWatch = call.order().fields().members().containsKey("watch");
+        for (LoggedCommand entry : executions(call)) {
+            var state = states.before(entry);
+            String command = String.join(" ", entry.args());
+            if (!state.isInTransaction()) assessment.add(Finding.PARTIAL_TRANSACTION, command + " ran outside MULTI");
+            else if (hasWatch && !state.isWatching())
+                assessment.add(Finding.UNWATCHED_TRANSACTION, command + " was committed on a connection that watched nothing");
+        }
+        if (writes.stream().map(write -> executions(write).size()).distinct().count() > 1 && call.isAnswered())
+            assessment.add(Finding.PARTIAL_TRANSACTION, "the commands of the transaction with " + describe(writes.getFirst()) + " did not run equally often");
+    }
+
+    private void inspectOrder(List<Order.Write> writes, Assessment assessment) {
+        for (int i = 1; i < writes.size(); i++) {
+            List<LoggedCommand> earlier = executions(writes.get(i - 1));
+            List<LoggedCommand> later = executions(writes.get(i));
+            if (writes.get(i).key().equals(writes.get(i - 1).key())
+                    && !earlier.isEmpty()
+                    && !later.isEmpty()
+                    && later.getLast().sequence() < earlier.getFirst().sequence())
+                assessment.add(Finding.REORDERED, describe(writes.get(i)) + " ran before " + describe(writes.get(i - 1)));
+        }
+    }
+
+    /// Finds the refusals that a client should have handled: those that were a write's last attempt.
+    private void inspectFailure(Call call, Assessment assessment) {
+        if (TIMEOUT.matcher(call.answerText()).find()) return;
+        for (Order.Write write : call.order().writes()) {
+            List<LoggedCommand> attempts = entries(write);
+            if (attempts.isEmpty() || !executions(write).isEmpty()) continue;
+            LoggedCommand last = attempts.getLast();
+            String example = "%s got '%s', and the call returned %s".formatted(describe(write), last.reply(), call.answerText());
+            if (last.reply().startsWith("NOSCRIPT") && !call.answerText().contains("READONLY"))
+                assessment.add(Finding.NO_SCRIPT, example);
+            else if (evidence.requires(Situation.Requirement.REDIRECTS) && REDIRECTION.matcher(last.reply()).find())
+                assessment.add(Finding.REDIRECT_FAILED, example);
+            else if (evidence.requires(Situation.Requirement.RETRIES) && last.faultId() != 0)
+                assessment.add(Finding.ERROR_SURFACED, example);
+        }
+    }
+
+    /// The faults must fall between the slow call's WATCH and its answer.
+    private void checkPause(List<Call> after, Assessment assessment) {
+        long dueAt = evidence.faultAt() + evidence.situation().steps().getFirst().at().toMillis();
+        boolean hasWatched = evidence.log().stream()
+                .anyMatch(entry -> entry.command().equals("watch") && entry.timeMillis() >= evidence.faultAt() && entry.timeMillis() < dueAt);
+        if (!hasWatched || after.isEmpty() || after.getFirst().answeredAt() < dueAt)
+            assessment.doubt("the fault did not fall between WATCH and MULTI; the driver may ignore 'pause'");
+    }
+
+    private void judgeRecovery(List<Call> after, Assessment assessment) {
+        List<Call> hung = after.stream().filter(call -> !call.isAnswered() && evidence.isEarly(call.sentAt())).toList();
+        boolean workedLate = after.stream().anyMatch(call -> isGood(call) && !evidence.isEarly(call.answeredAt()));
+        OptionalLong streakAt = firstStreak(after);
+        if (evidence.isSettled()) {
+            if (streakAt.isPresent()) assessment.recovered(streakAt.getAsLong(), evidence);
+            else assessment.doubt("calls succeeded, but not on the current master");
+        } else if (!workedLate) {
+            assessment.add(Finding.NO_RECOVERY, "calls still failed %s after the servers were ready; %s".formatted(evidence.watched(), describeEnd(after)));
+        } else if (!hung.isEmpty()) {
+            for (Call call : hung)
+                assessment.add(Finding.HUNG_CALL, "%s had no answer %s after the servers were ready".formatted(describe(call.order().writes().getFirst()), evidence.watched()));
+        } else {
+            assessment.doubt("some calls succeeded, but not %s in a row at the end of the watch".formatted(Load.STREAK));
+        }
+    }
+
+    /// Returns when the first of several successes in a row was answered.
+    private OptionalLong firstStreak(List<Call> after) {
+        int length = 0;
+        for (int i = 0; i < after.size(); i++) {
+            length = isGood(after.get(i)) ? length + 1 : 0;
+            if (length == Load.STREAK) return OptionalLong.of(after.get(i + 1 - length).answeredAt());
+        }
+        return OptionalLong.empty();
+    }
+
+    private boolean isGood(Call call) {
+        return call.succeeded() && call.answeredAt() >= evidence.readyAt() && executions(call).stream().noneMatch(this::isOnFormerMaster);
+    }
+
+    /// In a cluster, a former master executes only what it is still entitled to.
+    private boolean isOnFormerMaster(LoggedCommand entry) {
+        return evidence.situation().world().topology() != Topology.CLUSTER
+                && entry.timeMillis() >= evidence.readyAt()
+                && evidence.formerMaster().equals(OptionalInt.of(entry.node()));
+    }
+
+    private static String describeEnd(List<Call> after) {
+        return after.reversed().stream()
+                .filter(call -> call.isAnswered() && !call.succeeded())
+                .map(call -> "the last error was " + call.answerText())
+                .findFirst()
+                .orElse("a call hangs without an error");
+    }
+
+    /// A queued command has run only if EXEC arrived, in which case it is no longer pending.
+    private boolean isUncertain(LoggedCommand entry) {
+        boolean isOpen = entry.outcome() == Outcome.UNKNOWN || (entry.outcome() == Outcome.PENDING && !states.before(entry).isInTransaction());
+        return isOpen && evidence.outages().stream().noneMatch(outage -> outage.covers(entry));
+    }
+
+    private List<LoggedCommand> entries(Order.Write write) {
+        return entriesByAmount.getOrDefault("" + write.amount(), List.of()).stream()
+                .filter(entry -> entry.keys().contains(write.key()))
+                .toList();
+    }
+
+    /// A script that fails has not incremented, although the log counts it as executed.
+    private List<LoggedCommand> executions(Order.Write write) {
+        return entries(write).stream().filter(entry -> entry.outcome() == Outcome.EXECUTED && entry.reply().matches("[0-9]+")).toList();
+    }
+
+    private List<LoggedCommand> executions(Call call) {
+        return call.order().writes().stream().flatMap(write -> executions(write).stream()).toList();
+    }
+
+    private static String describe(Order.Write write) {
+        return "INCRBY " + write.key() + " " + write.amount();
+    }
+}

@@ -1,0 +1,3 @@
+/// Child processes that end with this JVM.
+@org.jspecify.annotations.NullMarked
+package hearsay.simulations.clients.process;

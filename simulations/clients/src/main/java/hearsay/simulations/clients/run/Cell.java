@@ -1,0 +1,33 @@
+package hearsay.simulations.clients.run;
+
+import hearsay.simulations.clients.driver.Manifest;
+import hearsay.simulations.clients.input.Keywords;
+import hearsay.simulations.clients.situation.Situation;
+import hearsay.simulations.clients.situation.Topology;
+import hearsay.simulations.clients.situation.Workload;
+import java.util.Optional;
+
+/// One client in one situation.
+public record Cell(Client client, Situation situation) {
+
+    /// Returns a name for the cell's files.
+    public String id() {
+        return (client.manifest().name() + "-" + Keywords.of(client.settings()) + "-" + situation.name()).replaceAll("[^\\w.@-]", "_");
+    }
+
+    Workload workload() {
+        return situation.workloadFor(client.manifest().isQueue()).orElseThrow();
+    }
+
+    /// Returns why the cell cannot be run, as far as the manifest tells.
+    Optional<String> findUnsupported() {
+        Manifest manifest = client.manifest();
+        Topology topology = situation.world().topology();
+        if (!manifest.topologies().contains(topology)) return Optional.of("the driver lacks the topology " + Keywords.of(topology));
+        if (situation.workloadFor(manifest.isQueue()).isEmpty())
+            return Optional.of("the situation is not for " + (manifest.isQueue() ? "job queues" : "client libraries"));
+        if (manifest.isBlocking() && (workload().overlaps() || workload().channels() > 1))
+            return Optional.of("the driver makes one call at a time");
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,246 @@
+package hearsay.simulations.clients.run;
+
+import hearsay.node.fault.LoggedCommand;
+import hearsay.simulations.clients.driver.Call;
+import hearsay.simulations.clients.driver.Order;
+import hearsay.simulations.clients.driver.Session;
+import hearsay.simulations.clients.driver.Settings;
+import hearsay.simulations.clients.input.Keywords;
+import hearsay.simulations.clients.judge.Evidence;
+import hearsay.simulations.clients.judge.Judge;
+import hearsay.simulations.clients.load.Load;
+import hearsay.simulations.clients.load.Loads;
+import hearsay.simulations.clients.load.Namespace;
+import hearsay.simulations.clients.servers.Nemesis;
+import hearsay.simulations.clients.servers.Operator;
+import hearsay.simulations.clients.servers.Servers;
+import hearsay.simulations.clients.situation.Topology;
+import hearsay.simulations.clients.situation.World;
+import hearsay.simulations.clients.verdict.Judgement;
+import hearsay.simulations.clients.verdict.Verdict;
+import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.fault.Quantities;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A client's part in a [SituationRun]: its session, its load, and the decision that it is over.
+final class CellRun implements AutoCloseable {
+
+    private static final long WARM_UP_TICK_MILLIS = 50;
+    private static final long RETRY_MILLIS = 250;
+    private static final int MAX_CONNECT_ATTEMPTS = 3;
+    private static final int MAX_WARM_UP_ERRORS = 20;
+
+    private final Cell cell;
+    private final Namespace names;
+    private final Servers servers;
+    private final Operator operator;
+    private final Limits limits;
+    private @Nullable Session session;
+    private @Nullable Load load;
+    private String version = "";
+
+    /// The history of the first session, if a client that starts late has replaced it.
+    private List<Call> earlierCalls = List.of();
+
+    /// The verdict, once something other than the judge has decided it.
+    private @Nullable Judgement exclusion;
+
+    private long hitAt = Long.MAX_VALUE;
+    private boolean isSettled;
+
+    CellRun(Cell cell, Namespace names, Servers servers, Operator operator, Limits limits) {
+        this.cell = cell;
+        this.names = names;
+        this.servers = servers;
+        this.operator = operator;
+        this.limits = limits;
+    }
+
+    Namespace names() {
+        return names;
+    }
+
+    boolean isExcluded() {
+        return exclusion != null;
+    }
+
+    /// Starts the driver, and waits until its client works or is excluded.
+    void start(int master) throws IOException, InterruptedException {
+        Topology topology = cell.situation().world().topology();
+        Optional<String> breakage = cell.client().findBreakage(topology);
+        if (breakage.isPresent()) {
+            exclude("in earlier situations, " + breakage.get());
+            return;
+        }
+        session = cell.client().openSession();
+        connect();
+        if (!isExcluded()) warmUp(master);
+        if (exclusion == null) cell.client().onStarted();
+        else if (exclusion.verdict() == Verdict.NOT_MEASURED) cell.client().onStartFailed(topology, exclusion.reason());
+    }
+
+    private void connect() throws InterruptedException {
+        for (int attempt = 1; ; attempt++) {
+            Call call = session().call(connectOrder(), limits.start());
+            if (checkDriver()) return;
+            if (call.succeeded()) {
+                version = call.answerText();
+                load = Loads.create(cell.workload(), session(), names, servers, operator);
+                return;
+            }
+            if (!call.isAnswered() || attempt == MAX_CONNECT_ATTEMPTS) {
+                exclude(call.isAnswered()
+                        ? "connect failed before the fault: " + call.answerText()
+                        : "the driver did not answer connect within " + Quantities.of(limits.start()));
+                return;
+            }
+            Thread.sleep(RETRY_MILLIS);
+        }
+    }
+
+    private Order connectOrder() {
+        return Order.of(Order.Op.CONNECT, new JsonObject()
+                .put("topology", Keywords.of(cell.situation().world().topology()))
+                .put("nodes", operator.seeds().stream().map(port -> new JsonObject().put("host", Servers.HOST).put("port", port)).toList())
+                .put("master", World.MASTER_NAME)
+                .put("username", names.user())
+                .put("password", names.password())
+                .put("database", cell.workload().database())
+                .put("tuned", cell.client().settings() == Settings.TUNED)
+                .put("queue", names.name("jobs")));
+    }
+
+    /// The gate: a client that does not work now would later look as if it had not recovered.
+    private void warmUp(int master) throws IOException, InterruptedException {
+        long since = System.currentTimeMillis();
+        while (!checkDriver() && !load().worksSince(since)) {
+            List<Call> failed = session().calls().stream().filter(call -> call.isAnswered() && !call.succeeded()).toList();
+            boolean hasEnded = failed.stream().anyMatch(call -> call.is(Order.Op.SUBSCRIBE) || call.is(Order.Op.WORK));
+            if (hasEnded || failed.size() >= MAX_WARM_UP_ERRORS || System.currentTimeMillis() - since > limits.start().toMillis()) {
+                exclude("the client did not work before the fault: " + (failed.isEmpty() ? "no result in " + Quantities.of(limits.start()) : failed.getLast().answerText()));
+                return;
+            }
+            load().tick(Load.Phase.WARM_UP, master);
+            Thread.sleep(failed.isEmpty() ? WARM_UP_TICK_MILLIS : RETRY_MILLIS);
+        }
+    }
+
+    /// Checks again that the client works, after the wait for the others, and drains its load.
+    void prepareForFaults(int master) throws IOException, InterruptedException {
+        if (isExcluded()) return;
+        if (cell.workload().startsLate()) {
+            replaceSession();
+            return;
+        }
+        warmUp(master);
+        long deadline = System.currentTimeMillis() + limits.start().toMillis();
+        while (!checkDriver() && !load().isDrained()) {
+            if (System.currentTimeMillis() > deadline) exclude("the client did not finish its work before the fault");
+            load().tick(Load.Phase.DRAIN, master);
+            Thread.sleep(RETRY_MILLIS);
+        }
+    }
+
+    /// The ping waits for the new process, so that its start does not count as time to recover.
+    private void replaceSession() throws IOException, InterruptedException {
+        earlierCalls = session().calls();
+        session().close();
+        session = cell.client().openSession();
+        load = null;
+        boolean isAnswered = session.call(Order.of(Order.Op.PING, new JsonObject()), limits.start()).isAnswered();
+        if (!checkDriver() && !isAnswered) exclude("the driver did not answer ping");
+    }
+
+    /// Advances the load, and returns whether the cell is over.
+    ///
+    /// @param isHit whether the faults that are aimed at this client have fired
+    boolean tick(Nemesis nemesis, boolean isHit) throws IOException {
+        if (checkDriver()) return true;
+        if (!nemesis.isReady()) {
+            if (load != null) load.tick(Load.Phase.FAULT, nemesis.master());
+            return false;
+        }
+        long now = System.currentTimeMillis();
+        if (isHit) hitAt = Math.min(hitAt, now);
+        if (load == null) connectLate();
+        boolean hasLasted = now - nemesis.startedAt() >= cell.situation().lasts().toMillis();
+        if (load != null && hasLasted) {
+            isSettled = isHit && load.worksSince(Math.max(hitAt, nemesis.readyAt()));
+            if (isSettled || load.hasGivenUp()) return true;
+        }
+        long remainingMillis = nemesis.readyAt() + limits.watch().toMillis() - now;
+        if (remainingMillis <= limits.watch().toMillis() / 4 && pingsSince(nemesis.readyAt()).isEmpty() && !cell.client().manifest().isBlocking())
+            session().send(Order.of(Order.Op.PING, new JsonObject()));
+        if (remainingMillis <= 0 && hasLasted) {
+            if (!isHit) exclude("the fault matched none of the client's commands");
+            else if (!pingsSince(nemesis.readyAt()).stream().allMatch(Call::isAnswered))
+                exclude("the driver hangs: it does not answer ping. If it cannot while a call runs, set blocking = true in its manifest");
+            return true;
+        }
+        if (load != null) load.tick(Load.Phase.RECOVERY, nemesis.master());
+        return false;
+    }
+
+    /// Creates the client as an application would that is restarted until it comes up.
+    private void connectLate() {
+        List<Call> connects = session().calls(Order.Op.CONNECT);
+        if (connects.stream().anyMatch(Call::succeeded)) load = Loads.create(cell.workload(), session(), names, servers, operator);
+        else if (connects.stream().allMatch(Call::isAnswered)) session().send(connectOrder());
+    }
+
+    private List<Call> pingsSince(long time) {
+        return session().calls(Order.Op.PING).stream().filter(call -> call.sentAt() >= time).toList();
+    }
+
+    /// Excludes the cell if the driver has failed or declined an order, and returns whether it is excluded.
+    private boolean checkDriver() {
+        if (isExcluded()) return true;
+        session().failure().ifPresent(this::exclude);
+        for (Call call : session().calls())
+            if (call.isUnsupported() && !call.is(Order.Op.PING))
+                exclusion = Judgement.notSupported(Keywords.of(call.order().op()) + ": " + call.answerText());
+        return isExcluded();
+    }
+
+    void exclude(String reason) {
+        if (exclusion == null) exclusion = Judgement.notMeasured(reason);
+    }
+
+    /// Returns the calls so far. They must be read before the log, which then has all that they caused.
+    List<Call> calls() {
+        return session == null ? List.of() : Stream.concat(earlierCalls.stream(), session.calls().stream()).toList();
+    }
+
+    /// @param nemesis null if no fault has been injected
+    /// @param log this client's commands
+    CellResult finish(@Nullable Nemesis nemesis, List<Call> calls, List<LoggedCommand> log) {
+        String output = session == null ? "" : session.errorOutput();
+        long now = System.currentTimeMillis();
+        if (nemesis == null) return new CellResult(cell, Objects.requireNonNull(exclusion), version, now, List.of(), calls, log, output);
+        Judgement judgement = exclusion;
+        if (judgement == null) {
+            var evidence = new Evidence(cell.situation(), cell.workload(), names.user(), calls, load == null ? List.of() : load.items(), log,
+                    nemesis.startedAt(), nemesis.readyAt(), now, isSettled, nemesis.formerMaster(), nemesis.outages(), nemesis.refusedConnections());
+            judgement = Judge.judge(evidence, cell.client().manifest(), cell.client().settings());
+        }
+        return new CellResult(cell, judgement, version, nemesis.startedAt(), nemesis.marks(), calls, log, output);
+    }
+
+    private Session session() {
+        return Objects.requireNonNull(session);
+    }
+
+    private Load load() {
+        return Objects.requireNonNull(load);
+    }
+
+    @Override
+    public void close() {
+        if (session != null) session.close();
+    }
+}

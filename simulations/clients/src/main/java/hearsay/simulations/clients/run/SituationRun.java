@@ -1,0 +1,187 @@
+package hearsay.simulations.clients.run;
+
+import hearsay.node.fault.LoggedCommand;
+import hearsay.simulations.clients.driver.Call;
+import hearsay.simulations.clients.judge.ConnectionStates;
+import hearsay.simulations.clients.load.Namespace;
+import hearsay.simulations.clients.servers.Audience;
+import hearsay.simulations.clients.servers.Nemesis;
+import hearsay.simulations.clients.servers.Operator;
+import hearsay.simulations.clients.servers.Servers;
+import hearsay.simulations.clients.situation.Situation;
+import hearsay.simulations.clients.verdict.Judgement;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// One situation on one group of servers, with several clients at once. Each has its own ACL user
+/// and keys, by which faults and the command log tell them apart.
+///
+/// ```
+/// start the clients ─▶ gate: all work, and are idle ─▶ faults ─▶ servers ready ─▶ watch
+/// ```
+///
+/// One thread injects the faults and ticks the loads, so no call starts while a fault takes effect.
+/// That is what makes verdicts repeatable.
+final class SituationRun implements Audience {
+
+    private static final long TICK_MILLIS = 250;
+    private static final long MASTER_CHECK_MILLIS = 2_000;
+
+    /// Receives each cell's result once.
+    interface Listener {
+        /// @param isServersFault whether the servers spoiled the cell, so that another run may succeed
+        void onResult(CellResult result, boolean isServersFault);
+    }
+
+    private interface Task {
+        void run(CellRun run) throws IOException, InterruptedException;
+    }
+
+    private final Situation situation;
+    private final List<Cell> cells;
+    private final Limits limits;
+    private final Listener listener;
+    private final List<CellRun> runs = new ArrayList<>();
+    private final Set<CellRun> finished = new HashSet<>();
+    private @Nullable Nemesis nemesis;
+
+    SituationRun(List<Cell> cells, Limits limits, Listener listener) {
+        situation = cells.getFirst().situation();
+        this.cells = cells;
+        this.limits = limits;
+        this.listener = listener;
+    }
+
+    /// @param starts limits how many servers and drivers start at once, which takes most of the CPU time
+    void run(Servers.Factory factory, Semaphore starts) throws InterruptedException {
+        List<Namespace> names = IntStream.rangeClosed(1, cells.size()).mapToObj(Namespace::new).toList();
+        Servers started;
+        starts.acquire();
+        try {
+            started = factory.start(situation.world(), names.stream().map(Namespace::aclRule).toList());
+        } catch (IOException | RuntimeException e) {
+            for (Cell cell : cells) listener.onResult(CellResult.withoutRun(cell, Judgement.notMeasured("the servers did not start: " + e.getMessage())), true);
+            return;
+        } finally {
+            starts.release();
+        }
+        try (Servers servers = started; var operator = new Operator(servers, situation.world())) {
+            for (int i = 0; i < cells.size(); i++) runs.add(new CellRun(cells.get(i), names.get(i), servers, operator, limits));
+            try {
+                stage(servers, operator, starts);
+            } catch (IOException | RuntimeException e) {
+                List<CellRun> open = open();
+                for (CellRun run : open) run.exclude("the situation could not be staged: " + e.getMessage());
+                finish(open, List::of, true);
+            }
+        } finally {
+            runs.forEach(CellRun::close);
+        }
+    }
+
+    private void stage(Servers servers, Operator operator, Semaphore starts) throws IOException, InterruptedException {
+        int master = operator.awaitHealthy(slot());
+        inParallel(run -> {
+            starts.acquire();
+            try {
+                run.start(master);
+            } finally {
+                starts.release();
+            }
+        });
+        inParallel(run -> run.prepareForFaults(master));
+        finish(open().stream().filter(CellRun::isExcluded).toList(), servers::log, false);
+        if (open().isEmpty()) return;
+        if (operator.awaitHealthy(slot()) != master) throw new IOException("the master changed before the fault");
+
+        var faults = new Nemesis(situation, servers, operator, this, master);
+        nemesis = faults;
+        long checkedAt = System.currentTimeMillis();
+        while (!open().isEmpty()) {
+            faults.advance();
+            var over = new ArrayList<CellRun>();
+            for (CellRun run : open()) if (run.tick(faults, faults.hasHit(runs.indexOf(run)))) over.add(run);
+            if (faults.isReady() && (!over.isEmpty() || System.currentTimeMillis() - checkedAt > MASTER_CHECK_MILLIS)) {
+                if (!operator.servingMaster(slot()).equals(OptionalInt.of(faults.master())))
+                    throw new IOException("the servers lost their master without a fault; the machine may be overloaded");
+                checkedAt = System.currentTimeMillis();
+            }
+            finish(over, servers::log, false);
+            Thread.sleep(TICK_MILLIS);
+        }
+    }
+
+    private void inParallel(Task task) throws IOException, InterruptedException {
+        try (var threads = Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().factory())) {
+            List<Callable<Boolean>> tasks = runs.stream().<Callable<Boolean>>map(run -> () -> {
+                task.run(run);
+                return true;
+            }).toList();
+            for (Future<Boolean> result : threads.invokeAll(tasks)) result.get();
+        } catch (ExecutionException e) {
+            throw new IOException(String.valueOf(e.getCause()), e);
+        }
+    }
+
+    private List<CellRun> open() {
+        return runs.stream().filter(run -> !finished.contains(run)).toList();
+    }
+
+    private void finish(List<CellRun> over, Supplier<List<LoggedCommand>> logSource, boolean isServersFault) {
+        if (over.isEmpty()) return;
+        List<List<Call>> calls = over.stream().map(CellRun::calls).toList();
+        List<LoggedCommand> log = logSource.get();
+        for (int i = 0; i < over.size(); i++) {
+            CellRun run = over.get(i);
+            CellResult result = run.finish(nemesis, calls.get(i), commandsOf(run.names(), log));
+            finished.add(run);
+            run.close();
+            listener.onResult(result, isServersFault);
+        }
+    }
+
+    /// Returns the commands of the connections that have used the client's user or one of its keys.
+    private List<LoggedCommand> commandsOf(Namespace names, List<LoggedCommand> log) {
+        if (cells.size() == 1) return log;
+        String user = names.user();
+        String marker = names.marker();
+        Set<String> connections = log.stream()
+                .filter(entry -> entry.user().equals(user)
+                        || (entry.user().equals("default") && entry.args().stream().anyMatch(arg -> arg.contains(marker))))
+                .map(ConnectionStates::connectionOf)
+                .collect(Collectors.toSet());
+        return log.stream().filter(entry -> connections.contains(ConnectionStates.connectionOf(entry))).toList();
+    }
+
+    @Override
+    public List<Map<String, String>> narrow(Map<String, String> options) {
+        var narrowed = new ArrayList<Map<String, String>>();
+        for (CellRun run : runs) {
+            var own = new TreeMap<>(options);
+            if (options.containsKey("key")) own.put("key", "*" + run.names().marker() + options.get("key"));
+            else own.put("user", run.names().user());
+            narrowed.add(own);
+        }
+        return narrowed;
+    }
+
+    @Override
+    public int slot() {
+        return 0;
+    }
+}
