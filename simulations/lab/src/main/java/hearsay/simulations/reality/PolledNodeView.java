@@ -32,6 +32,10 @@ final class PolledNodeView implements hearsay.simulations.check.InspectedNode {
     private LaunchedMember member;
     private Optional<NodeReport> report = Optional.empty();
     private Optional<ClusterNodesLine> myselfLine = Optional.empty();
+
+    /// The last value of [#myselfLine] that was present.
+    private Optional<ClusterNodesLine> lastKnownLine = Optional.empty();
+
     private int startCount = 1;
 
     PolledNodeView(Path directory, LaunchedMember member) {
@@ -47,6 +51,7 @@ final class PolledNodeView implements hearsay.simulations.check.InspectedNode {
         myselfLine =
                 report.flatMap(
                         a -> a.nodes().stream().filter(ClusterNodesLine::isMyself).findFirst());
+        if (myselfLine.isPresent()) lastKnownLine = myselfLine;
     }
 
     int port() {
@@ -118,6 +123,22 @@ final class PolledNodeView implements hearsay.simulations.check.InspectedNode {
     @Override
     public @Nullable NodeId master() {
         return myselfLine().masterId().isEmpty() ? null : new NodeId(myselfLine().masterId());
+    }
+
+    /// CLUSTER NODES has no shard IDs, so the ID of the shard's master stands for it.
+    @Override
+    public @Nullable NodeId shardId() {
+        return lastKnownLine
+                .map(line -> new NodeId(line.masterId().isEmpty() ? line.id() : line.masterId()))
+                .orElse(null);
+    }
+
+    @Override
+    public SlotSet ownedOrImportingSlots() {
+        var line = lastKnownLine.orElseThrow();
+        var slots = line.slots();
+        for (int slot : line.importing().keySet()) slots = slots.with(slot);
+        return slots;
     }
 
     @Override

@@ -177,10 +177,10 @@ final class Incidents {
     }
 
     /// Returns the incident that ended the term of the master that acknowledged a write: its crash
-    /// or demotion after the write was invoked. Failing that, returns the next promotion of any
-    /// node, or null. A master that does not know it was replaced keeps acknowledging writes after
-    /// its successor's promotion.
-    @Nullable Incident findMasterLoss(Operation write) {
+    /// or demotion after the write was invoked. Failing that, returns the next promotion in the
+    /// key's shard, or null. A master that does not know it was replaced keeps acknowledging writes
+    /// after its successor's promotion.
+    @Nullable Incident findMasterLoss(Operation write, PromotedShards shards) {
         for (var incident : incidents) {
             boolean endsTerm = incident.isTermination() || incident.type.equals(FOLLOWS);
             boolean isAfterInvocation = incident.nanos >= write.invokedNanos();
@@ -188,7 +188,9 @@ final class Incidents {
                 return incident;
         }
         for (var incident : incidents) {
-            if (incident.isPromotion() && incident.nanos >= write.invokedNanos()) return incident;
+            boolean isLaterPromotion =
+                    incident.isPromotion() && incident.nanos >= write.invokedNanos();
+            if (isLaterPromotion && shards.affects(incident, write.key())) return incident;
         }
         return null;
     }

@@ -42,6 +42,13 @@ public interface InspectedNode {
     /// Returns the master that the node replicates, or null.
     @Nullable NodeId master();
 
+    /// Returns the node's shard, or null if it is down or not in cluster mode. May be called in any
+    /// state.
+    @Nullable NodeId shardId();
+
+    /// Returns the slots for which the node accepts keys. May also be called while it is paused.
+    SlotSet ownedOrImportingSlots();
+
     long currentEpoch();
 
     long configEpoch();

@@ -1,6 +1,7 @@
 package hearsay.simulations.check;
 
 import hearsay.gossip.member.Member;
+import hearsay.gossip.member.SetSlot;
 import hearsay.gossip.model.NodeId;
 import hearsay.gossip.model.SlotSet;
 import hearsay.node.command.server.DatasetDigest;
@@ -72,6 +73,20 @@ record SimulatedNodeView(Host host) implements InspectedNode {
     @Override
     public @Nullable NodeId master() {
         return member().master();
+    }
+
+    @Override
+    public @Nullable NodeId shardId() {
+        var member = host.member();
+        return member == null ? null : member.myShardId();
+    }
+
+    @Override
+    public SlotSet ownedOrImportingSlots() {
+        var slots = member().mySlots();
+        for (var open : member().openSlots())
+            if (open.action() == SetSlot.Action.IMPORTING) slots = slots.with(open.slot());
+        return slots;
     }
 
     @Override

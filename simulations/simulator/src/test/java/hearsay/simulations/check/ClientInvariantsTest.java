@@ -51,6 +51,25 @@ class ClientInvariantsTest {
         }
 
         @Test
+        void fails_when_the_only_failover_was_in_another_shard() {
+            run.request(1, "b", ClientCall.RPUSH, 1, Ok.number(1)) // slot 3300, on 7000
+                    .logEvent(run.node(7004), new ClusterLogEvent.ElectionWon())
+                    .readBack("b", ClientCall.LRANGE, Ok.numbers())
+                    .assertViolated(
+                            "RPUSH b 1 → 1 by 7000 at 1.001000 s was lost, although that master"
+                                    + " neither failed nor was replaced afterwards");
+        }
+
+        @Test
+        void holds_when_the_master_never_learns_that_it_was_replaced() {
+            run.request(1, "b", ClientCall.RPUSH, 1, Ok.number(1))
+                    .logEvent(run.node(7003), new ClusterLogEvent.ElectionWon())
+                    .readBack("b", ClientCall.LRANGE, Ok.numbers())
+                    .assertHolds()
+                    .assertMetric("lost acknowledged writes", 1);
+        }
+
+        @Test
         void counts_register_rollback_as_lost_write() {
             run.request(1, "register", ClientCall.SET, 4, Ok.DONE)
                     .request(1, "register", ClientCall.SET, 5, Ok.DONE)

@@ -146,6 +146,16 @@ final class FakeInspectedNode implements InspectedNode {
     }
 
     @Override
+    public NodeId shardId() {
+        return master == null ? id : master.id;
+    }
+
+    @Override
+    public SlotSet ownedOrImportingSlots() {
+        return slots;
+    }
+
+    @Override
     public long currentEpoch() {
         return currentEpoch;
     }
