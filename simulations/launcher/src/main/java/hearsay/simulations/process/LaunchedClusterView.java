@@ -60,10 +60,11 @@ public interface LaunchedClusterView {
         };
     }
 
-    /// Runs all queries concurrently.
+    /// Runs all queries concurrently. Uses platform threads, because after a virtual thread has
+    /// waited for a socket, the JVM takes 300 ms to exit: it waits for the poller thread.
     static <T> List<T> invokeAll(List<Callable<T>> queries) throws InterruptedException {
         List<T> results = new ArrayList<>();
-        try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (var executor = Executors.newCachedThreadPool()) {
             for (Future<T> future : executor.invokeAll(queries)) results.add(future.get());
             return results;
         } catch (ExecutionException e) {

@@ -92,7 +92,8 @@ public record NodeStatus(
 
     /// Probes all nodes concurrently, because sequential probes are slow on a network with latency.
     public static List<NodeStatus> probeAllConcurrently(Path directory, StateFile state) {
-        try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
+        // Not virtual threads: see LaunchedClusterView.invokeAll.
+        try (var executor = Executors.newCachedThreadPool()) {
             List<CompletableFuture<NodeStatus>> futures =
                     state.members().stream()
                             .map(m ->
