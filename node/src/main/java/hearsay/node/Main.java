@@ -21,6 +21,7 @@ import hearsay.node.log.LibraryLog;
 import hearsay.node.log.NodeLog;
 import hearsay.node.log.Terminal;
 import hearsay.node.machine.JvmOptions;
+import hearsay.node.remote.Jvm;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,6 +104,7 @@ public final class Main {
     }
 
     private static int run(String[] args) {
+        Jvm.preloadDefaults();
         if (JvmOptions.hasCompactHeaders()) Heap.useCompactHeaders();
         var daemon = Daemon.readInput(args);
         var configs = new ArrayList<LoadedConfig>();

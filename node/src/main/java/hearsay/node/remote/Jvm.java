@@ -116,6 +116,15 @@ public final class Jvm {
                         : null;
     }
 
+    /// Starts to parse Akka's default settings on another thread, which takes a tenth of a node's
+    /// startup time. The configuration library caches the result for [#start].
+    public static void preloadDefaults() {
+        Thread.ofPlatform()
+                .daemon()
+                .name("akka-defaults")
+                .start(() -> ConfigFactory.defaultReference(LOCAL_LOADER));
+    }
+
     /// Starts the actor system and blocks until its port is bound.
     ///
     /// @throws RuntimeException if the port cannot be bound
