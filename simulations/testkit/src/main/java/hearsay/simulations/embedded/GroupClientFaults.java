@@ -31,6 +31,12 @@ final class GroupClientFaults {
     /// Guarded by [#faults], so that no hit falls between reading the counts and removing.
     private final TreeMap<Long, ClientFaultStatus> removed = new TreeMap<>();
 
+    static {
+        // Loads the classes while the first group starts, so that the first fault is not late.
+        var rule = ClientFaultSyntax.parse("drop-reply", Map.of("command", "INCR", "times", "1"));
+        var unused = ClientFaultSyntax.format(rule);
+    }
+
     GroupClientFaults(GroupEventLog eventLog) {
         this.eventLog = eventLog;
         faults.onApplied(this::log);
