@@ -1,0 +1,108 @@
+// The JSON-lines protocol of the Node.js drivers; see docs/guides/write-a-driver.md.
+import { readFileSync } from "node:fs";
+import { createInterface } from "node:readline";
+
+/**
+ * An order from the harness. Each operation uses only some of the fields.
+ *
+ * @typedef {{
+ *   id: number, op: string,
+ *   topology: "cluster" | "sentinel" | "managed", nodes: { host: string, port: number }[], master: string,
+ *   username: string, password: string, database: number, tuned: boolean, queue: string,
+ *   key: string, amount: number, keys: string[], amounts: number[], watch?: string, source?: string, after: number,
+ *   channel: string, sharded: boolean, job: string, millis: number
+ * }} Order
+ * @typedef {Record<string, (order: Order) => Promise<unknown>>} Operations
+ */
+
+/** Thrown for an order that the library has no means to carry out. */
+export class Unsupported extends Error {}
+
+/**
+ * Carries out the orders on standard input concurrently, until it ends.
+ *
+ * @param {string} library the name of the npm package
+ * @param {(order: Order) => Promise<Operations>} connect creates the client
+ */
+export async function serve(library, connect) {
+  /** @type {Operations} */
+  let operations = {};
+
+  /** @param {Order} order */
+  async function run(order) {
+    if (order.op === "connect") {
+      operations = await connect(order);
+      return versionOf(library);
+    }
+    if (!Object.hasOwn(operations, order.op)) throw new Unsupported(`${library} has no means to ${order.op}`);
+    return operations[order.op](order);
+  }
+
+  for await (const line of createInterface({ input: process.stdin })) {
+    /** @type {Order} */
+    const order = JSON.parse(line);
+    run(order).then(
+      (value) => send(order, { value: value ?? null }),
+      (error) => send(order, error instanceof Unsupported ? { unsupported: error.message } : { error: describe(error) }),
+    );
+  }
+  process.exit(0);
+}
+
+/**
+ * Reports a message of a subscription, or a job that a worker has started.
+ *
+ * @param {Order} order
+ * @param {string} message
+ */
+export function emit(order, message) {
+  send(order, { message });
+}
+
+/** @returns {Promise<never>} a promise that never settles, for orders that have no answer while they succeed */
+export function forever() {
+  return new Promise(() => {});
+}
+
+/** @param {unknown} error */
+export function log(error) {
+  console.error(describe(error));
+}
+
+/** @param {unknown} error */
+export function describe(error) {
+  return error instanceof Error ? `${error.constructor.name}: ${error.message}` : String(error);
+}
+
+/**
+ * Returns a function that calls `create` until it has succeeded once, and then returns that result.
+ *
+ * @template T
+ * @param {(order: Order) => Promise<T>} create
+ * @returns {(order: Order) => Promise<T>}
+ */
+export function lazy(create) {
+  /** @type {Promise<T> | undefined} */
+  let result;
+  return (order) =>
+    (result ??= create(order).catch((error) => {
+      result = undefined;
+      throw error;
+    }));
+}
+
+/**
+ * @param {string} library
+ * @returns {string} the installed version
+ */
+export function versionOf(library) {
+  return JSON.parse(readFileSync(new URL(`node_modules/${library}/package.json`, import.meta.url), "utf8")).version;
+}
+
+/**
+ * @param {Order} order
+ * @param {object} fields
+ */
+function send(order, fields) {
+  console.log(JSON.stringify({ id: order.id, ...fields }));
+}

@@ -1,0 +1,58 @@
+"""The JSON-lines protocol of the Python drivers; see docs/guides/write-a-driver.md."""
+
+import json
+import os
+import sys
+import threading
+from collections.abc import Callable
+from typing import Any, NoReturn
+
+Order = dict[str, Any]
+
+_output = threading.Lock()
+
+
+class Unsupported(Exception):
+    """Raised for an order that the library has no means to carry out."""
+
+
+def serve(version: str, connect: Callable[[Order], object]) -> NoReturn:
+    """Carries out each order on a thread of its own, with the method of that name of the object that `connect` returns."""
+    client: object = None
+
+    def run(order: Order) -> object:
+        nonlocal client
+        if order["op"] == "connect":
+            client = connect(order)
+            return version
+        method = getattr(client, order["op"].replace("-", "_"), None)
+        if method is None:
+            raise Unsupported(f"The driver has no operation {order['op']}")
+        return method(order)
+
+    def answer(order: Order) -> None:
+        try:
+            _send(order, value=run(order))
+        except Unsupported as reason:
+            _send(order, unsupported=str(reason))
+        except Exception as error:  # noqa: BLE001 - whatever the application would have to catch is the answer
+            _send(order, error=describe(error))
+
+    for line in sys.stdin:
+        threading.Thread(target=answer, args=(json.loads(line),), daemon=True).start()
+    os._exit(0)
+
+
+def emit(order: Order, message: str) -> None:
+    """Reports a message of a subscription, or a job that a worker has started."""
+    _send(order, message=message)
+
+
+def describe(error: BaseException) -> str:
+    return f"{type(error).__name__}: {error}"
+
+
+def _send(order: Order, **fields: object) -> None:
+    line = json.dumps({"id": order["id"], **fields})
+    with _output:
+        print(line, flush=True)
