@@ -132,7 +132,7 @@ public final class Gossip extends AbstractList<GossipEntry> {
             stretches =
                     Arrays.copyOf(
                             stretches,
-                            Math.max(2 * stretchesLength, MIN_CAPACITY * INTS_PER_STRETCH));
+                            Math.max(2 * stretchesLength, pongs.length * INTS_PER_STRETCH));
         stretches[stretchesLength] = rank;
         stretches[stretchesLength + 1] = first;
         stretches[stretchesLength + 2] = count;

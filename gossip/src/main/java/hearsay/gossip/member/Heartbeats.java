@@ -196,7 +196,7 @@ final class Heartbeats {
     /// Appends the node with this rank, unless gossip leaves it out. Returns whether it did.
     private boolean append(int rank, Gossip gossip) {
         int sizeBefore = gossip.size();
-        state.view.nodes.appendGossip(rank, rank + 1, gossip);
+        state.view.nodes.appendGossip(rank, gossip);
         return gossip.size() > sizeBefore;
     }
 

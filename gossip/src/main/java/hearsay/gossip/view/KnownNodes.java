@@ -311,10 +311,10 @@ public final class KnownNodes implements Iterable<Node> {
         return ensurePongTimes().node(rank);
     }
 
-    /// Adds the nodes in this range of ranks to the gossip, except this node, suspected nodes and
-    /// nodes that are not [gossipable][Node#isGossipable].
-    public void appendGossip(int from, int to, Gossip gossip) {
-        ensurePongTimes().appendGossip(from, to, gossip);
+    /// Adds a node to the gossip, unless it is this node, suspected or not
+    /// [gossipable][Node#isGossipable].
+    public void appendGossip(int rank, Gossip gossip) {
+        ensurePongTimes().appendGossip(rank, gossip);
     }
 
     // ---- Scheduling checks. ----

@@ -163,17 +163,17 @@ final class PongTimes {
 
     /// Invalidates the cached entries of a node that changed in something other than its pong time.
     void onChanged(Node node) {
-        if (!uncached.get(node.rank)) cacheEntry(node.rank, null);
+        if (!uncached.get(node.rank)) uncacheEntry(node.rank);
         skipped.clear(node.rank);
         if (failedEntries.length > 0) failedEntries[node.rank] = null;
         onPingChanged(node);
     }
 
-    private void cacheEntry(int rank, @Nullable GossipEntry entry) {
+    private void uncacheEntry(int rank) {
         if (isShared) entries = entries.clone();
         isShared = false;
-        entries[rank] = entry;
-        uncached.set(rank, entry == null);
+        entries[rank] = null;
+        uncached.set(rank);
     }
 
     /// Updates the table after a node's pending PING was set or cleared.
@@ -266,19 +266,11 @@ final class PongTimes {
 
     // ---- Sending gossip. ----
 
-    /// Adds the nodes in this range of ranks to the gossip, except this node, suspected nodes and
-    /// nodes that are not [gossipable][Node#isGossipable].
-    void appendGossip(int from, int to, Gossip gossip) {
-        for (int rank = uncached.nextSetBit(from); rank >= 0 && rank < to; ) {
-            cacheOrAppendEntry(rank, gossip);
-            rank = uncached.nextSetBit(rank + 1);
-        }
-        for (int rank = from; rank < to; rank = uncached.nextClearBit(rank)) {
-            int end = uncached.nextSetBit(rank);
-            if (end < 0 || end > to) end = to;
-            if (end > rank) appendHealthy(rank, end - rank, gossip);
-            rank = end;
-        }
+    /// Adds a node to the gossip, unless it is this node, suspected or not
+    /// [gossipable][Node#isGossipable].
+    void appendGossip(int rank, Gossip gossip) {
+        if (uncached.get(rank)) cacheOrAppendEntry(rank, gossip);
+        if (!uncached.get(rank)) appendHealthy(rank, gossip);
     }
 
     /// Builds and caches a node's gossip entry. The entry of a failed node is added to the gossip
@@ -300,20 +292,18 @@ final class PongTimes {
             failedEntries[node.rank] = node.gossip();
             return failedEntries[node.rank];
         } else {
-            cacheEntry(node.rank, node.gossip());
+            // No copy is needed: no heartbeat that shares the array mentions an empty element.
+            entries[node.rank] = node.gossip();
+            uncached.clear(node.rank);
         }
         return null;
     }
 
-    private void appendHealthy(int rank, int count, Gossip gossip) {
+    private void appendHealthy(int rank, Gossip gossip) {
         isShared = true;
-        int first = gossip.tell(roster, rank, count, entries, summary.maxPongTime);
-        var pongs = gossip.pongs();
-        System.arraycopy(pongTimes, rank, pongs, first, count);
-        for (int i = 0; summary.frozenCount > 0 && i < count; i++) {
-            if (pongTimes[rank + i] != FROZEN) continue;
-            pongs[first + i] = frozenPongTimes[rank + i];
-            gossip.pings()[first + i] = pingSentSeconds[rank + i];
-        }
+        int index = gossip.tell(roster, rank, 1, entries, summary.maxPongTime);
+        int time = pongTimes[rank];
+        gossip.pongs()[index] = time == FROZEN ? frozenPongTimes[rank] : time;
+        if (time == FROZEN) gossip.pings()[index] = pingSentSeconds[rank];
     }
 }

@@ -41,7 +41,7 @@ class KnownNodesTest {
             peerNodes.add(copy(knownNode, knownNode == node ? seconds : 0));
         var gossip = new Gossip(1);
         int rank = peerNodes.rank(node.position);
-        peerNodes.appendGossip(rank, rank + 1, gossip);
+        peerNodes.appendGossip(rank, gossip);
         assertThat(gossip.stretches()).isEqualTo(1);
         return nodes.mergeGossip(gossip, 0, maxPongSeconds);
     }
@@ -56,7 +56,7 @@ class KnownNodesTest {
     private List<GossipEntry> gossipAbout(Node node) {
         var gossip = new Gossip(1);
         int rank = nodes.rank(node.position);
-        nodes.appendGossip(rank, rank + 1, gossip);
+        nodes.appendGossip(rank, gossip);
         return gossip;
     }
 
@@ -139,7 +139,7 @@ class KnownNodesTest {
         var peerNodes = new KnownNodes();
         peerNodes.add(copy(node, MAX_PONG_SECONDS));
         var gossip = new Gossip(1);
-        peerNodes.appendGossip(0, 1, gossip);
+        peerNodes.appendGossip(0, gossip);
         assertThat(nodes.mergeGossip(gossip, 0, MAX_PONG_SECONDS)).isFalse();
         assertThat(
                         nodes.mergeGossip(
@@ -174,7 +174,7 @@ class KnownNodesTest {
         node.setLink(7);
         node.setHealth(Health.FAIL);
         var gossip = new Gossip(1);
-        nodes.appendGossip(0, 2, gossip);
+        for (int rank = 0; rank < 2; rank++) nodes.appendGossip(rank, gossip);
         assertThat(gossip).containsExactly(node.gossip());
         assertThat(gossip.stretches()).isZero();
         assertThat(gossip.isAllWell()).isFalse();
