@@ -4,6 +4,7 @@ import hearsay.node.keyspace.Entry;
 import hearsay.node.keyspace.Keyspace;
 import hearsay.node.keyspace.Keyspaces;
 import hearsay.node.keyspace.Value;
+import hearsay.node.port.DeclaredData;
 import hearsay.node.port.Log;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -44,6 +45,7 @@ public final class LoadedData implements RdbSink {
     private long emptyKeyCount;
     private int streamDatabase;
     private long usedMemory;
+    private long declaredBytes;
     private Log log = (level, text) -> {};
     private long nowMillis;
     private String replicationId = "";
@@ -113,6 +115,11 @@ public final class LoadedData implements RdbSink {
         return usedMemory;
     }
 
+    /// Returns the [declared data][DeclaredData] read so far, in bytes.
+    public long declaredBytes() {
+        return declaredBytes;
+    }
+
     public int streamDatabase() {
         return streamDatabase;
     }
@@ -140,6 +147,7 @@ public final class LoadedData implements RdbSink {
             case "aof-base" -> {
                 if (parseNumber(value) > 0) log.notice("RDB is base AOF");
             }
+            case DeclaredData.AUX_FIELD -> declaredBytes += Math.max(0, parseNumber(value));
             case "repl-offset" -> replicationOffset = parseNumber(value);
             case "repl-stream-db" -> streamDatabase = (int) Math.max(0, parseNumber(value));
             default -> {}

@@ -87,4 +87,9 @@ public interface Machine {
     /// Pauses the node for the given time, making its clients and peers wait. In a real process the
     /// thread sleeps; a simulation holds back the node's input and output.
     void stall(long micros);
+
+    /// Returns the data that a simulation declares this process to hold.
+    default DeclaredData declaredData() {
+        return DeclaredData.NONE;
+    }
 }

@@ -3,6 +3,7 @@ package hearsay.node.replication;
 import hearsay.node.cluster.Membership;
 import hearsay.node.keyspace.Keyspaces;
 import hearsay.node.keyspace.ValueSettings;
+import hearsay.node.port.DeclaredData;
 import hearsay.node.script.Functions;
 import hearsay.node.server.KeyspaceChangeDispatcher;
 import hearsay.node.server.TurnClock;
@@ -18,6 +19,7 @@ final class DatasetReplacement {
     private final TurnClock clock;
     private final Functions functions;
     private final Replicas replicas;
+    private final DeclaredData declared;
     private final Supplier<SnapshotFiles> files;
     private @Nullable Membership membership;
     private Runnable onStart = () -> {};
@@ -33,7 +35,9 @@ final class DatasetReplacement {
             TurnClock clock,
             Functions functions,
             Replicas replicas,
+            DeclaredData declared,
             Supplier<SnapshotFiles> files) {
+        this.declared = declared;
         this.keyspaces = keyspaces;
         this.changes = changes;
         this.clock = clock;
@@ -56,9 +60,13 @@ final class DatasetReplacement {
 
     // ---- Current data and load targets. ----
 
-    /// Returns whether there are no keys.
+    /// Returns whether there is no data.
     boolean isEmpty() {
-        return keyspaces.isEmpty();
+        return keyspaces.isEmpty() && declared.bytes() == 0;
+    }
+
+    DeclaredData declaredData() {
+        return declared;
     }
 
     /// Returns whether the old data belongs to the replication history with this ID.
@@ -87,12 +95,14 @@ final class DatasetReplacement {
         replicas.disconnectAll();
         replicas.stream().discardBacklog();
         keyspaces.clear();
+        declared.setBytes(0);
     }
 
     /// Swaps in the completely received data and discards the old data.
     void replaceWith(DisklessLoader loader, String id, long offset) {
         replicas.disconnectAll();
         keyspaces.adopt(loader.keyspaces());
+        declared.setBytes(loader.declaredBytes());
         functions.replaceAll(loader.libraries());
         // The new data has not been saved yet, so count a change to trigger a save eventually.
         changes.count(1);
@@ -105,6 +115,7 @@ final class DatasetReplacement {
         // The master will send its migrating and importing slots next.
         if (membership != null) membership.closeSlots(clock.nowMillis());
         replicas.stream().adopt(id, offset);
+        replicas.declaredWrites().clear();
         finish();
     }
 

@@ -91,6 +91,10 @@ final class DisklessLoader {
         return data.usedMemory();
     }
 
+    long declaredBytes() {
+        return data.declaredBytes();
+    }
+
     /// Returns the number of keys read so far.
     long keyCount() {
         return data.keyCount();

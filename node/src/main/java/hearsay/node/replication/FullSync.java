@@ -2,10 +2,12 @@ package hearsay.node.replication;
 
 import hearsay.node.keyspace.EvictionPolicy;
 import hearsay.node.keyspace.Keyspaces;
+import hearsay.node.persistence.BytePace;
 import hearsay.node.persistence.KeyThrottle;
 import hearsay.node.persistence.RdbWriter;
 import hearsay.node.persistence.SnapshotHeader;
 import hearsay.node.persistence.SnapshotWriter;
+import hearsay.node.port.DeclaredData;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -38,6 +40,9 @@ final class FullSync {
     private final RdbWriter writer;
     private final SnapshotWriter snapshotWriter;
     private KeyThrottle throttle = new KeyThrottle(0);
+    private BytePace pace = new BytePace(DeclaredData.UNLIMITED, 0);
+    private long declaredBytes;
+    private long declaredBytesSent;
     private boolean finished;
 
     /// @param turn the number of event loop turns completed before the sync began
@@ -75,6 +80,19 @@ final class FullSync {
         if (keyspaces != null) snapshotWriter.begin(keyspaces, policy);
     }
 
+    /// Makes the snapshot start with the node's declared data, at the rate of the slower of writing
+    /// and sending it.
+    void include(DeclaredData declared) {
+        declaredBytes = declared.bytes();
+        pace =
+                new BytePace(
+                        Math.min(
+                                declared.bytesPerSecond(DeclaredData.Work.SNAPSHOT),
+                                declared.bytesPerSecond(DeclaredData.Work.TRANSFER)),
+                        startMillis);
+        declared.fork();
+    }
+
     /// Returns the number of event loop turns completed before the sync began.
     long turn() {
         return turn;
@@ -94,8 +112,10 @@ final class FullSync {
 
     /// Returns whether all links can accept more data.
     boolean isWritable() {
+        // A field of declared data stands for more than a link can buffer.
+        long limit = declaredBytesSent > 0 && hasDeclaredDataLeft() ? 0 : MAX_UNSENT_BYTES;
         for (var replica : replicas) {
-            if (replica.session.link().unsent() > MAX_UNSENT_BYTES) return false;
+            if (replica.session.link().unsent() > limit) return false;
         }
         return true;
     }
@@ -104,7 +124,20 @@ final class FullSync {
     ///
     /// @param delay `rdb-key-save-delay`
     boolean isThrottled(int delay, long nowMillis) {
+        if (hasDeclaredDataLeft()) return !pace.isStepDue(nowMillis);
         return !throttle.canProceed(delay, nowMillis);
+    }
+
+    private boolean hasDeclaredDataLeft() {
+        return declaredBytesSent < declaredBytes;
+    }
+
+    private void sendDeclaredData(long nowMillis) {
+        long total = Math.min(declaredBytes, pace.advance(nowMillis));
+        writer.writeAux(DeclaredData.AUX_FIELD, total - declaredBytesSent);
+        declaredBytesSent = total;
+        writer.flush();
+        flushLinks();
     }
 
     /// Produces one slice; the last one ends the snapshot.
@@ -112,6 +145,10 @@ final class FullSync {
     /// @param delay `rdb-key-save-delay`
     void sendSlice(int delay, long nowMillis) {
         if (finished) return;
+        if (hasDeclaredDataLeft()) {
+            sendDeclaredData(nowMillis);
+            return;
+        }
         boolean hasMore = snapshotWriter.writeSlice(throttle, delay, nowMillis);
         if (!hasMore) finish();
         flushLinks();

@@ -3,6 +3,7 @@ package hearsay.node.replication;
 import hearsay.gossip.version.Difference;
 import hearsay.node.config.ReplicationSettings;
 import hearsay.node.persistence.RdbWriter;
+import hearsay.node.port.DeclaredData;
 import hearsay.node.replication.Replica.State;
 import hearsay.node.script.Functions;
 import hearsay.node.server.Server;
@@ -197,6 +198,7 @@ final class FullSyncScheduler {
         syncs.add(sync);
         var policy = server.settings().memory().policy();
         sync.begin(libraries, keyspaces, policy, stream, database, server.nowMillis());
+        if (keyspaces != null) sync.include(declaredData());
         server.log()
                 .notice(
                         "Background RDB transfer started by pid "
@@ -210,6 +212,10 @@ final class FullSyncScheduler {
             if (!syncs.get(i).isFinished()) return syncs.get(i);
         }
         return null;
+    }
+
+    private DeclaredData declaredData() {
+        return server.environment().machine().declaredData();
     }
 
     private int keySaveDelay() {
@@ -278,7 +284,9 @@ final class FullSyncScheduler {
                     || replicaSave != save) continue;
             try {
                 if (!succeeded) throw new IOException("BGSAVE child returned an error");
-                var file = new SnapshotFileSender(replica, files.get().openSaved());
+                var file =
+                        new SnapshotFileSender(
+                                replica, files.get().openSaved(), declaredData(), server.clock());
                 replica.transitionTo(new State.SendingFile(file, save));
             } catch (IOException e) {
                 server.log().warning("SYNC failed. " + e.getMessage());

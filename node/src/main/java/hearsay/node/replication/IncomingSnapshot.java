@@ -3,8 +3,10 @@ package hearsay.node.replication;
 import hearsay.node.config.ReplicationSettings;
 import hearsay.node.config.ReplicationSettings.DisklessLoad;
 import hearsay.node.config.Settings;
+import hearsay.node.persistence.BytePace;
 import hearsay.node.persistence.KeyThrottle;
 import hearsay.node.persistence.LoadProgress;
+import hearsay.node.port.DeclaredData;
 import hearsay.node.port.Log;
 import hearsay.node.server.Conditions;
 import hearsay.node.server.Conditions.Condition;
@@ -43,6 +45,7 @@ final class IncomingSnapshot {
     private SnapshotFiles.@Nullable IncomingFile file;
     private @Nullable DisklessLoader loader;
     private KeyThrottle throttle = new KeyThrottle(0);
+    private BytePace pace = new BytePace(DeclaredData.UNLIMITED, 0);
     private long bytesWritten;
     private long startMillis;
     private boolean isLoading;
@@ -117,7 +120,14 @@ final class IncomingSnapshot {
     boolean acceptsInput() {
         if (conditions.isSet(Condition.BUSY)) return false;
         if (isInstallingFile || isLoading && loader == null) return false;
-        return loader == null || throttle.canProceed(keyLoadDelay(), clock.nowMillis());
+        return loader == null
+                || (pace.hasReached(loader.declaredBytes(), clock.nowMillis())
+                        && throttle.canProceed(keyLoadDelay(), clock.nowMillis()));
+    }
+
+    /// Returns whether the snapshot has arrived completely, and declared data is loading from it.
+    boolean isLoadingDeclaredFile() {
+        return isLoading && loader == null && replacement.declaredData().bytes() > 0;
     }
 
     private ReplicationSettings settings() {
@@ -176,6 +186,7 @@ final class IncomingSnapshot {
     private void flushOldData() {
         conditions.set(Condition.LOADING, true);
         log.notice("MASTER <-> REPLICA sync: Flushing old data");
+        if (!settings.getBoolean("replica-lazy-flush")) replacement.declaredData().free();
         replacement.flushOldData();
     }
 
@@ -239,9 +250,12 @@ final class IncomingSnapshot {
         var target = loader == null ? beginDisklessLoad() : loader;
         int delay = keyLoadDelay();
         long keysBefore = target.keyCount();
+        boolean isThrottled = delay != 0 || replacement.declaredData() != DeclaredData.NONE;
         int consumed =
                 target.feed(
-                        bytes, from, delay == 0 ? length : Math.min(length, THROTTLED_CHUNK_BYTES));
+                        bytes,
+                        from,
+                        isThrottled ? Math.min(length, THROTTLED_CHUNK_BYTES) : length);
         throttle.recordKeys(target.keyCount() - keysBefore, delay);
         if (target.isComplete()) {
             endLoading();
@@ -263,6 +277,8 @@ final class IncomingSnapshot {
         conditions.set(Condition.REPLACING_DATA, isAsyncLoading);
         log.notice("MASTER <-> REPLICA sync: Loading DB in memory");
         throttle = new KeyThrottle(startMillis);
+        long loadRate = replacement.declaredData().bytesPerSecond(DeclaredData.Work.LOAD);
+        pace = new BytePace(loadRate, startMillis);
         var newLoader = replacement.newDisklessLoader(preamble, settings.values());
         loader = newLoader;
         return newLoader;

@@ -53,6 +53,10 @@ final class MasterConnection implements LinkListener {
 
     private State state = new State.Connecting();
     private long lastIoMillis;
+
+    /// Whether the link has closed while a snapshot loads. Redis notices only when it has finished.
+    private boolean isClosePending;
+
     private byte[] readBuffer = new byte[4096];
 
     MasterConnection(
@@ -127,6 +131,9 @@ final class MasterConnection implements LinkListener {
     public void closed(Link link) {
         if (!(state instanceof State.Open open)) return;
         server.now();
+        var snapshot = open.protocol().snapshot();
+        isClosePending = snapshot != null && snapshot.isLoadingDeclaredFile();
+        if (isClosePending) return;
         var session = open.protocol().session();
         if (session != null) {
             // Closing the session notifies all components, including this one.
@@ -193,6 +200,7 @@ final class MasterConnection implements LinkListener {
     // ---- Timers. ----
 
     void everyTick() {
+        if (isClosePending && state instanceof State.Open lost) closed(lost.link());
         if (pendingInput.size() == 0 || !(state instanceof State.Open open)) return;
         lastIoMillis = server.nowMillis();
         resume(open);

@@ -85,6 +85,11 @@ public final class MasterLink {
         return connection == null ? lastIoMillis : connection.lastIoMillis();
     }
 
+    /// Returns whether a full sync is in progress: the snapshot is awaited, arriving or loading.
+    public boolean isSyncing() {
+        return snapshot() != null;
+    }
+
     /// Returns whether the master's data is being loaded.
     boolean isLoading() {
         var snapshot = snapshot();

@@ -81,7 +81,10 @@ public final class PsyncHandler {
             return false;
         }
         var backlog = stream.backlog();
-        if (backlog != null && backlog.contains(requestedOffset)) return true;
+        long declaredBytes = replicas.declaredWrites().bytesAfter(requestedOffset - 1);
+        if (backlog != null
+                && backlog.contains(requestedOffset)
+                && declaredBytes <= server.settings().replication().backlogSize()) return true;
         server.log()
                 .notice(
                         "Unable to partial resync with replica %s for lack of backlog (Replica request was: %s)."

@@ -83,6 +83,10 @@ final class Replica {
     /// The offset of the next byte of the stream to be sent.
     long next;
 
+    /// The offset up to which the replica is known to have the stream, or to be getting it in a
+    /// snapshot.
+    long knownOffset;
+
     long previousUnsentBytes;
     long lastProgressMillis;
 
@@ -96,6 +100,7 @@ final class Replica {
     void beginFullResync(String streamId, long offset, long nowMillis) {
         lastProgressMillis = nowMillis;
         next = offset + 1;
+        knownOffset = offset;
         if (usesLegacySync) return;
         var reply = ("+FULLRESYNC " + streamId + " " + offset + "\r\n").getBytes(US_ASCII);
         sink.write(reply, 0, reply.length);

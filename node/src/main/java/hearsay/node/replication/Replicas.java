@@ -52,6 +52,7 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
     private final Map<Long, Replica> handshaking = new LinkedHashMap<>();
     private final List<Replica> attached = new ArrayList<>();
     private final FullSyncScheduler syncs;
+    private final DeclaredWrites declaredWrites;
     private int goodCount;
 
     /// Whether the most recently attached replica supports [SetSlotReplication].
@@ -83,6 +84,7 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
             Listener listener) {
         this.server = server;
         this.listener = listener;
+        declaredWrites = new DeclaredWrites(server.environment().machine().declaredData());
         stream = new ReplicationStream(server.environment().random(), server.settings(), this);
         syncs =
                 new FullSyncScheduler(
@@ -97,6 +99,10 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
     /// Returns the stream that is sent to the replicas.
     ReplicationStream stream() {
         return stream;
+    }
+
+    DeclaredWrites declaredWrites() {
+        return declaredWrites;
     }
 
     /// Returns the number of replicas in any state.
@@ -210,6 +216,7 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
     public void acknowledged(Session session, long offset, long aofOffset) {
         var replica = of(session);
         replica.acknowledgedOffset = Math.max(replica.acknowledgedOffset, offset);
+        replica.knownOffset = Math.max(replica.knownOffset, offset);
         replica.acknowledgedAofOffset = Math.max(replica.acknowledgedAofOffset, aofOffset);
         replica.acknowledgedMillis = server.nowMillis();
         if (replica.state() instanceof State.Loading(FullSync sync))
@@ -263,6 +270,7 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
         replica.transitionTo(new State.Streaming());
         replica.acknowledgedMillis = server.nowMillis();
         replica.next = offset;
+        replica.knownOffset = offset - 1;
         hasUnsentData = true;
         updateGoodCount();
         listener.onReplicaJoined();
@@ -333,7 +341,14 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
     /// Returns the number of stream bytes not yet sent to the replica.
     private long backlogBytes(Replica replica) {
         if (replica.state() instanceof State.Waiting) return 0;
-        return stream.offset() + 1 - replica.next + unsentBytes(replica);
+        return stream.offset() + 1 - replica.next + unsentBytes(replica) + declaredBytes(replica);
+    }
+
+    /// Returns the declared writes that wait for the replica. A streaming replica acknowledges once
+    /// a second, so it is assumed to have the last second's.
+    private long declaredBytes(Replica replica) {
+        long bytes = declaredWrites.bytesAfter(replica.knownOffset);
+        return replica.isStreaming() ? Math.max(0, bytes - declaredWrites.bytesPerSecond()) : bytes;
     }
 
     void endTurn() {
@@ -440,6 +455,7 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
 
     /// Returns whether all replicas are online and have no unsent data.
     boolean isIdle() {
+        if (declaredWrites.bytesPerSecond() > 0) return false;
         for (int i = 0; i < attached.size(); i++) {
             var replica = attached.get(i);
             if (!replica.isOnline() || replica.session.link().unsent() > 0) return false;
@@ -461,6 +477,16 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
                 server.close(replica.session, true);
             }
         }
+    }
+
+    /// Accounts for one tick of declared writes.
+    ///
+    /// @param canWrite true if this node is a master that accepts writes
+    void recordDeclaredWrites(boolean canWrite) {
+        var backlog = stream.backlog();
+        if (backlog == null) return;
+        if (canWrite) stream.append(PING);
+        declaredWrites.record(backlog, server.nowMillis());
     }
 
     /// @param canPing true if a PING may be appended to the stream

@@ -79,6 +79,7 @@ public final class Replication implements TurnComponent.Sending {
                         server.clock(),
                         functions,
                         replicas,
+                        server.environment().machine().declaredData(),
                         this::files);
         role =
                 new NodeRole(
@@ -273,6 +274,8 @@ public final class Replication implements TurnComponent.Sending {
     @Override
     public void tick(long nowMillis) {
         replicas.everyTick();
+        if (replicas.declaredWrites().bytesPerSecond() > 0)
+            replicas.recordDeclaredWrites(isMaster() && !server.pause().isActive());
         var link = master();
         if (link != null) link.everyTick();
         if (nowMillis - lastCronMillis < 1000) return;

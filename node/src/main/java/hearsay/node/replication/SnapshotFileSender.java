@@ -1,10 +1,14 @@
 package hearsay.node.replication;
 
 import hearsay.node.disk.ReadableFile;
+import hearsay.node.persistence.BytePace;
+import hearsay.node.port.DeclaredData;
+import hearsay.node.server.TurnClock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
-/// Sends a saved snapshot file to one replica, preceded by its length.
+/// Sends a saved snapshot file to one replica, preceded by its length. With declared data, the
+/// file's bytes are spread over the time that the transfer takes.
 final class SnapshotFileSender {
 
     /// Reading pauses while the link has more than this many unsent bytes.
@@ -13,17 +17,36 @@ final class SnapshotFileSender {
     private final Replica replica;
     private final ReadableFile file;
     private final byte[] chunk = new byte[64 * 1024];
+    private final TurnClock clock;
+    private final long declaredBytes;
+    private final BytePace pace;
+    private final long size;
+    private long sentBytes;
     private boolean isSent;
 
-    SnapshotFileSender(Replica replica, ReadableFile file) throws IOException {
+    SnapshotFileSender(Replica replica, ReadableFile file, DeclaredData declared, TurnClock clock)
+            throws IOException {
+        this.clock = clock;
+        declaredBytes = declared.bytes();
+        pace = new BytePace(declared.bytesPerSecond(DeclaredData.Work.TRANSFER), clock.nowMillis());
+        size = file.size();
         this.replica = replica;
         this.file = file;
-        var length = ("$" + file.size() + "\r\n").getBytes(StandardCharsets.US_ASCII);
+        var length = ("$" + size + "\r\n").getBytes(StandardCharsets.US_ASCII);
         replica.sink.write(length, 0, length.length);
     }
 
     boolean isWritable() {
-        return replica.session.link().unsent() <= MAX_UNSENT_BYTES;
+        long unsent = replica.session.link().unsent();
+        if (declaredBytes == 0 || sentBytes == size) return unsent <= MAX_UNSENT_BYTES;
+        return (unsent == 0 || sentBytes == 0) && dueBytes() > 0;
+    }
+
+    /// Returns how many bytes may be sent now.
+    private int dueBytes() {
+        if (declaredBytes == 0 || sentBytes == size) return chunk.length;
+        double share = Math.min(1, (double) pace.advance(clock.nowMillis()) / declaredBytes);
+        return Math.clamp((long) (share * size) - sentBytes, 0, chunk.length);
     }
 
     boolean isSent() {
@@ -32,8 +55,13 @@ final class SnapshotFileSender {
 
     /// Sends the next chunk.
     void sendNextChunk() throws IOException {
-        int length = file.read(chunk);
-        if (length > 0) replica.sink.write(chunk, 0, length);
+        int dueBytes = dueBytes();
+        var buffer = dueBytes == chunk.length ? chunk : new byte[dueBytes];
+        int length = file.read(buffer);
+        if (length > 0) {
+            replica.sink.write(buffer, 0, length);
+            sentBytes += length;
+        }
         isSent = length < 0;
         replica.session.link().flush();
     }

@@ -42,6 +42,7 @@ final class BackgroundSnapshotWriter {
         isRenaming = false;
         try {
             file = factory.begin(path, isAofBase);
+            file.fork();
         } catch (IOException error) {
             failure = error;
         }
@@ -84,7 +85,7 @@ final class BackgroundSnapshotWriter {
     boolean hasWork() {
         var currentFile = file;
         if (failure != null) return true;
-        return currentFile != null && !isRenaming && !currentFile.isThrottled();
+        return currentFile != null && !isRenaming && !currentFile.mustWait();
     }
 
     /// Writes a slice.

@@ -3,11 +3,13 @@ package hearsay.node.storage;
 import hearsay.node.disk.Disk;
 import hearsay.node.disk.ReadableFile;
 import hearsay.node.link.SilentLink;
+import hearsay.node.persistence.BytePace;
 import hearsay.node.persistence.KeyThrottle;
 import hearsay.node.persistence.LoadException;
 import hearsay.node.persistence.LoadProgress;
 import hearsay.node.persistence.LoadedData;
 import hearsay.node.persistence.RdbException;
+import hearsay.node.port.DeclaredData;
 import hearsay.node.resp.ProtocolException;
 import hearsay.node.script.Functions;
 import hearsay.node.script.ScriptException;
@@ -66,6 +68,8 @@ final class IncrementalLoad {
     private final ArrayDeque<Source> sources;
     private final CommandReplay commands;
     private final KeyThrottle throttle;
+    private final DeclaredData declared;
+    private final BytePace pace;
     private final long startMillis;
     private @Nullable Source source;
     private @Nullable ReadableFile file;
@@ -103,6 +107,8 @@ final class IncrementalLoad {
         var session = server.sessions().createInternal(new SilentLink("file"), startMillis);
         commands = new CommandReplay(server.runner(), session, server::clearTransaction);
         throttle = new KeyThrottle(startMillis);
+        declared = server.environment().machine().declaredData();
+        pace = new BytePace(declared.bytesPerSecond(DeclaredData.Work.LOAD), startMillis);
         for (var dataFile : sources) {
             long startNanos = server.observer().startTimer();
             try (var inputFile = disk.open(dataFile.path())) {
@@ -122,7 +128,11 @@ final class IncrementalLoad {
     /// Returns whether the caller should load synchronously, calling [#loadNextChunk] until it
     /// returns false.
     boolean isSynchronous() {
-        return isSynchronous;
+        return isSynchronous && !isLoadingDeclaredData();
+    }
+
+    private boolean isLoadingDeclaredData() {
+        return data != null && !pace.hasReached(data.declaredBytes(), server.nowMillis());
     }
 
     long startMillis() {
@@ -139,9 +149,12 @@ final class IncrementalLoad {
         return data;
     }
 
-    /// Returns whether loading must wait, for the disk or because of `key-load-delay`.
+    /// Returns whether loading must wait, for the disk, for declared data, or because of
+    /// `key-load-delay`.
     boolean mustWait() {
-        return isReading || !throttle.canProceed(keyLoadDelay(), server.nowMillis());
+        return isLoadingDeclaredData()
+                || isReading
+                || !throttle.canProceed(keyLoadDelay(), server.nowMillis());
     }
 
     private int keyLoadDelay() {
@@ -288,6 +301,7 @@ final class IncrementalLoad {
 
     private void install(LoadedData loadedData) {
         server.keyspaces().adopt(loadedData.keyspaces());
+        declared.setBytes(loadedData.declaredBytes());
         functions.replaceAll(functions.compile(loadedData.libraries()));
         server.log().notice(loadedData.summary());
     }

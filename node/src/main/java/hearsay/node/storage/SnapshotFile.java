@@ -7,11 +7,13 @@ import hearsay.node.disk.Disk;
 import hearsay.node.disk.FailStopFile;
 import hearsay.node.disk.OpenFile;
 import hearsay.node.keyspace.Snapshot;
+import hearsay.node.persistence.BytePace;
 import hearsay.node.persistence.CommandWriter;
 import hearsay.node.persistence.KeyThrottle;
 import hearsay.node.persistence.RdbWriter;
 import hearsay.node.persistence.SnapshotHeader;
 import hearsay.node.persistence.SnapshotWriter;
+import hearsay.node.port.DeclaredData;
 import hearsay.node.server.Server;
 import java.io.IOException;
 import java.util.List;
@@ -66,6 +68,8 @@ final class SnapshotFile {
     private final FileSink sink;
     private final KeyThrottle throttle;
     private final ContentWriter contentWriter;
+    private final long declaredBytes;
+    private final BytePace pace;
     private final boolean isAofBase;
     private final long totalKeyCount;
     private boolean isAborted;
@@ -97,6 +101,11 @@ final class SnapshotFile {
         file = new FailStopFile(disk.create(tempPath));
         sink = new FileSink(file);
         throttle = new KeyThrottle(server.nowMillis());
+        var declared = server.environment().machine().declaredData();
+        declaredBytes = declared.bytes();
+        pace =
+                new BytePace(
+                        declared.bytesPerSecond(DeclaredData.Work.SNAPSHOT), server.nowMillis());
         totalKeyCount = server.keyspaces().all().stream().mapToLong(db -> db.size()).sum();
         contentWriter = header == null ? commands(libraries) : newRdbWriter(header, libraries);
     }
@@ -111,6 +120,7 @@ final class SnapshotFile {
         var writer = new RdbWriter(sink, options);
         var entries = new SnapshotWriter(writer, options);
         header.write(writer);
+        if (declaredBytes > 0) writer.writeAux(DeclaredData.AUX_FIELD, declaredBytes);
         for (var code : libraries) writer.writeFunction(code);
         entries.begin(server.keyspaces(), settings.memory().policy());
         return new ContentWriter() {
@@ -175,6 +185,11 @@ final class SnapshotFile {
         };
     }
 
+    /// Accounts for the fork with which Redis starts writing in the background.
+    void fork() {
+        server.environment().machine().declaredData().fork();
+    }
+
     /// Writes a slice.
     ///
     /// @return true if there is more to write
@@ -200,14 +215,19 @@ final class SnapshotFile {
         lastSync = disk.background().submit(List.of(file::sync)).toCompletableFuture();
     }
 
-    /// Returns whether writing is throttled and must wait.
-    boolean isThrottled() {
+    /// Returns whether writing in the background must wait. Declared data is written first.
+    boolean mustWait() {
+        return !pace.hasReached(declaredBytes, server.nowMillis()) || isThrottled();
+    }
+
+    private boolean isThrottled() {
         int delay = server.settings().replication().keySaveDelay();
         return !throttle.canProceed(delay, server.nowMillis());
     }
 
     /// Writes the whole file and renames it into place, blocking the node.
     void writeSynchronously() throws IOException {
+        if (!isAofBase) server.environment().machine().declaredData().save(path);
         while (writeSlice()) {
             if (isThrottled()) server.environment().machine().stall(1_000);
             server.now();

@@ -383,6 +383,69 @@ public sealed interface Fault {
         }
     }
 
+    /// The process runs one long command or script. Reverted by letting it finish.
+    record Busy(Kind kind) implements Fault {
+
+        public enum Kind {
+            /// The process answers nothing, not even on the cluster bus.
+            COMMAND,
+            /// As `COMMAND` until `busy-reply-threshold`. Then the process answers clients with
+            /// `-BUSY`, and the cluster bus as usual. The script cannot be killed.
+            SCRIPT
+        }
+    }
+
+    // --- Kubernetes
+
+    /// A request to the Kubernetes of a simulated world. Not reverted.
+    sealed interface OnPods extends Fault {}
+
+    /// `kubectl delete pod`. Whatever is empty is as the world configures it.
+    ///
+    /// @param gracePeriod zero kills the container at once
+    /// @param keepsVolume whether the pod that replaces it has the same volume
+    /// @param address [#NEW], [#KEPT], or `of 7004` for the address that this node has given up
+    record DeletePod(
+            Optional<Duration> gracePeriod, Optional<Boolean> keepsVolume, Optional<String> address)
+            implements OnPods {
+
+        public static final String NEW = "new";
+        public static final String KEPT = "kept";
+        public static final DeletePod DEFAULT =
+                new DeletePod(Optional.empty(), Optional.empty(), Optional.empty());
+
+        public DeletePod {
+            gracePeriod.ifPresent(time -> ArgumentChecks.requireNonNegative("grace-period", time));
+            if (!address.orElse(NEW).matches("new|kept|of [0-9]{1,5}"))
+                throw new IllegalArgumentException(
+                        "address must be new, kept or 'of' and a node, as in 'of 7004', but was '%s'"
+                                .formatted(address.orElseThrow()));
+        }
+
+        /// Returns the port of the node whose former address the new pod gets.
+        public Optional<Integer> formerOwner() {
+            return address.filter(text -> text.startsWith("of "))
+                    .map(text -> Integer.valueOf(text.substring("of ".length())));
+        }
+    }
+
+    /// The rolling update of a StatefulSet: replaces the targets from the highest ordinal down,
+    /// each when the previous one is ready.
+    record RollingUpdate() implements OnPods {}
+
+    /// `kubectl drain`: evicts the targets machine by machine, as far as the disruption budget
+    /// allows.
+    ///
+    /// @param parallel the number of machines that are drained at once
+    record Drain(int parallel) implements OnPods {
+
+        public Drain {
+            if (parallel < 1)
+                throw new IllegalArgumentException(
+                        "parallel must be at least 1, but was " + parallel);
+        }
+    }
+
     /// A random choice among several faults. The target and duration of the [ScheduledFault] are
     /// ignored, because each choice has its own.
     record Random(List<Choice> choices) implements Fault {

@@ -36,6 +36,7 @@ public record ScheduledFault(
             case Fault.PowerCut f -> Optional.of(What.PROCESSES);
             case Fault.Pause f -> Optional.of(What.PROCESSES);
             case Fault.PauseWorker f -> Optional.of(What.PROCESSES);
+            case Fault.Busy f -> Optional.of(What.PROCESSES);
             case Fault.ClockJump f -> Optional.of(What.CLOCKS);
             case Fault.ClockDrift f -> Optional.of(What.CLOCKS);
             case Fault.SlowDisk f -> Optional.of(What.DISKS);
@@ -61,6 +62,7 @@ public record ScheduledFault(
             case Fault.ManagedFailover f -> Optional.empty();
             case Fault.Reshard f -> Optional.empty();
             case Fault.Order f -> Optional.empty();
+            case Fault.OnPods f -> Optional.empty();
             case Fault.Random f -> Optional.empty();
         };
     }

@@ -55,6 +55,9 @@ public final class RealProcessSupport {
                 });
         if (!world.found().isEmpty()) unsupported.add("nodes with individual settings");
         if (world.managed().isPresent()) unsupported.add("a managed primary");
+        if (world.platform().data().isPresent()) unsupported.add("a declared data size");
+        if (world.platform().kubernetes().isPresent() && !unsupported.contains("Kubernetes"))
+            unsupported.add("Kubernetes");
         if (scenario.commandLog().isOn()) unsupported.add("the command log");
         if (world.nat()) unsupported.add("address translation");
         if (world.layout().betweenZones().isPresent())
@@ -84,6 +87,8 @@ public final class RealProcessSupport {
                             ? "commands with node IDs, IP addresses or quotes"
                             : "";
             case Fault.PowerCut ignored -> "power cuts";
+            case Fault.Busy ignored -> "the fault busy";
+            case Fault.OnPods ignored -> "Kubernetes";
             case Fault.ClockJump ignored -> "clock jumps";
             case Fault.ClockDrift ignored -> "clock drift";
             case Fault.Partition(var shape, var clients) ->

@@ -46,6 +46,20 @@ public record MetricId(String name, String unit) {
     public static final MetricId CONFIRMED_WRITES      = register(count("writes confirmed by WAIT"));
     public static final MetricId UNREADABLE_KEYS       = register(count("keys that could not be read back"));
 
+    // Declared data and Kubernetes.
+    public static final MetricId FULL_SYNCS            = register(count("full syncs"));
+    public static final MetricId LONGEST_FULL_SYNC     = register(millis("longest full sync"));
+    public static final MetricId LONGEST_LOAD          = register(millis("longest load"));
+    public static final MetricId LONGEST_FORK          = register(millis("longest fork"));
+    public static final MetricId EMPTIED_SHARDS        = register(count("shards that lost their declared data"));
+    public static final MetricId PROBE_KILLS           = register(count("kills by probes"));
+    public static final MetricId GRACE_PERIOD_KILLS    = register(count("kills after the grace period"));
+    public static final MetricId CONTAINER_RESTARTS    = register(count("container restarts"));
+    public static final MetricId REFUSED_EVICTIONS     = register(count("refused evictions"));
+    public static final MetricId MOST_PODS_UNAVAILABLE = register(count("most pods unavailable at once"));
+    public static final MetricId ROLLING_UPDATE        = register(millis("rolling update"));
+    public static final MetricId DRAIN                 = register(millis("drain"));
+
     // Other invariants.
     public static final MetricId LOST_ACCOUNT_SETS     = register(count("counts of accounts that were lost altogether"));
     public static final MetricId VIEW_CONVERGENCE      = register(millis("views agree after the last fault healed"));

@@ -108,6 +108,7 @@ public final class EventNames {
     public static List<String> triggers() {
         return Stream.of(
                         WorldEvent.TRIGGERS,
+                        PlatformEvents.TRIGGERS,
                         SentinelMilestoneEvent.TYPES,
                         NAMES.values(),
                         List.of(STATE_OK, STATE_FAIL))

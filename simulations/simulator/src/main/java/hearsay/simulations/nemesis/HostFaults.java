@@ -1,5 +1,7 @@
 package hearsay.simulations.nemesis;
 
+import hearsay.simulations.eventlog.PlatformEvents;
+import hearsay.simulations.eventlog.PlatformEvents.Cause;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.Quantities;
@@ -16,6 +18,8 @@ import java.util.Map;
 final class HostFaults {
 
     private static final double MILLION = 1e6;
+    private static final long NANOS_PER_MILLI = 1_000_000;
+    private static final String ANSWERS_BUSY = "answers BUSY";
     private static final long POLL_NANOS = 10_000_000;
     private static final Runnable NO_OP = () -> {};
 
@@ -75,19 +79,64 @@ final class HostFaults {
 
     void start(Host host) {
         if (host.isUp()) return;
+        var supervisor = host.supervisor();
+        if (supervisor != null) {
+            supervisor.onPowerRestored();
+            return;
+        }
         log(host, WorldEvent.START, "started");
         host.start();
     }
 
+    /// See [Fault.Busy].
+    Runnable busy(Host host, Fault.Busy.Kind kind) {
+        var components = host.components();
+        if (components == null) return NO_OP;
+        boolean isScript = kind == Fault.Busy.Kind.SCRIPT && !components.isSentinel();
+        var cause = isScript ? Cause.SCRIPT : Cause.COMMAND;
+        var event = WorldEvent.of(WorldEvent.PAUSE, "runs a long " + cause);
+        var resume = pause(host, event.withDetail(PlatformEvents.CAUSE, cause));
+        long thresholdMillis = components.server().settings().server().busyReplyThresholdMillis();
+        if (!isScript || thresholdMillis <= 0) return resume;
+
+        int incarnation = host.startCount();
+        var threshold =
+                world.eventQueue()
+                        .after(
+                                Math.min(thresholdMillis, Integer.MAX_VALUE) * NANOS_PER_MILLI,
+                                () -> {
+                                    if (!isRunning(host, incarnation)) return;
+                                    host.setBusy(true);
+                                    resume.run();
+                                    log(host, WorldEvent.FAULT, ANSWERS_BUSY);
+                                });
+        return () -> {
+            if (threshold.cancel()) {
+                resume.run();
+            } else if (isRunning(host, incarnation)) {
+                log(host, WorldEvent.FAULT, "over: " + ANSWERS_BUSY);
+                host.setBusy(false);
+            }
+        };
+    }
+
+    private static boolean isRunning(Host host, int incarnation) {
+        return host.isUp() && host.startCount() == incarnation;
+    }
+
     Runnable pause(Host host) {
+        return pause(host, WorldEvent.of(WorldEvent.PAUSE, "is paused"));
+    }
+
+    private Runnable pause(Host host, WorldEvent event) {
         if (!host.isUp()) return NO_OP;
         var pauseCounter = pauses.get(host);
         if (pauseCounter == null || pauseCounter.incarnation != host.startCount())
             pauseCounter = new PauseCounter(host.startCount());
         pauses.put(host, pauseCounter);
         pauseCounter.count++;
-        if (!host.isPaused()) {
-            log(host, WorldEvent.PAUSE, "is paused");
+        if (!host.isSuspended()) {
+            world.eventLog().note(host.name(), event);
             host.pause();
         }
         var counter = pauseCounter;
@@ -97,7 +146,7 @@ final class HostFaults {
     }
 
     void resume(Host host) {
-        if (!host.isPaused()) return;
+        if (!host.isSuspended()) return;
         log(host, WorldEvent.RESUME, "is resumed");
         host.resume();
     }

@@ -284,6 +284,12 @@ public final class Nemesis {
             case Fault.Restart restart -> applyToEach(targets, host -> restart(host, restart));
             case Fault.RollingRestart rolling -> runOnce(() -> rollingRestart(rolling, targets));
             case Fault.Pause f -> applyToEach(targets, hostFaults::pause);
+            case Fault.Busy(var kind) -> applyToEach(targets, host -> hostFaults.busy(host, kind));
+            case Fault.OnPods request ->
+                    runOnce(
+                            () ->
+                                    Objects.requireNonNull(world.controlPlane())
+                                            .apply(request, targets));
             case Fault.PauseWorker f -> throw new IllegalStateException("a worker is not a node");
             case Fault.ClockJump jump ->
                     applyToEach(targets, host -> hostFaults.jumpClock(host, jump));
@@ -400,7 +406,7 @@ public final class Nemesis {
     }
 
     private void ensureRunning(Host host) {
-        if (host.isUp() && !host.isPaused()) return;
+        if (host.isUp() && !host.isSuspended()) return;
         lastChangeNanos = world.nanos();
         hostFaults.resume(host);
         hostFaults.start(host);

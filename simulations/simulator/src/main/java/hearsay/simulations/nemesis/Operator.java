@@ -61,7 +61,11 @@ final class Operator {
     void send(Host host, String command) {
         endpoint()
                 .links()
-                .open(host.ip(), host.port(), TIMEOUT_MILLIS, new CommandExchange(host, command));
+                .open(
+                        host.address().ip(),
+                        host.port(),
+                        TIMEOUT_MILLIS,
+                        new CommandExchange(host, command));
     }
 
     private final class CommandExchange implements LinkListener {

@@ -104,7 +104,7 @@ final class Resharding {
 
     private static String[] migrateCommand(Host to, List<String> keys) {
         var args = new ArrayList<String>();
-        args.addAll(List.of("MIGRATE", to.ip(), Integer.toString(to.port()), "", "0"));
+        args.addAll(List.of("MIGRATE", to.address().ip(), Integer.toString(to.port()), "", "0"));
         args.addAll(List.of(Integer.toString(TIMEOUT_MILLIS / 2), "REPLACE", "KEYS"));
         args.addAll(keys);
         return args.toArray(String[]::new);

@@ -2,6 +2,7 @@ package hearsay.simulations.network;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.IntFunction;
 
 /// Network address translation: the external addresses under which a machine is reached and seen,
 /// while it knows itself by an internal one, such as a container behind its host.
@@ -12,6 +13,9 @@ public final class Nat {
 
     private final Map<Target, Target> forwards = new LinkedHashMap<>();
     private final Map<String, String> externalIps = new LinkedHashMap<>();
+
+    /// The addresses that have changed hands, and where each of their ports leads now.
+    private final Map<String, IntFunction<Target>> reassigned = new LinkedHashMap<>();
 
     Nat() {}
 
@@ -26,7 +30,13 @@ public final class Nat {
         externalIps.put(internalIp, externalIp);
     }
 
+    void reassign(String ip, IntFunction<Target> targets) {
+        reassigned.put(ip, targets);
+    }
+
     Target target(String ip, int port) {
+        var targets = reassigned.isEmpty() ? null : reassigned.get(ip);
+        if (targets != null) return targets.apply(port);
         var requested = new Target(ip, port);
         return forwards.isEmpty() ? requested : forwards.getOrDefault(requested, requested);
     }

@@ -10,6 +10,7 @@ import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,9 @@ public final class Network {
 
     private static final PathConditions LOOPBACK =
             PathConditions.of(Latency.fixed(Duration.ofNanos(10_000)));
+
+    /// A machine that never runs, so that connections to it time out.
+    private static final String NOBODY = "unassigned";
 
     private final EventQueue eventQueue;
     private final RandomGenerator rng;
@@ -66,6 +70,30 @@ public final class Network {
         kernels.set(machine.number(), kernel);
         machine.onAttached();
         return new NetworkEndpoint(kernel, nat, new PathsFromMachine(machine), fastPeers);
+    }
+
+    /// Attaches an agent that runs on every machine, such as the kubelet. No fault affects it.
+    public NetworkEndpoint attachEverywhere(String ip) {
+        machine(ip).setEverywhere();
+        return attach(ip);
+    }
+
+    /// Gives a machine another address. Routes and taps keep identifying it by its first one.
+    ///
+    /// @param ports maps the port that a peer connects to onto the one that is listened on
+    public void assignAddress(String machineIp, String address, IntUnaryOperator ports) {
+        machine(machineIp).setAddress(address);
+        nat.masquerade(machineIp, address);
+        nat.reassign(address, port -> new Nat.Target(machineIp, ports.applyAsInt(port)));
+    }
+
+    /// Takes an address from its machine. Connections to it time out until it is assigned again.
+    public void releaseAddress(String address) {
+        nat.reassign(address, port -> new Nat.Target(NOBODY, port));
+    }
+
+    private static boolean isLoopback(NetworkMachine from, NetworkMachine to) {
+        return from == to || from.isEverywhere() || to.isEverywhere();
     }
 
     /// Returns the kernel of the process running on a machine, or null if there is none.
@@ -247,7 +275,7 @@ public final class Network {
     }
 
     private void recomputePaths(Path path) {
-        if (path.from() == path.to()) return;
+        if (isLoopback(path.from(), path.to())) return;
         path.reset(conditions);
         for (var rule : permanentRules) rule.applyIfMatches(path);
         for (var rule : rules) rule.applyIfMatches(path);
@@ -261,6 +289,7 @@ public final class Network {
             var kernel = kernel(machine);
             if (kernel == null) continue;
             for (var socket : kernel.sockets()) {
+                if (machine.isEverywhere() || socket.out.to().isEverywhere()) continue;
                 String remote = socket.out.to().ip();
                 if (route.matches(machine.ip(), remote) || route.matches(remote, machine.ip()))
                     matches.add(socket);
@@ -323,7 +352,7 @@ public final class Network {
     }
 
     private Path createPath(NetworkMachine from, NetworkMachine to) {
-        var defaults = from == to ? LOOPBACK : conditions;
+        var defaults = isLoopback(from, to) ? LOOPBACK : conditions;
         var created = new Path(from, to, eventQueue, rng, defaults, sampler(defaults.latency()));
         from.add(created);
         recomputePaths(created);

@@ -27,10 +27,25 @@ public final class NetworkEndpoint {
         this.fastPeers = fastPeers;
     }
 
+    /// Returns links that also accept names. A lookup may outlast the process, which then connects
+    /// nowhere.
+    public Links links(@Nullable Dns dns) {
+        Links links = links();
+        if (dns == null) return links;
+        return dns.forServer(
+                (host, port, timeoutMillis, listener) -> {
+                    if (kernel.isAttached()) links.open(host, port, timeoutMillis, listener);
+                });
+    }
+
     /// Returns the connector for outgoing streams. Hosts are numeric IPs; `localhost` and
     /// `127.0.0.1` denote this machine.
     public Links links() {
         return (host, port, timeoutMillis, listener) -> {
+            if (host.equals(Dns.UNRESOLVED)) {
+                kernel.dispatchLater(() -> listener.refused("Name or service not known"));
+                return;
+            }
             var target = nat.target(host, port);
             var destination = new Stream.Destination(host + ":" + port, target.port());
             int localPort = kernel.machine().nextPort();

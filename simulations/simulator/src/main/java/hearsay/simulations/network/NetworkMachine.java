@@ -13,6 +13,8 @@ final class NetworkMachine {
 
     private final String ip;
     private final int number;
+    private String address;
+    private boolean isEverywhere;
     private @Nullable Path[] paths = new Path[8];
     private boolean poweredOff = true;
     private long bandwidth;
@@ -21,11 +23,30 @@ final class NetworkMachine {
 
     NetworkMachine(String ip, int number) {
         this.ip = ip;
+        address = ip;
         this.number = number;
     }
 
     String ip() {
         return ip;
+    }
+
+    /// Returns the address that the machine has now. Its first one, [#ip], keeps identifying it.
+    String address() {
+        return address;
+    }
+
+    void setAddress(String newAddress) {
+        address = newAddress;
+    }
+
+    /// Returns whether this stands for an agent on every machine, whose traffic never leaves one.
+    boolean isEverywhere() {
+        return isEverywhere;
+    }
+
+    void setEverywhere() {
+        isEverywhere = true;
     }
 
     int number() {

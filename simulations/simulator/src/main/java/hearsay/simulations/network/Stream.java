@@ -158,7 +158,7 @@ final class Stream extends Socket implements Link {
 
     @Override
     public String localAddress() {
-        return out.from() + ":" + localPort;
+        return out.from().address() + ":" + localPort;
     }
 
     /// The data of one stream flush. Owns its array.

@@ -3,6 +3,7 @@ package hearsay.simulations.scenario;
 import hearsay.client.connection.ConnectionSettings;
 import hearsay.client.connection.Endpoint;
 import hearsay.client.connection.Ports;
+import hearsay.node.link.Links;
 import hearsay.simulations.check.Operation;
 import hearsay.simulations.workload.ClientEnvironment;
 import hearsay.simulations.workload.ConnectionOptions;
@@ -40,12 +41,12 @@ final class ClientHosts {
         var service = world.managedService();
         if (service != null) return clientHosts.behind(service);
         return new ClientEnvironment(
-                endpoints(world.hosts()),
+                clientHosts.endpoints(world.hosts()),
                 world.sentinels().isEmpty()
                         ? null
                         : new ClientEnvironment.Sentinels(
                                 SentinelPlan.MASTER_NAME,
-                                endpoints(world.sentinels()),
+                                clientHosts.endpoints(world.sentinels()),
                                 world.plan().watch().sentinelsPerClient()),
                 clientHosts::ports,
                 clientHosts::nodeName,
@@ -55,7 +56,7 @@ final class ClientHosts {
     private ClientEnvironment behind(ManagedService service) {
         var links = new ManagedClientLinks(service);
         return new ClientEnvironment(
-                List.of(new Endpoint(ManagedService.RELAY_IP, ManagedService.PRIMARY_PORT)),
+                List.of(new Endpoint(service.primaryHost(), ManagedService.PRIMARY_PORT)),
                 null,
                 client -> new Ports(links.track(ports(client).links()), loop),
                 address -> links.replyingNode(),
@@ -65,13 +66,23 @@ final class ClientHosts {
                 ConnectionOptions.DEFAULT);
     }
 
-    private static List<Endpoint> endpoints(List<Host> hosts) {
+    /// Returns the endpoints that clients are configured with. On Kubernetes these are pod names.
+    private List<Endpoint> endpoints(List<Host> hosts) {
+        if (world.plan().platform().kubernetes().isPresent())
+            return hosts.stream()
+                    .map(host -> new Endpoint(world.plan().podName(host.port()), host.port()))
+                    .toList();
         return hosts.stream().map(Host::address).map(Endpoint::of).toList();
     }
 
     private Ports ports(int client) {
-        return ports.computeIfAbsent(
-                client, number -> new Ports(world.network().attach(ip(number)).links(), loop));
+        return ports.computeIfAbsent(client, number -> new Ports(links(number), loop));
+    }
+
+    private Links links(int client) {
+        var links = world.network().attach(ip(client)).links();
+        var dns = world.dns();
+        return dns == null ? links : dns.forClient(links);
     }
 
     /// Returns a node's name. Cached because it is needed for every operation.

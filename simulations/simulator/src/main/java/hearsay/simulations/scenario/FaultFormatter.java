@@ -107,6 +107,10 @@ public final class FaultFormatter {
             case Fault.RollingRestart restarts -> "rolling-restart";
             case Fault.Pause pause -> "pause";
             case Fault.PauseWorker pause -> "pause-worker";
+            case Fault.Busy busy -> "busy";
+            case Fault.DeletePod deletion -> "delete-pod";
+            case Fault.RollingUpdate update -> "rolling-update";
+            case Fault.Drain drain -> "drain";
             case Fault.ClockJump jump -> "clock-jump";
             case Fault.ClockDrift drift -> "clock-drift";
             case Partition partition -> ScenarioSection.keyword(partition.shape());
@@ -186,6 +190,15 @@ public final class FaultFormatter {
                     ClientFaultSyntax.toOptions(client.rule()).entrySet().stream()
                             .map(option -> ", " + option.getKey() + " = " + word(option.getValue()))
                             .collect(Collectors.joining());
+            case Fault.Busy busy -> ", kind = " + ScenarioSection.keyword(busy.kind());
+            case Fault.DeletePod(var gracePeriod, var keepsVolume, var address) ->
+                    gracePeriod.map(time -> ", grace-period = " + Quantities.of(time)).orElse("")
+                            + keepsVolume
+                                    .map(isKept -> ", volume = " + (isKept ? "kept" : "lost"))
+                                    .orElse("")
+                            + address.map(text -> ", address = " + text).orElse("");
+            case Fault.Drain drain -> ", parallel = " + drain.parallel();
+            case Fault.RollingUpdate update -> "";
             case Fault.Crash crash -> "";
             case Fault.Stop stop -> "";
             case Fault.PowerCut powerCut -> "";

@@ -26,6 +26,9 @@ import java.util.function.Function;
 /// restart = it, disk = lost          or kept; signal = term, or kill
 /// rolling-restart = all, order = replicas-first, step = node, signal = term, down = 1s, gap = 10s,
 ///     version = valkey-9.0           the version after the restart
+/// busy = any master, kind = script   or command
+/// delete-pod = 7003, grace-period = 0s, volume = lost, address = of 7004      or new, kept
+/// rolling-update = all               drain = machine 1, parallel = 1
 /// pause-worker = it                  a number, any
 /// clock-jump = 7000, by = -1h        clock-drift = 7000, ppm = 500
 /// isolate = minority of the masters, clients = with-targets      halves, ring, bridge, mute, deaf
@@ -113,6 +116,10 @@ final class FaultKeywords {
                 "reshard", s -> s.required("slots", new Fault.Reshard(0, 0), Fault.Reshard::parse));
         parsers.put(
                 "send", s -> new Fault.Order(s.required("command", "PING", Function.identity())));
+        parsers.put("busy", s -> new Fault.Busy(s.enumValue("kind", Fault.Busy.Kind.SCRIPT)));
+        parsers.put("delete-pod", FaultKeywords::parseDeletePod);
+        parsers.put("rolling-update", s -> new Fault.RollingUpdate());
+        parsers.put("drain", s -> new Fault.Drain(s.integer("parallel", 1)));
         return Collections.unmodifiableMap(parsers);
     }
 
@@ -134,6 +141,15 @@ final class FaultKeywords {
     private static Fault parseClientFault(String keyword, ScenarioSection section) {
         var options = section.texts(ClientFaultSyntax.options(keyword));
         return new Fault.Client(ClientFaultSyntax.parse(keyword, options));
+    }
+
+    private static Fault parseDeletePod(ScenarioSection section) {
+        return new Fault.DeletePod(
+                section.duration("grace-period"),
+                section.has("volume")
+                        ? Optional.of(section.enumValue("volume", Disk.KEPT) == Disk.KEPT)
+                        : Optional.empty(),
+                section.read("address", Optional.empty(), Optional::of));
     }
 
     private static Fault parseRestart(ScenarioSection section) {

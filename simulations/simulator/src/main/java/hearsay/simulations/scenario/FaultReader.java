@@ -131,11 +131,21 @@ final class FaultReader {
         Optional<Fault> fault =
                 section.build(() -> {
                     Fault parsed = reader.apply(section);
+                    if (parsed instanceof Fault.OnPods request) checkPods(request);
                     return world.managed()
                             .map(plan -> adaptToManaged(parsed, target, section, plan))
                             .orElse(parsed);
                 });
         return fault.map(parsed -> new TargetedFault(parsed, target));
+    }
+
+    private void checkPods(Fault.OnPods request) {
+        if (world.platform().kubernetes().isEmpty())
+            throw new IllegalArgumentException(
+                    FaultFormatter.keyword(request)
+                            + " needs Kubernetes; expected world { kubernetes {} }");
+        if (request instanceof Fault.DeletePod deletion && deletion.formerOwner().isPresent())
+            target(deletion.formerOwner().get().toString(), false);
     }
 
     /// Turns `failover` into an order to the service, and rejects the faults that need a cluster.

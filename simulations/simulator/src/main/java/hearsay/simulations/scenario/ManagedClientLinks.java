@@ -39,7 +39,7 @@ final class ManagedClientLinks {
 
         @Override
         public void received(Link link, Incoming bytes) {
-            if (node.isEmpty()) node = service.nodeOf(link.localAddress());
+            if (node.isEmpty()) node = service.nodeOf(link);
             replyingNode = node;
             client.received(link, bytes);
         }

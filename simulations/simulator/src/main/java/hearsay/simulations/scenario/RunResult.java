@@ -64,6 +64,7 @@ public record RunResult(
         List<Metric> metrics =
                 new ArrayList<>(
                         ScenarioMetrics.of(world.eventLog().entries(), history, scenario.world()));
+        metrics.addAll(PlatformMetrics.of(world));
         metrics.addAll(findings.metrics());
         var hits = nemesis.clientFaultHits().values();
         if (!hits.isEmpty())

@@ -103,6 +103,7 @@ public final class ScenarioFormatter {
                         + " }");
         if (!world.watch().isNone()) appendLine(formatSentinels(world.watch()));
         world.managed().ifPresent(managed -> appendLine(formatManaged(managed)));
+        PlatformFormatter.lines(world.platform()).forEach(line -> appendLine("  " + line));
         appendLine("}");
     }
 
@@ -139,8 +140,11 @@ public final class ScenarioFormatter {
     }
 
     private static String formatManaged(ManagedPlan plan) {
-        return "  managed { down-after = %s, old-connections = %s }"
-                .formatted(Quantities.of(plan.downAfter()), plan.oldConnections().keyword());
+        return "  managed { down-after = %s, old-connections = %s%s }"
+                .formatted(
+                        Quantities.of(plan.downAfter()),
+                        plan.oldConnections().keyword(),
+                        plan.usesDns() ? ", endpoint = dns" : "");
     }
 
     private static String formatSentinels(SentinelPlan plan) {

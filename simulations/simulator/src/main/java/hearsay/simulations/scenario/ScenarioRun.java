@@ -62,6 +62,7 @@ public final class ScenarioRun {
         this.scenario = scenario;
         this.world = world;
         runUntil(world, () -> isReady(world));
+        world.beginScenario();
         workloadRunner =
                 new WorkloadRunner(
                         scenario.workloads(),

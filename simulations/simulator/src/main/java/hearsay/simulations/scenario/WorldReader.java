@@ -39,7 +39,8 @@ import java.util.TreeMap;
 ///   }
 ///   disk { sync = 1ms, flush = 30s, file-system = ext4 }
 ///   clocks { offset = 0s, drift = 0 }
-///   managed { down-after = 2s, old-connections = close }
+///   managed { down-after = 2s, old-connections = close, endpoint = relay }
+///   data = 20gb, dns {}, kubernetes {}    see PlatformReader
 ///   sentinels {
 ///     count = 0, quorum = 1, down-after = 2s, failover-timeout = 3m, parallel-syncs = 1
 ///     priorities = "100 100", clients-know = 1
@@ -163,6 +164,7 @@ final class WorldReader {
                     .add(
                             nodes.origin(),
                             "nodes cannot be combined with sentinels; remove one of them");
+        var platform = PlatformReader.read(world, sentinelCount == 0 && !world.has("managed"));
         world.close();
 
         Optional<WorldPlan> plan =
@@ -193,7 +195,8 @@ final class WorldReader {
                                         observedNodes,
                                         layout,
                                         heartbeats,
-                                        managed)));
+                                        managed,
+                                        platform)));
         return plan.orElse(defaults);
     }
 
@@ -202,13 +205,15 @@ final class WorldReader {
         ScenarioSection section = world.section("managed");
         var downAfter = section.duration("down-after", nodeTimeout);
         var oldConnections = section.enumValue("old-connections", OldConnections.CLOSE);
+        boolean usesDns = PlatformReader.isSecond(section, "endpoint", "relay", "dns");
         section.close();
-        return section.build(() -> new ManagedPlan(downAfter, oldConnections));
+        return section.build(() -> new ManagedPlan(downAfter, oldConnections, usesDns));
     }
 
     /// @throws IllegalArgumentException if the nodes cannot be placed as specified
     private static WorldPlan validatePlacement(WorldPlan plan) {
         plan.locations();
+        PlatformReader.check(plan);
         return plan;
     }
 

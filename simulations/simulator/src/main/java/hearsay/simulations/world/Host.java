@@ -13,12 +13,17 @@ import hearsay.node.version.ServerVersion;
 import hearsay.sentinel.member.Sentinel;
 import hearsay.simulations.disk.SimulatedDisk;
 import hearsay.simulations.eventlog.EventLog;
+import hearsay.simulations.eventlog.PlatformEvents;
+import hearsay.simulations.eventlog.PlatformEvents.Cause;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.runtime.EventQueue;
+import hearsay.simulations.text.Durations;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +41,17 @@ public final class Host {
         SimulatedProcess begin(Host host) throws NodesConf.CorruptFileException, IOException;
     }
 
+    /// Decides when the host's process starts, in place of the nemesis.
+    public interface Supervisor {
+
+        void onExited();
+
+        void onPowerLost();
+
+        /// May also be called while the machine has power.
+        void onPowerRestored();
+    }
+
     static final String NODES_CONF = SimulatedConfigFiles.DATA_DIR + "/nodes.conf";
 
     /// The configuration file of a node that is not in a cluster.
@@ -43,13 +59,26 @@ public final class Host {
 
     static final String SENTINEL_CONF = SimulatedConfigFiles.DATA_DIR + "/sentinel.conf";
 
-    private final Address address;
+    private final String machineIp;
+    private Address address;
+    private final EventQueue eventQueue;
     private final VirtualClock clock;
     private final EventLog eventLog;
     private final ProcessLauncher launcher;
     private @Nullable SimulatedProcess process;
     private int startCount;
     private boolean paused;
+
+    /// The number of stalls that have not ended, which follow one another.
+    private int stallCount;
+
+    private long stalledUntilNanos;
+    private boolean isStallLogged;
+    private @Nullable Supervisor supervisor;
+
+    /// The configuration files that the host was given, by path.
+    private final Map<String, String> initialConfig = new TreeMap<>();
+
     private final SimulatedDisk disk;
     private final Set<String> improvementNotices = new TreeSet<>();
     private Optional<ServerVersion> version = Optional.empty();
@@ -61,6 +90,8 @@ public final class Host {
             EventLog eventLog,
             ProcessLauncher launcher) {
         this.address = address;
+        machineIp = address.ip();
+        this.eventQueue = eventQueue;
         this.eventLog = eventLog;
         this.launcher = launcher;
         clock = new VirtualClock(eventQueue);
@@ -79,12 +110,32 @@ public final class Host {
         return Integer.toString(address.port());
     }
 
+    /// Returns the host's first IP, which identifies its machine to network faults for good.
     public String ip() {
-        return address.ip();
+        return machineIp;
     }
 
+    /// Returns the address to connect to, which changes when a pod is replaced.
     public Address address() {
         return address;
+    }
+
+    void setAddress(String ip) {
+        address = address.withIp(ip);
+    }
+
+    void supervise(Supervisor newSupervisor) {
+        supervisor = newSupervisor;
+    }
+
+    public @Nullable Supervisor supervisor() {
+        return supervisor;
+    }
+
+    /// Returns whether the process is a running node that regards itself as a master.
+    boolean isMaster() {
+        var components = components();
+        return components != null && !components.isSentinel() && components.replication().isMaster();
     }
 
     public VirtualClock clock() {
@@ -96,8 +147,18 @@ public final class Host {
         return process != null;
     }
 
+    /// Returns whether the process is paused or stalled.
     public boolean isPaused() {
+        return paused || isStalled();
+    }
+
+    /// Returns whether [#pause] is in effect.
+    public boolean isSuspended() {
         return paused;
+    }
+
+    boolean isStalled() {
+        return stallCount > 0;
     }
 
     /// Sets the server version that future processes emulate; empty to use the plan's.
@@ -171,7 +232,11 @@ public final class Host {
         if (previous == null) return;
         process = null;
         paused = false;
+        stallCount = 0;
         previous.kill(abruptly);
+        if (supervisor == null) return;
+        if (abruptly) supervisor.onPowerLost();
+        else supervisor.onExited();
     }
 
     /// Pauses the process, as with SIGSTOP or a very long garbage collection. Its connections stay
@@ -179,13 +244,48 @@ public final class Host {
     public void pause() {
         if (process == null || paused) return;
         paused = true;
-        process.pause();
+        if (!isStalled()) process.pause();
     }
 
     public void resume() {
         if (process == null || !paused) return;
         paused = false;
-        process.resume();
+        if (!isStalled()) process.resume();
+    }
+
+    /// Blocks the process in work of its own, after any earlier stall.
+    ///
+    /// @param onEnd runs just before the process continues, unless it has been killed
+    void stall(long nanos, Runnable onEnd) {
+        var stalled = process;
+        if (stalled == null) return;
+        if (!isPaused()) stalled.pause();
+        stalledUntilNanos = (isStalled() ? stalledUntilNanos : eventQueue.nanos()) + nanos;
+        stallCount++;
+        var unused = eventQueue.at(stalledUntilNanos, () -> endStall(stalled, onEnd));
+    }
+
+    private void endStall(SimulatedProcess stalled, Runnable onEnd) {
+        if (process == stalled) onEnd.run();
+        if (process != stalled || --stallCount > 0 || paused) return;
+        if (isStallLogged) logEvent(WorldEvent.of(WorldEvent.RESUME, "continues"));
+        isStallLogged = false;
+        stalled.resume();
+    }
+
+    /// Logs the start of a [#stall], whose end is then logged too.
+    void logStall(long nanos, Cause cause, String purpose) {
+        isStallLogged = true;
+        String text = "stalls for " + Durations.formatNanos(nanos) + " " + purpose;
+        logEvent(
+                WorldEvent.of(WorldEvent.PAUSE, text)
+                        .withDetail(PlatformEvents.CAUSE, cause)
+                        .withDetail(PlatformEvents.NANOS, nanos));
+    }
+
+    /// Makes a node answer as it does while a script is over its time limit, or ends that.
+    public void setBusy(boolean isBusy) {
+        if (process instanceof SimulatedNode node) node.setBusy(isBusy);
     }
 
     /// Returns the disk, for inspection and fault injection.
@@ -208,6 +308,13 @@ public final class Host {
         disk.replace();
     }
 
+    /// Replaces the disk with one that has only the initial configuration, as a ConfigMap provides
+    /// it. Call only while the process is down.
+    void replaceVolume() {
+        disk.replace();
+        initialConfig.forEach((path, text) -> disk.putFile(path, text.getBytes(UTF_8)));
+    }
+
     /// Returns the log for this host's process.
     Log log() {
         return eventLog.nodeLog(name());
@@ -225,6 +332,7 @@ public final class Host {
 
     /// Writes a file before the process is started.
     void writeFile(String path, String text) {
+        if (!path.equals(NODES_CONF)) initialConfig.put(path, text);
         try {
             new AtomicFile(disk, path).replace(text.getBytes(UTF_8));
         } catch (IOException e) {
@@ -247,6 +355,8 @@ public final class Host {
         if (process != exited) return;
         process = null;
         paused = false;
+        stallCount = 0;
+        if (supervisor != null) supervisor.onExited();
     }
 
     @Override

@@ -3,6 +3,7 @@ package hearsay.simulations.world;
 import hearsay.gossip.model.Address;
 import hearsay.simulations.disk.DiskSpeed;
 import hearsay.simulations.fault.Latency;
+import hearsay.simulations.kubernetes.KubernetesPlan;
 import hearsay.simulations.network.LatencySampler;
 import hearsay.simulations.network.Network;
 import hearsay.simulations.network.PathConditions;
@@ -75,8 +76,36 @@ final class InfrastructureSetup {
         return internal.withIp("100" + internal.ip().substring(INTERNAL_PREFIX_LENGTH));
     }
 
-    /// Returns the redis.conf directives that make a node announce its external address.
+    /// Returns the host by which other processes are configured to reach a node or Sentinel.
+    String configuredHost(Address address) {
+        return announcesHostnames() ? plan.podName(address.port()) : address.ip();
+    }
+
+    private boolean announcesHostnames() {
+        return plan.platform().kubernetes().map(KubernetesPlan::announcesHostnames).orElse(false);
+    }
+
+    /// Returns the sentinel.conf directives that make a Sentinel use names, if it does.
+    String sentinelAnnounceDirectives(Address address) {
+        if (!announcesHostnames()) return "";
+        return "sentinel resolve-hostnames yes\nsentinel announce-hostnames yes\n"
+                + ("sentinel announce-ip " + configuredHost(address) + "\n");
+    }
+
+    private String podAnnounceDirectives(Address address) {
+        String host = configuredHost(address);
+        if (!plan.isCluster())
+            return announcesHostnames() ? "replica-announce-ip " + host + "\n" : "";
+        String directives = "cluster-announce-ip " + address.ip() + "\n";
+        if (!announcesHostnames()) return directives;
+        return directives
+                + ("cluster-announce-hostname " + host + "\n")
+                + "cluster-preferred-endpoint-type hostname\n";
+    }
+
+    /// Returns the redis.conf directives that make a node announce its external address or name.
     String announceDirectives(Address internal) {
+        if (plan.platform().kubernetes().isPresent()) return podAnnounceDirectives(internal);
         return plan.nat() ? "cluster-announce-ip " + announcedAddress(internal).ip() + "\n" : "";
     }
 

@@ -10,7 +10,9 @@ import java.util.Objects;
 ///
 /// @param downAfter how long the master may be unresponsive before the service replaces it
 /// @param oldConnections what happens to the connections to the old master in a failover
-public record ManagedPlan(Duration downAfter, OldConnections oldConnections) {
+/// @param usesDns true if the primary endpoint is a name that resolves to the master itself, false
+///   if it is the address of a relay
+public record ManagedPlan(Duration downAfter, OldConnections oldConnections, boolean usesDns) {
 
     public ManagedPlan {
         long minMillis = ManagedPrimary.Config.MIN_DOWN_AFTER_MILLIS;

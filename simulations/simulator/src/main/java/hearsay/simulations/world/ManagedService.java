@@ -1,5 +1,6 @@
 package hearsay.simulations.world;
 
+import hearsay.node.link.Link;
 import hearsay.node.proxy.ManagedPrimary;
 import hearsay.node.proxy.NodeAddress;
 import hearsay.node.proxy.OldConnections;
@@ -7,9 +8,11 @@ import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.network.Dns;
 import hearsay.simulations.network.Network;
 import hearsay.simulations.runtime.EventQueue;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// A [ManagedPrimary] on the simulated network. The service itself never fails.
 ///
@@ -19,12 +22,17 @@ public final class ManagedService {
 
     public static final String RELAY_IP = ClientAddresses.RELAY_IP;
     public static final String MONITOR_IP = "10.2.0.2";
+    /// The name that resolves to the master, if the service [uses DNS][ManagedPlan#usesDns].
+    public static final String PRIMARY_NAME = "primary";
+
     public static final int PRIMARY_PORT = 6379;
     public static final int READER_PORT = 6380;
 
     private final EventLog eventLog;
     private final ManagedPrimary primary;
     private final int replicaCount;
+    private final List<Host> nodes;
+    private final @Nullable Dns dns;
     private final OldConnections defaultMode;
 
     /// The mode of the failover in progress.
@@ -37,9 +45,12 @@ public final class ManagedService {
             ManagedPlan plan,
             List<Host> nodes,
             Network network,
+            @Nullable Dns dns,
             EventQueue eventQueue,
             EventLog eventLog) {
         this.eventLog = eventLog;
+        this.nodes = nodes;
+        this.dns = dns;
         defaultMode = plan.oldConnections();
         mode = defaultMode;
         masterPort = nodes.getFirst().port();
@@ -61,7 +72,21 @@ public final class ManagedService {
                         this::onEvent);
         relay.listen(PRIMARY_PORT, primary.primaryListener());
         relay.listen(READER_PORT, primary.readerListener());
+        if (dns != null)
+            for (var node : nodes)
+                network.nat().forward(node.ip(), PRIMARY_PORT, node.ip(), node.port());
+        publishMaster();
         primary.start();
+    }
+
+    private void publishMaster() {
+        for (var node : nodes)
+            if (dns != null && node.port() == masterPort) dns.publish(PRIMARY_NAME, node.ip());
+    }
+
+    /// Returns the host that clients reach the master through.
+    public String primaryHost() {
+        return dns == null ? RELAY_IP : PRIMARY_NAME;
     }
 
     /// Returns the port of the node that the primary address leads to.
@@ -77,9 +102,11 @@ public final class ManagedService {
 
     /// Returns the name of the node that serves a client's connection; "" if it is not open.
     ///
-    /// @param clientAddress the client's end of the connection, as `ip:port`
-    public String nodeOf(String clientAddress) {
-        var node = primary.backendOf(clientAddress);
+    /// @param link the client's end of the connection
+    public String nodeOf(Link link) {
+        for (var host : nodes)
+            if (link.remoteAddress().startsWith(host.ip() + ":")) return host.name();
+        var node = primary.backendOf(link.localAddress());
         return node == null ? "" : Integer.toString(node.port());
     }
 
@@ -111,6 +138,7 @@ public final class ManagedService {
         log(EventLogEntry.WORLD, WorldEvent.SERVICE, text);
         if (masterPort() == masterPort) return;
         masterPort = masterPort();
+        publishMaster();
         eventLog.note(
                 Integer.toString(masterPort),
                 WorldEvent.of(WorldEvent.PROMOTED, "now serves the primary address")

@@ -1,5 +1,6 @@
 package hearsay.simulations.world;
 
+import hearsay.node.port.DeclaredData;
 import hearsay.node.port.Machine;
 import java.util.function.LongConsumer;
 
@@ -8,7 +9,8 @@ import java.util.function.LongConsumer;
 ///
 /// @param processId the process ID, which changes with each restart
 /// @param pause pauses the node for the given number of microseconds
-record SimulatedMachine(long processId, LongConsumer pause) implements Machine {
+record SimulatedMachine(long processId, LongConsumer pause, DeclaredData declaredData)
+        implements Machine {
 
     private static final long MIB = 1024 * 1024;
 

@@ -22,9 +22,12 @@ import hearsay.node.durable.ConfigWriter;
 import hearsay.node.fault.ClientFaults;
 import hearsay.node.link.LinkListener;
 import hearsay.node.parts.NodeComponents;
+import hearsay.node.port.DeclaredData;
 import hearsay.node.port.Environment;
+import hearsay.node.server.Conditions;
 import hearsay.simulations.disk.ProcessDisk;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.network.Dns;
 import hearsay.simulations.network.FastHeartbeats;
 import hearsay.simulations.network.Network;
 import hearsay.simulations.network.NetworkEndpoint;
@@ -58,6 +61,7 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
     private final ProcessDisk disk;
     private final NetworkEndpoint endpoint;
     private final ClientGate clientGate;
+    private final @Nullable SimulatedData data;
     private final @Nullable FastHeartbeats fastHeartbeats;
     private final PausableMailbox<NodeActor.Message> pausableMailbox =
             new PausableMailbox<>(NodeActor.Message.class, NodeActor.Signal.CRON);
@@ -77,6 +81,8 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
             Host host,
             Simulation simulation,
             Network network,
+            @Nullable Dns dns,
+            @Nullable SimulatedData data,
             ClientFaults clientFaults,
             HeartbeatMode heartbeatMode,
             ProcessBehavior behavior,
@@ -86,6 +92,7 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
             throws NodesConf.CorruptFileException, IOException {
         this.host = host;
         this.simulation = simulation;
+        this.data = data;
         disk = host.disk().newProcess();
         var nodesConf = new AtomicFile(disk, Host.NODES_CONF);
         var parsed = loader.load(nodesConf);
@@ -103,9 +110,12 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
                         host.clock(),
                         host.clock()::nanos,
                         rng,
-                        endpoint.links(),
+                        endpoint.links(dns),
                         host.log(),
-                        new SimulatedMachine(1000 + host.startCount(), this::pauseFor),
+                        new SimulatedMachine(
+                                1000 + host.startCount(),
+                                this::pauseFor,
+                                data == null ? DeclaredData.NONE : data),
                         behavior.disk().apply(disk));
         var clustered =
                 new NodeActor.ClusterDependencies(
@@ -187,6 +197,12 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
 
     @Override
     public void onExit(boolean failed) {
+        // The final save has been written, but its time has yet to pass.
+        if (!exited && host.isStalled()) host.stall(0, () -> exit(failed));
+        else exit(failed);
+    }
+
+    private void exit(boolean failed) {
         if (exited) return;
         host.logEvent(
                 failed
@@ -204,9 +220,19 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
         exited = true;
         pausableMailbox.kill();
         disk.kill();
+        if (data != null) data.onKilled();
         endpoint.detach(abruptly);
         clientGate.close();
         actor.tell(NodeActor.Signal.CRON); // Any message makes the killed actor stop.
+    }
+
+    /// See [Host#setBusy].
+    void setBusy(boolean isBusy) {
+        if (parts == null || sender == null) return;
+        var server = parts.server();
+        server.conditions().set(Conditions.Condition.BUSY, isBusy);
+        if (!isBusy)
+            sender.accept(new NodeActor.TaskCompleted(server.blockedClients()::releasePaused));
     }
 
     /// See [Host#improvementNotices].

@@ -9,16 +9,20 @@ import hearsay.node.durable.ConfigWriter;
 import hearsay.node.fault.ClientFaults;
 import hearsay.node.link.LinkListener;
 import hearsay.node.parts.NodeComponents;
+import hearsay.node.port.DeclaredData;
 import hearsay.node.port.Environment;
 import hearsay.sentinel.actor.SentinelActor;
 import hearsay.sentinel.actor.SentinelListener;
 import hearsay.sentinel.config.SentinelConf;
 import hearsay.sentinel.member.Sentinel;
+import hearsay.sentinel.member.SentinelMachine;
 import hearsay.sentinel.model.Milestone;
 import hearsay.sentinel.rules.SentinelRules;
 import hearsay.sentinel.script.ProgramRunner;
 import hearsay.simulations.disk.ProcessDisk;
+import hearsay.simulations.eventlog.PlatformEvents.Cause;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.network.Dns;
 import hearsay.simulations.network.Network;
 import hearsay.simulations.network.NetworkEndpoint;
 import hearsay.simulations.runtime.Simulation;
@@ -34,6 +38,9 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedSentinel implements SimulatedProcess, SentinelListener {
 
     private static final int FIRST_PID = 1000;
+
+    /// Shorter lookups would fill the event log, because a Sentinel makes several a second.
+    private static final long MIN_LOGGED_LOOKUP_NANOS = 100_000_000;
 
     /// A simulated machine has no executables to run.
     private static final ProgramRunner NO_PROGRAMS =
@@ -58,6 +65,7 @@ final class SimulatedSentinel implements SimulatedProcess, SentinelListener {
             Host host,
             Simulation simulation,
             Network network,
+            @Nullable Dns dns,
             ClientFaults clientFaults,
             SentinelRules rules,
             RandomGenerator rng,
@@ -73,15 +81,16 @@ final class SimulatedSentinel implements SimulatedProcess, SentinelListener {
                         new CommandLine(Optional.of(Host.SENTINEL_CONF), false, ""),
                         new SimulatedConfigFiles(disk),
                         command -> true);
-        var machine = hearsay.sentinel.member.SentinelMachine.NONE;
+        var machine = dns == null ? SentinelMachine.NONE : new ResolvingMachine(host, dns);
         var environment =
                 new Environment(
                         host.clock(),
                         host.clock()::nanos,
                         rng,
-                        endpoint.links(),
+                        endpoint.links(dns),
                         host.log(),
-                        new SimulatedMachine(FIRST_PID + host.startCount(), micros -> {}),
+                        new SimulatedMachine(
+                                FIRST_PID + host.startCount(), micros -> {}, DeclaredData.NONE),
                         disk);
         var sentinelWorld =
                 new hearsay.sentinel.actor.SentinelWorld(
@@ -98,6 +107,24 @@ final class SimulatedSentinel implements SimulatedProcess, SentinelListener {
                 simulation.spawn(
                         Behaviors.intercept(() -> pausableMailbox, behavior),
                         "sentinel-" + host.name() + "-" + host.startCount());
+    }
+
+    /// Resolves names as Redis does: the Sentinel stalls until it has the answer.
+    private record ResolvingMachine(Host host, Dns dns) implements SentinelMachine {
+
+        @Override
+        public @Nullable String resolve(String hostname) {
+            long nanos = dns.delayNanos();
+            if (nanos >= MIN_LOGGED_LOOKUP_NANOS && host.isUp())
+                host.logStall(nanos, Cause.LOOKUP, "to resolve " + hostname);
+            if (nanos > 0) host.stall(nanos, () -> {});
+            return dns.resolve(hostname);
+        }
+
+        @Override
+        public boolean isExecutable(String path) {
+            return false;
+        }
     }
 
     @Override

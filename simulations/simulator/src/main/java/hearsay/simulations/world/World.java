@@ -11,6 +11,7 @@ import hearsay.node.fault.ClientFaults;
 import hearsay.sentinel.model.Milestone;
 import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.SentinelMilestoneEvent;
+import hearsay.simulations.network.Dns;
 import hearsay.simulations.network.Network;
 import hearsay.simulations.runtime.EventQueue;
 import hearsay.simulations.runtime.Simulation;
@@ -62,6 +63,13 @@ public final class World implements AutoCloseable {
     private final String directives;
     private final ClientFaults clientFaults;
     private final @Nullable ManagedService managedService;
+    private final @Nullable Dns dns;
+    private @Nullable ControlPlane controlPlane;
+
+    /// Whether [#beginScenario] has been called.
+    private boolean hasBegun;
+
+    private long beginNanos;
 
     /// Cache of parsed lines, shared by the initial nodes.conf files of all nodes, which are nearly
     /// identical.
@@ -84,6 +92,10 @@ public final class World implements AutoCloseable {
         infrastructure.configureNetwork(network);
         eventLog = new EventLog(simulation.eventQueue()::nanos);
         directives = formatDirectives(plan.directives());
+        dns =
+                plan.hasNames()
+                        ? new Dns(plan.platform().dns(), eventQueue(), new StaleNameLogger(eventLog))
+                        : null;
         // Not split from the simulation's generator, which would change the history of every seed.
         clientFaults =
                 new ClientFaults(
@@ -100,10 +112,41 @@ public final class World implements AutoCloseable {
                 plan.managed()
                         .map(managed ->
                                 new ManagedService(
-                                        managed, hosts(), network, eventQueue(), eventLog))
+                                        managed,
+                                                hosts(),
+                                                network,
+                                                dns,
+                                                eventQueue(),
+                                                eventLog))
                         .orElse(null);
         parsedLines.clear();
         initialNodesConfs = null;
+    }
+
+    /// Ends the setup, once all nodes are serving. From now on declared data takes time, and
+    /// Kubernetes supervises the processes.
+    public void beginScenario() {
+        if (hasBegun || !plan.platform().hasDataOrKubernetes()) return;
+        if (plan.platform().data().isPresent()) hosts.values().forEach(World::saveIfConfigured);
+        hasBegun = true;
+        beginNanos = nanos();
+        ActivityLogger.attach(hosts(), eventQueue(), eventLog);
+        if (dns != null && plan.platform().kubernetes().isPresent())
+            controlPlane =
+                    new ControlPlane(
+                            plan, hosts(), sentinels(), network, dns, simulation, eventLog);
+    }
+
+    /// Returns the time of [#beginScenario] in a world with declared data or Kubernetes.
+    public long beginNanos() {
+        return beginNanos;
+    }
+
+    /// Declared data is older than the scenario, so a node with save points has saved it.
+    private static void saveIfConfigured(Host host) {
+        var components = host.components();
+        if (components != null && !components.server().settings().storage().savePoints().isEmpty())
+            components.storage().save();
     }
 
     private Map<String, Location> locationsByIp() {
@@ -160,7 +203,10 @@ public final class World implements AutoCloseable {
             planned.masterPort()
                     .map(World::addressOf)
                     .ifPresent(master ->
-                            conf.append("replicaof %s %s\n".formatted(master.ip(), master.port())));
+                            conf.append("replicaof %s %s\n"
+                                            .formatted(
+                                                    infrastructure.configuredHost(master),
+                                                    master.port())));
             host.writeFile(Host.REDIS_CONF, conf.toString());
             randomizeClock(host.clock(), simulation.nextRandom());
         }
@@ -170,12 +216,18 @@ public final class World implements AutoCloseable {
             masters.append(
                     plan.watch()
                             .monitorConfig(
-                                    SentinelPlan.masterName(group), master.ip(), master.port()));
+                                    SentinelPlan.masterName(group),
+                                    infrastructure.configuredHost(master),
+                                    master.port()));
         }
         for (int i = 0; i < plan.watch().sentinels(); i++) {
             int port = SentinelPlan.FIRST_PORT + i;
             var host = addHost(port, true);
-            String conf = SentinelPlan.baseConfig(host.ip(), port) + masters + sentinelDirectives();
+            String conf =
+                    SentinelPlan.baseConfig(host.ip(), port)
+                            + infrastructure.sentinelAnnounceDirectives(host.address())
+                            + masters
+                            + sentinelDirectives();
             host.writeFile(Host.SENTINEL_CONF, conf);
             randomizeClock(host.clock(), simulation.nextRandom());
         }
@@ -206,6 +258,8 @@ public final class World implements AutoCloseable {
                 .withFlushDelay(plan.flush())
                 .withFileSystem(plan.fileSystem());
         infrastructure.configureNat(network, host.address());
+        if (dns != null && plan.platform().kubernetes().isPresent())
+            dns.publish(plan.podName(port), host.ip());
         host.clock().onChange(network::onClockChanged);
         (isSentinel ? sentinels : hosts).put(port, host);
         return host;
@@ -217,12 +271,21 @@ public final class World implements AutoCloseable {
                         host,
                         simulation,
                         network,
+                        dns,
+                        declaredData(host),
                         clientFaults,
                         plan.heartbeatMode(),
                         behavior,
                         rng,
                         isCluster() ? directives(host) : null,
                         file -> loadNodesConf(host, file));
+    }
+
+    private @Nullable SimulatedData declaredData(Host host) {
+        return plan.platform()
+                .data()
+                .map(data -> new SimulatedData(data, host, plan.bandwidth(), () -> hasBegun))
+                .orElse(null);
     }
 
     private @Nullable NodesConf loadNodesConf(Host host, AtomicFile file)
@@ -239,6 +302,7 @@ public final class World implements AutoCloseable {
                         host,
                         simulation,
                         network,
+                        dns,
                         clientFaults,
                         behavior.sentinelRules(),
                         rng,
@@ -329,6 +393,16 @@ public final class World implements AutoCloseable {
         return managedService;
     }
 
+    /// Returns the name service; null if nothing has a name.
+    public @Nullable Dns dns() {
+        return dns;
+    }
+
+    /// Returns the world's Kubernetes; null if it has none, or before [#beginScenario].
+    public @Nullable ControlPlane controlPlane() {
+        return controlPlane;
+    }
+
     /// Returns one sentence for each way in which this run has differed from real servers.
     public List<String> caveats() {
         var caveats = new ArrayList<String>();
@@ -402,7 +476,7 @@ public final class World implements AutoCloseable {
     private String directives(Host host) {
         var text = new StringBuilder();
         text.append("port ").append(host.port()).append('\n');
-        text.append("bind ").append(host.ip()).append('\n');
+        text.append("bind ").append(host.address().ip()).append('\n');
         text.append("cluster-port ").append(host.address().busPort()).append('\n');
         text.append("protected-mode no\nsave \"\"\nrdb-del-sync-files yes\n");
         if (isCluster()) text.append("cluster-enabled yes\n");

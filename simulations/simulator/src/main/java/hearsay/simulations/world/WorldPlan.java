@@ -62,7 +62,8 @@ public record WorldPlan(
         List<ObservedNode> found,
         Layout layout,
         Optional<HeartbeatMode> heartbeats,
-        Optional<ManagedPlan> managed) {
+        Optional<ManagedPlan> managed,
+        Platform platform) {
 
     private static final int MAX_PORT = 55535;
 
@@ -87,6 +88,9 @@ public record WorldPlan(
         if (managed.isPresent() && (!watch.isNone() || !found.isEmpty() || nat))
             throw new IllegalArgumentException(
                     "managed cannot be combined with sentinels, nodes, like or nat; remove one of them");
+        if (platform.kubernetes().isPresent() && (managed.isPresent() || nat))
+            throw new IllegalArgumentException(
+                    "kubernetes cannot be combined with managed or nat; remove one of them");
         if (replicas < 0) throw new IllegalArgumentException("replicas cannot be negative");
         if (nodeTimeout.toMillis() < 1)
             throw new IllegalArgumentException("the node timeout is at least 1ms");
@@ -137,7 +141,8 @@ public record WorldPlan(
                 List.of(),
                 Layout.NONE,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                Platform.NONE);
     }
 
     /// Returns a plan with one Sentinel-monitored master and its replicas, on a fault-free local
@@ -177,9 +182,10 @@ public record WorldPlan(
         return watch.isNone() && managed.isEmpty();
     }
 
-    /// Returns the mode in effect. Without a cluster there are no heartbeats to approximate.
+    /// Returns the mode in effect. Without a cluster there are no heartbeats to approximate. Fast
+    /// heartbeats assume fixed addresses.
     public HeartbeatMode heartbeatMode() {
-        if (!isCluster()) return HeartbeatMode.EXACT;
+        if (!isCluster() || platform.kubernetes().isPresent()) return HeartbeatMode.EXACT;
         return heartbeats.orElse(HeartbeatMode.defaultFor(nodeCount()));
     }
 
@@ -212,7 +218,8 @@ public record WorldPlan(
                 nodes,
                 newLayout,
                 newHeartbeats,
-                managed);
+                managed,
+                platform);
     }
 
     /// Returns the location of each node and Sentinel, by port.
@@ -221,7 +228,7 @@ public record WorldPlan(
         List<Integer> shards = new ArrayList<>();
         for (int i = 0; i < nodeCount(); i++) {
             ports.add(firstPort + i);
-            shards.add(found.isEmpty() ? i % masters : ObservedNode.shardOf(i, found));
+            shards.add(shardIndexOf(firstPort + i));
         }
         for (int i = 0; i < watch.sentinels(); i++) {
             ports.add(SentinelPlan.FIRST_PORT + i);
@@ -232,6 +239,26 @@ public record WorldPlan(
         SortedMap<Integer, Location> locations = new TreeMap<>();
         for (int i = 0; i < ports.size(); i++) locations.put(ports.get(i), assigned.get(i));
         return locations;
+    }
+
+    /// Returns the index of a node's initial master, which is equal for the nodes of one shard.
+    public int shardIndexOf(int port) {
+        int index = port - firstPort;
+        return found.isEmpty() ? index % masters : ObservedNode.shardOf(index, found);
+    }
+
+    /// Returns the name of the pod of a node or Sentinel.
+    ///
+    /// @throws java.util.NoSuchElementException if the world has no Kubernetes
+    public String podName(int port) {
+        boolean isSentinel = port < firstPort || port > lastPort();
+        int ordinal = port - (isSentinel ? SentinelPlan.FIRST_PORT : firstPort);
+        return platform.kubernetes().orElseThrow().podName(ordinal, isSentinel);
+    }
+
+    /// Returns whether anything in the world has a name to resolve.
+    public boolean hasNames() {
+        return platform.kubernetes().isPresent() || managed.map(ManagedPlan::usesDns).orElse(false);
     }
 
     /// Returns the total number of replicas.

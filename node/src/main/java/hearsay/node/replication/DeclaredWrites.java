@@ -1,0 +1,54 @@
+package hearsay.node.replication;
+
+import hearsay.node.persistence.BytePace;
+import hearsay.node.port.DeclaredData;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// The weight of a simulation's [declared writes][DeclaredData#writeBytesPerSecond] in the
+/// replication stream. They count against `repl-backlog-size` and the output buffer limit without
+/// being stored.
+///
+/// A master appends a PING on every tick, which stands for the writes since the last one. Every
+/// node records the running total at the offsets that its stream reaches, so that a promoted
+/// replica knows the weights too.
+final class DeclaredWrites {
+
+    private final DeclaredData declared;
+    private final NavigableMap<Long, Long> totalByOffset = new TreeMap<>();
+    private @Nullable BytePace pace;
+    private long total;
+
+    DeclaredWrites(DeclaredData declared) {
+        this.declared = declared;
+    }
+
+    long bytesPerSecond() {
+        return declared.writeBytesPerSecond();
+    }
+
+    /// Attributes the writes since the last call to the bytes that the stream has gained.
+    void record(Backlog backlog, long nowMillis) {
+        long offset = backlog.masterOffset();
+        if (pace == null) pace = new BytePace(bytesPerSecond(), nowMillis);
+        else if (offset <= totalByOffset.lastKey()) return;
+        total = pace.advance(nowMillis);
+        totalByOffset.put(offset, total);
+        Long oldestNeeded = totalByOffset.floorKey(backlog.firstOffset() - 1);
+        if (oldestNeeded != null) totalByOffset.headMap(oldestNeeded).clear();
+    }
+
+    /// Returns the declared bytes that follow this offset of the stream.
+    long bytesAfter(long offset) {
+        var before = totalByOffset.floorEntry(offset);
+        return total - (before == null ? 0 : before.getValue());
+    }
+
+    /// Forgets the weights, because the node has adopted another stream.
+    void clear() {
+        totalByOffset.clear();
+        pace = null;
+        total = 0;
+    }
+}

@@ -1,0 +1,115 @@
+package hearsay.simulations.network;
+
+import hearsay.node.link.LinkListener;
+import hearsay.node.link.Links;
+import hearsay.simulations.runtime.EventQueue;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// The name service of a world: its records, and the caches that make answers stale. Network faults
+/// do not affect it.
+public final class Dns {
+
+    /// Receives each answer that differs from the current record.
+    public interface StaleAnswerListener {
+
+        /// @param answer null if the name did not resolve
+        /// @param isFromClientCache true if the resolver was not asked
+        void onStaleAnswer(String name, @Nullable String answer, boolean isFromClientCache);
+    }
+
+    /// The host that stands for a name without an address. The endpoint reports the failure, because
+    /// it knows whether the process is still there to hear of it.
+    static final String UNRESOLVED = "?unresolved";
+
+    private record CacheEntry(@Nullable String ip, long expiresNanos) {}
+
+    private final DnsPlan plan;
+    private final EventQueue eventQueue;
+    private final StaleAnswerListener listener;
+    private final Map<String, String> records = new HashMap<>(); // never iterated
+    private final Map<String, CacheEntry> cache = new HashMap<>(); // never iterated
+
+    public Dns(DnsPlan plan, EventQueue eventQueue, StaleAnswerListener listener) {
+        this.plan = plan;
+        this.eventQueue = eventQueue;
+        this.listener = listener;
+    }
+
+    public void publish(String name, String ip) {
+        records.put(name, ip);
+    }
+
+    public void withdraw(String name) {
+        records.remove(name);
+    }
+
+    /// Returns the resolver's answer, or null if it has none. The caller accounts for the delay.
+    public @Nullable String resolve(String name) {
+        var entry = cache.get(name);
+        if (entry == null || entry.expiresNanos <= eventQueue.nanos()) {
+            entry = new CacheEntry(records.get(name), eventQueue.nanos() + plan.ttl().toNanos());
+            cache.put(name, entry);
+        }
+        reportIfStale(name, entry.ip, false);
+        return entry.ip;
+    }
+
+    public long delayNanos() {
+        return plan.delay().toNanos();
+    }
+
+    /// Returns links that also accept names, and ask the resolver for each connection.
+    public Links forServer(Links links) {
+        return new ResolvingLinks(links, Duration.ZERO);
+    }
+
+    /// Returns links that also accept names, and have a cache of their own.
+    public Links forClient(Links links) {
+        return new ResolvingLinks(links, plan.clientTtl());
+    }
+
+    private void reportIfStale(String name, @Nullable String answer, boolean isFromClientCache) {
+        // While a name has no record, no answer would help.
+        String current = records.get(name);
+        if (current != null && !current.equals(answer))
+            listener.onStaleAnswer(name, answer, isFromClientCache);
+    }
+
+    private final class ResolvingLinks implements Links {
+
+        private final Links links;
+        private final Duration ttl;
+        private final Map<String, CacheEntry> ownCache = new HashMap<>(); // never iterated
+
+        ResolvingLinks(Links links, Duration ttl) {
+            this.links = links;
+            this.ttl = ttl;
+        }
+
+        @Override
+        public void open(String host, int port, long timeoutMillis, LinkListener client) {
+            if (host.isEmpty() || Character.isDigit(host.charAt(0)) || host.equals("localhost")) {
+                links.open(host, port, timeoutMillis, client);
+                return;
+            }
+            var cached = ownCache.get(host);
+            if (cached != null && cached.ip != null && cached.expiresNanos > eventQueue.nanos()) {
+                reportIfStale(host, cached.ip, true);
+                links.open(cached.ip, port, timeoutMillis, client);
+                return;
+            }
+            var unused =
+                    eventQueue.after(
+                            delayNanos(),
+                            () -> {
+                                String ip = resolve(host);
+                                long expiresNanos = eventQueue.nanos() + ttl.toNanos();
+                                ownCache.put(host, new CacheEntry(ip, expiresNanos));
+                                links.open(ip == null ? UNRESOLVED : ip, port, timeoutMillis, client);
+                            });
+        }
+    }
+}

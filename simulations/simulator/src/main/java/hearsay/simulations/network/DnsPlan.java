@@ -1,0 +1,22 @@
+package hearsay.simulations.network;
+
+import hearsay.simulations.fault.ArgumentChecks;
+import java.time.Duration;
+
+/// The timing of name resolution.
+///
+/// @param ttl how long the resolver that all machines share caches an answer, even a negative one
+/// @param clientTtl how long each client caches an address in addition, as a JVM does
+/// @param delay the time of a query to the resolver
+public record DnsPlan(Duration ttl, Duration clientTtl, Duration delay) {
+
+    /// The TTL is that of CoreDNS as kubeadm configures it.
+    public static final DnsPlan DEFAULT =
+            new DnsPlan(Duration.ofSeconds(30), Duration.ZERO, Duration.ZERO);
+
+    public DnsPlan {
+        ArgumentChecks.requireNonNegative("ttl", ttl);
+        ArgumentChecks.requireNonNegative("client-ttl", clientTtl);
+        ArgumentChecks.requireNonNegative("delay", delay);
+    }
+}

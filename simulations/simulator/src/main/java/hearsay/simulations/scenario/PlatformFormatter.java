@@ -1,0 +1,113 @@
+package hearsay.simulations.scenario;
+
+import com.typesafe.config.ConfigUtil;
+import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.kubernetes.DisruptionBudget;
+import hearsay.simulations.kubernetes.KubernetesPlan;
+import hearsay.simulations.kubernetes.PreStop;
+import hearsay.simulations.kubernetes.Probe;
+import hearsay.simulations.network.DnsPlan;
+import hearsay.simulations.world.DataPlan;
+import hearsay.simulations.world.Platform;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Formats a [Platform] in the syntax that [PlatformReader] parses.
+final class PlatformFormatter {
+
+    private PlatformFormatter() {}
+
+    /// Returns the lines within `world {}`, without its indentation.
+    static List<String> lines(Platform platform) {
+        List<String> lines = new ArrayList<>();
+        platform.data().ifPresent(data -> lines.add(format(data)));
+        var dns = platform.dns();
+        if (!dns.equals(DnsPlan.DEFAULT))
+            lines.add(
+                    "dns { ttl = %s, client-ttl = %s, delay = %s }"
+                            .formatted(
+                                    Quantities.of(dns.ttl()),
+                                    Quantities.of(dns.clientTtl()),
+                                    Quantities.of(dns.delay())));
+        if (platform.kubernetes().isPresent()) {
+            lines.add("kubernetes {");
+            for (String line : lines(platform.kubernetes().get())) lines.add("  " + line);
+            lines.add("}");
+        }
+        return lines;
+    }
+
+    private static String format(DataPlan data) {
+        var rates = data.rates();
+        return "data { size = %s, writes = %s, fork = %s, snapshot = %s, transfer = %s, load = %s, free = %s }"
+                .formatted(
+                        size(data.size()),
+                        size(data.writes()),
+                        size(rates.fork()),
+                        size(rates.snapshot()),
+                        size(rates.transfer()),
+                        size(rates.load()),
+                        size(rates.free()));
+    }
+
+    /// Formats bytes in the largest exact unit of redis.conf.
+    private static String size(long bytes) {
+        if (bytes == 0 || bytes % (1 << 20) != 0) return Long.toString(bytes);
+        return bytes % (1 << 30) == 0 ? (bytes >> 30) + "gb" : (bytes >> 20) + "mb";
+    }
+
+    private static List<String> lines(KubernetesPlan plan) {
+        List<String> lines = new ArrayList<>();
+        lines.add(
+                "name = %s, pod-management = %s, min-ready = %s, start-delay = %s"
+                        .formatted(
+                                ConfigUtil.quoteString(plan.name()),
+                                plan.isOrdered() ? "ordered" : "parallel",
+                                Quantities.of(plan.minReady()),
+                                Quantities.of(plan.startDelay())));
+        lines.add(
+                "grace-period = %s, pre-stop = %s, post-start = %s"
+                        .formatted(
+                                Quantities.of(plan.gracePeriod()),
+                                format(plan.preStop()),
+                                plan.meetsOnStart() ? "meet" : "none"));
+        lines.add(
+                "volume = %s, address = %s, announce = %s, publish-not-ready = %s"
+                        .formatted(
+                                plan.keepsVolume() ? "kept" : "lost",
+                                plan.keepsAddress() ? "kept" : "new",
+                                plan.announcesHostnames() ? "hostname" : "ip",
+                                plan.publishesNotReady() ? "yes" : "no"));
+        plan.probes().forEach((kind, probe) -> lines.add(kind.keyword() + " " + format(probe)));
+        plan.budget().ifPresent(budget -> lines.add(format(budget)));
+        return lines;
+    }
+
+    private static String format(PreStop hook) {
+        return switch (hook) {
+            case PreStop.None() -> "none";
+            case PreStop.Failover() -> "failover";
+            case PreStop.Sleep(Duration time) -> "sleep " + Quantities.of(time);
+        };
+    }
+
+    private static String format(Probe probe) {
+        return "{ check = %s, initial-delay = %s, period = %s, timeout = %s, failures = %s, successes = %s }"
+                .formatted(
+                        ScenarioSection.keyword(probe.check()),
+                        Quantities.of(probe.initialDelay()),
+                        Quantities.of(probe.period()),
+                        Quantities.of(probe.timeout()),
+                        probe.failures(),
+                        probe.successes());
+    }
+
+    private static String format(DisruptionBudget budget) {
+        return "budget { %s = %s, scope = %s }"
+                .formatted(
+                        ScenarioSection.keyword(budget.limit()),
+                        budget.pods(),
+                        ScenarioSection.keyword(budget.scope()));
+    }
+}

@@ -1,0 +1,34 @@
+package hearsay.simulations.scenario;
+
+import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.eventlog.PlatformEvents;
+import hearsay.simulations.eventlog.PlatformEvents.Cause;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+
+/// A rolling update or a drain in the event log.
+///
+/// @param endNanos empty if it never completed
+public record Rollout(Cause kind, long startNanos, OptionalLong endNanos) {
+
+    /// Returns all of a run, in the order of their start.
+    public static List<Rollout> of(List<EventLogEntry> entries) {
+        List<Rollout> rollouts = new ArrayList<>();
+        for (var entry : entries) {
+            if (!entry.is(PlatformEvents.ROLLOUT)) continue;
+            var kind = PlatformEvents.detail(entry, PlatformEvents.CAUSE, Cause.class).orElseThrow();
+            if (PlatformEvents.has(entry, PlatformEvents.IS_COMPLETE, false)) {
+                rollouts.add(new Rollout(kind, entry.nanos(), OptionalLong.empty()));
+                continue;
+            }
+            for (int i = 0; i < rollouts.size(); i++) {
+                var open = rollouts.get(i);
+                if (open.kind != kind || open.endNanos.isPresent()) continue;
+                rollouts.set(i, new Rollout(kind, open.startNanos, OptionalLong.of(entry.nanos())));
+                break;
+            }
+        }
+        return rollouts;
+    }
+}

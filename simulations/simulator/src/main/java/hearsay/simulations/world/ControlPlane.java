@@ -1,0 +1,229 @@
+package hearsay.simulations.world;
+
+import hearsay.simulations.eventlog.EventLog;
+import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.eventlog.PlatformEvents;
+import hearsay.simulations.eventlog.PlatformEvents.Cause;
+import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.fault.Fault;
+import hearsay.simulations.kubernetes.DisruptionBudget;
+import hearsay.simulations.kubernetes.KubernetesPlan;
+import hearsay.simulations.kubernetes.NodeDrain;
+import hearsay.simulations.kubernetes.StatefulSetController;
+import hearsay.simulations.network.Dns;
+import hearsay.simulations.network.Network;
+import hearsay.simulations.runtime.EventQueue;
+import hearsay.simulations.runtime.Simulation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.random.RandomGenerator;
+
+/// The Kubernetes of a world: connects its StatefulSets, disruption budget and drains to the pods.
+public final class ControlPlane {
+
+    private final WorldPlan world;
+    private final KubernetesPlan plan;
+    private final EventQueue eventQueue;
+    private final EventLog eventLog;
+    private final SortedMap<Integer, Location> locations;
+    private final StatefulSet nodes;
+    private final StatefulSet sentinels;
+    private final List<NodeDrain> drains = new ArrayList<>();
+
+    /// Takes over processes that are running and ready.
+    ControlPlane(
+            WorldPlan world,
+            List<Host> nodeHosts,
+            List<Host> sentinelHosts,
+            Network network,
+            Dns dns,
+            Simulation simulation,
+            EventLog eventLog) {
+        this.world = world;
+        this.eventLog = eventLog;
+        plan = world.platform().kubernetes().orElseThrow();
+        eventQueue = simulation.eventQueue();
+        locations = world.locations();
+        var client = new KubeletClient(network, eventQueue);
+        var services =
+                new Pod.Services(
+                        eventQueue,
+                        client,
+                        new LifecycleHooks(world, nodeHosts, sentinelHosts, client, eventQueue),
+                        new PodAddresses(network, dns, nodeHosts, sentinelHosts));
+        var rng = simulation.nextRandom();
+        nodes = new StatefulSet(plan, nodeHosts, services, rng);
+        sentinels = new StatefulSet(plan.forSentinels(), sentinelHosts, services, rng);
+    }
+
+    public void apply(Fault.OnPods request, List<Host> targets) {
+        switch (request) {
+            case Fault.DeletePod deletion -> {
+                for (var host : targets) delete(host.port(), deletion, Cause.DELETION);
+            }
+            case Fault.RollingUpdate() -> {
+                nodes.update(targets);
+                sentinels.update(targets);
+            }
+            case Fault.Drain(int parallel) -> drain(targets, parallel);
+        }
+    }
+
+    private void delete(int port, Fault.DeletePod request, Cause cause) {
+        var set = setOf(port);
+        int ordinal = set.ordinalOf(port);
+        if (set.controller.isMissing(ordinal)) return;
+        set.pods.get(ordinal).delete(request, cause);
+        set.handle(new StatefulSetController.Event.PodDeleted(ordinal));
+    }
+
+    private StatefulSet setOf(int port) {
+        return nodes.ordinalOf(port) >= 0 ? nodes : sentinels;
+    }
+
+    // ---- Drains, which identify pods by port. ----
+
+    private void drain(List<Host> targets, int parallel) {
+        Map<String, List<Integer>> machines = new LinkedHashMap<>();
+        for (var host : targets) {
+            String machine = Objects.requireNonNull(locations.get(host.port())).machine();
+            machines.computeIfAbsent(machine, name -> new ArrayList<>()).add(host.port());
+        }
+        var drain = new NodeDrain(List.copyOf(machines.values()), parallel);
+        drains.add(drain);
+        logRollout(Cause.DRAIN, false);
+        handle(drain, new NodeDrain.Event.Started());
+    }
+
+    private void handle(NodeDrain drain, NodeDrain.Event event) {
+        for (var effect : drain.on(event)) {
+            switch (effect) {
+                case NodeDrain.Effect.Evict(int port, Duration delay) -> {
+                    var unused = eventQueue.after(delay.toNanos(), () -> evict(drain, port));
+                }
+                case NodeDrain.Effect.ReportComplete() -> {
+                    drains.remove(drain);
+                    logRollout(Cause.DRAIN, true);
+                }
+            }
+        }
+    }
+
+    private void evict(NodeDrain drain, int port) {
+        if (!drain.awaits(port)) return;
+        var set = setOf(port);
+        int ordinal = set.ordinalOf(port);
+        var pod = set.pods.get(ordinal);
+        if (set.controller.isMissing(ordinal)) {
+            handle(drain, new NodeDrain.Event.PodRemoved(port));
+        } else if (!set.controller.isPresent(ordinal)) {
+            return; // It is terminating already.
+        } else if (set == sentinels || pod.isPending() || isWithinBudget(ordinal)) {
+            delete(port, Fault.DeletePod.DEFAULT, Cause.DRAIN);
+        } else {
+            String text = "pod " + pod.name() + " is not evicted, because of the disruption budget";
+            pod.host().logEvent(WorldEvent.of(PlatformEvents.EVICTION_REFUSED, text));
+            handle(drain, new NodeDrain.Event.EvictionRefused(port));
+        }
+    }
+
+    private boolean isWithinBudget(int ordinal) {
+        if (plan.budget().isEmpty()) return true;
+        var budget = plan.budget().get();
+        int shard = world.shardIndexOf(world.firstPort() + ordinal);
+        int selected = 0;
+        int healthy = 0;
+        for (int other = 0; other < nodes.pods.size(); other++) {
+            if (budget.scope() == DisruptionBudget.Scope.SHARD
+                    && world.shardIndexOf(world.firstPort() + other) != shard) continue;
+            selected++;
+            if (nodes.controller.isHealthy(other)) healthy++;
+        }
+        return budget.allowsEviction(selected, healthy, nodes.controller.isHealthy(ordinal));
+    }
+
+    private void logRollout(Cause cause, boolean isComplete) {
+        String text = "the " + cause + (isComplete ? " is complete" : " begins");
+        eventLog.note(
+                EventLogEntry.WORLD,
+                WorldEvent.of(PlatformEvents.ROLLOUT, text)
+                        .withDetail(PlatformEvents.CAUSE, cause)
+                        .withDetail(PlatformEvents.IS_COMPLETE, isComplete));
+    }
+
+    private final class StatefulSet implements Pod.Listener {
+
+        private final StatefulSetController controller;
+        private final List<Pod> pods = new ArrayList<>();
+        private boolean isUpdating;
+
+        StatefulSet(
+                KubernetesPlan setPlan,
+                List<Host> hosts,
+                Pod.Services services,
+                RandomGenerator rng) {
+            controller = new StatefulSetController(setPlan, hosts.size());
+            for (var host : hosts) {
+                var pod = new Pod(world.podName(host.port()), host, setPlan, services, this, rng);
+                pods.add(pod);
+                host.supervise(pod);
+                // A node that the plan leaves down is like one whose machine is.
+                if (!host.isUp()) pod.onPowerLost();
+            }
+        }
+
+        /// Returns -1 if the port is not in this set.
+        int ordinalOf(int port) {
+            int ordinal = pods.isEmpty() ? -1 : port - pods.getFirst().host().port();
+            return ordinal >= 0 && ordinal < pods.size() ? ordinal : -1;
+        }
+
+        void update(List<Host> targets) {
+            var ordinals =
+                    targets.stream().map(host -> ordinalOf(host.port())).filter(i -> i >= 0).toList();
+            if (ordinals.isEmpty()) return;
+            if (!isUpdating) logRollout(Cause.ROLLING_UPDATE, false);
+            isUpdating = true;
+            handle(new StatefulSetController.Event.UpdateRequested(ordinals));
+        }
+
+        @Override
+        public void onReadinessChanged(Pod pod, boolean isReady) {
+            handle(new StatefulSetController.Event.ReadinessChanged(pods.indexOf(pod), isReady));
+        }
+
+        @Override
+        public void onRemoved(Pod pod) {
+            handle(new StatefulSetController.Event.PodRemoved(pods.indexOf(pod)));
+            for (var drain : List.copyOf(drains))
+                ControlPlane.this.handle(drain, new NodeDrain.Event.PodRemoved(pod.host().port()));
+        }
+
+        void handle(StatefulSetController.Event event) {
+            controller.on(event, eventQueue.nanos()).forEach(this::apply);
+        }
+
+        private void apply(StatefulSetController.Effect effect) {
+            switch (effect) {
+                case StatefulSetController.Effect.CreatePod(int pod) -> pods.get(pod).create();
+                case StatefulSetController.Effect.DeletePod(int pod) ->
+                        pods.get(pod).delete(Fault.DeletePod.DEFAULT, Cause.ROLLING_UPDATE);
+                case StatefulSetController.Effect.SetTimer(Duration delay) -> {
+                    var unused =
+                            eventQueue.after(
+                                    delay.toNanos(),
+                                    () -> handle(new StatefulSetController.Event.TimerFired()));
+                }
+                case StatefulSetController.Effect.ReportUpdateComplete() -> {
+                    isUpdating = false;
+                    logRollout(Cause.ROLLING_UPDATE, true);
+                }
+            }
+        }
+    }
+}
