@@ -60,6 +60,19 @@ final class AdviceCollector {
         suggestions.addAll(remedies);
     }
 
+    /// Replaces the general suggestions, which treat the symptoms of these mechanisms.
+    void onMechanisms(List<Mechanism> mechanisms) {
+        var remedies =
+                mechanisms.stream()
+                        .map(Mechanism::remedy)
+                        .filter(remedy -> !remedy.isEmpty())
+                        .distinct()
+                        .toList();
+        if (remedies.isEmpty()) return;
+        suggestions.clear();
+        suggestions.addAll(remedies);
+    }
+
     List<String> suggestions() {
         return suggestions;
     }

@@ -10,6 +10,7 @@ import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.workload.ConnectionOptions;
 import hearsay.simulations.workload.ConnectionOptions.OnReadOnly;
 import hearsay.simulations.workload.Workload;
+import hearsay.simulations.world.ManagedPlan;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -87,7 +88,9 @@ final class ConnectionFindings {
     /// Returns the modes of the managed failovers that took place.
     private Set<OldConnections> oldConnections() {
         Set<OldConnections> modes = new LinkedHashSet<>();
-        if (result.scenario().world().managed().isEmpty()) return modes;
+        // Without a relay, the service has no hold on connections.
+        if (result.scenario().world().managed().map(ManagedPlan::usesDns).orElse(true))
+            return modes;
         for (var entry : result.eventLog().entries())
             if (entry.is(WorldEvent.PROMOTED))
                 for (var detail : entry.details())

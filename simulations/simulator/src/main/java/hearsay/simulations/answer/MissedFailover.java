@@ -2,6 +2,7 @@ package hearsay.simulations.answer;
 
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventNames;
+import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.text.Durations;
@@ -39,6 +40,8 @@ record MissedFailover(String reason, String remedy) {
         }
 
         private void onEntry(EventLogEntry entry) {
+            // A fork or a save is routine, and no reason to expect a failover.
+            if (PlatformEvents.detail(entry, PlatformEvents.NANOS, Long.class).isPresent()) return;
             String node = entry.source();
             switch (entry.type()) {
                 // Promoted without an election, possibly by an operator.

@@ -95,6 +95,9 @@ public record RunSummary(
         staleMaster.ifPresent(advice::onStaleMaster);
         var connections = new ConnectionFindings(result);
         advice.onConnectionRemedies(connections.remedies(outages));
+        List<Mechanism> mechanisms = Mechanisms.of(result, outages);
+        advice.onMechanisms(mechanisms);
+
         return new RunSummary(
                 result.seed(),
                 GuaranteeResult.of(result),
@@ -115,7 +118,7 @@ public record RunSummary(
                 invariantNames(result, Verdict.Violated.class),
                 invariantNames(result, Verdict.Unknown.class),
                 result.coverageGaps(),
-                AlarmDetector.of(result, outages),
+                AlarmDetector.of(result, outages, mechanisms),
                 // This metric is absent if all keys were readable.
                 (int) MetricId.UNREADABLE_KEYS.find(result.metrics()).orElse(0),
                 result.caveats());

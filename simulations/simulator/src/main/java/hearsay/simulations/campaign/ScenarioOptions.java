@@ -1,5 +1,6 @@
 package hearsay.simulations.campaign;
 
+import hearsay.simulations.scenario.Fix;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.story.BadStory;
@@ -40,7 +41,15 @@ final class ScenarioOptions {
     Scenario loadScenario(String nameOrFile) {
         if (!classPath.isEmpty()) UserClasses.install(classPath);
         Scenario scenario = ScenarioCatalogue.find(nameOrFile, settings());
-        scenario = scenario.withWorld(heartbeats.applyTo(scenario.world()));
+        Scenario adjusted = applyOverrides(scenario);
+        return scenario.fix()
+                .map(fix -> new Fix(fix.description(), fix.settings(), applyOverrides(fix.scenario())))
+                .map(adjusted::withFix)
+                .orElse(adjusted);
+    }
+
+    private Scenario applyOverrides(Scenario original) {
+        Scenario scenario = original.withWorld(heartbeats.applyTo(original.world()));
         return invariantOverrides.isEmpty() ? scenario : scenario.with(enabledInvariants(scenario));
     }
 

@@ -306,6 +306,12 @@ public final class SimCommand implements Callable<Integer> {
                         seconds);
         writer().print(ResultFormatter.of(result, showAll));
         writer().println();
+        writer().flush();
+        Optional<SecondRun> second = scenario.fix().map(fix -> SecondRun.of(fix, seedValue));
+        if (second.isPresent()) {
+            writer().println(second.get().format(result, showAll));
+            JsonReport.put(writer(), "secondRun", ResultJson.of(second.get().result()));
+        }
         writer().println("hash " + result.hashText());
         if (outputDirectory != null) {
             new OutputDirectory(outputDirectory).write(result);
@@ -324,7 +330,9 @@ public final class SimCommand implements Callable<Integer> {
                         result,
                         options.commandLineBuilder(scenarioName).replayCommand(seedValue));
         CommandLineBuilder command = options.commandLineBuilder(scenarioName);
-        pageOptions.show(new RunData(result, command.simCommand(seedValue)), command, writer());
+        var page = new RunData(result, command.simCommand(seedValue));
+        second.ifPresent(run -> page.addSecondRun(run.sentences()));
+        pageOptions.show(page, command, writer());
         return code;
     }
 

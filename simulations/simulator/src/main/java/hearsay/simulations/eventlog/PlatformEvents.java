@@ -30,11 +30,11 @@ public final class PlatformEvents {
     public static final String POD_READY = "pod-ready";
     public static final String POD_UNREADY = "pod-unready";
 
-    /// Has the details [#CAUSE] and [#IS_MASTER].
+    /// Has the detail [#CAUSE].
     public static final String POD_DELETED = "pod-deleted";
 
-    /// Has the details [#HAS_NEW_ADDRESS] and [#HAS_EMPTY_VOLUME], and [#FORMER_OWNER] if its
-    /// address was another node's.
+    /// Has the details [#ADDRESS], [#HAS_NEW_ADDRESS] and [#HAS_EMPTY_VOLUME], and [#FORMER_OWNER]
+    /// if its address was another node's.
     public static final String POD_CREATED = "pod-created";
 
     public static final String EVICTION_REFUSED = "eviction-refused";
@@ -49,7 +49,7 @@ public final class PlatformEvents {
 
     public static final String PROBE = "probe";
     public static final String NAME = "name";
-    public static final String IS_MASTER = "isMaster";
+    public static final String ADDRESS = "address";
     public static final String IS_COMPLETE = "isComplete";
     public static final String HAS_NEW_ADDRESS = "hasNewAddress";
     public static final String HAS_EMPTY_VOLUME = "hasEmptyVolume";

@@ -30,6 +30,7 @@ public final class Dns {
     private final EventQueue eventQueue;
     private final StaleAnswerListener listener;
     private final Map<String, String> records = new HashMap<>(); // never iterated
+    private final Map<String, String> propagated = new HashMap<>(); // never iterated
     private final Map<String, CacheEntry> cache = new HashMap<>(); // never iterated
 
     public Dns(DnsPlan plan, EventQueue eventQueue, StaleAnswerListener listener) {
@@ -38,19 +39,27 @@ public final class Dns {
         this.listener = listener;
     }
 
+    /// Adds a record that has long existed.
+    public void register(String name, String ip) {
+        records.put(name, ip);
+        propagated.put(name, ip);
+    }
+
     public void publish(String name, String ip) {
         records.put(name, ip);
+        var unused = eventQueue.after(plan.propagation().toNanos(), () -> propagated.put(name, ip));
     }
 
     public void withdraw(String name) {
         records.remove(name);
+        var unused = eventQueue.after(plan.propagation().toNanos(), () -> propagated.remove(name));
     }
 
     /// Returns the resolver's answer, or null if it has none. The caller accounts for the delay.
     public @Nullable String resolve(String name) {
         var entry = cache.get(name);
         if (entry == null || entry.expiresNanos <= eventQueue.nanos()) {
-            entry = new CacheEntry(records.get(name), eventQueue.nanos() + plan.ttl().toNanos());
+            entry = new CacheEntry(propagated.get(name), eventQueue.nanos() + plan.ttl().toNanos());
             cache.put(name, entry);
         }
         reportIfStale(name, entry.ip, false);

@@ -31,6 +31,7 @@ public final class Page {
                     "marks",
                     "axis",
                     "groups",
+                    "activities",
                     "lanes",
                     "shards",
                     "workers",

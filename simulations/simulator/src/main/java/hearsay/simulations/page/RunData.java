@@ -57,6 +57,11 @@ public final class RunData implements PageData {
         return this;
     }
 
+    /// Adds the answer of the run with the scenario's fix.
+    public void addSecondRun(List<String> sentences) {
+        extraMembers.put("secondRun", sentences);
+    }
+
     /// Returns the result of the run that the page shows.
     public RunResult result() {
         return result;

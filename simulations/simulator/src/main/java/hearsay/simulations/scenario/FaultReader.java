@@ -160,6 +160,7 @@ final class FaultReader {
                     "all clients of a managed primary share one address; expected clients = everywhere, with-targets or with-others");
         if (!(fault instanceof Fault.ManualFailover(var kind))) return fault;
         var oldConnections = section.enumValue("old-connections", plan.oldConnections());
+        ManagedPlan.checkMode(oldConnections, plan.usesDns());
         boolean isReplica =
                 switch (target) {
                     case TargetSelector.ReplicaOf replica -> true;

@@ -25,11 +25,12 @@ final class PlatformFormatter {
         var dns = platform.dns();
         if (!dns.equals(DnsPlan.DEFAULT))
             lines.add(
-                    "dns { ttl = %s, client-ttl = %s, delay = %s }"
+                    "dns { ttl = %s, client-ttl = %s, delay = %s, propagation = %s }"
                             .formatted(
                                     Quantities.of(dns.ttl()),
                                     Quantities.of(dns.clientTtl()),
-                                    Quantities.of(dns.delay())));
+                                    Quantities.of(dns.delay()),
+                                    Quantities.of(dns.propagation())));
         if (platform.kubernetes().isPresent()) {
             lines.add("kubernetes {");
             for (String line : lines(platform.kubernetes().get())) lines.add("  " + line);

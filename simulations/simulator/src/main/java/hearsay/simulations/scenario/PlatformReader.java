@@ -69,8 +69,9 @@ final class PlatformReader {
         var ttl = dns.duration("ttl", defaults.ttl());
         var clientTtl = dns.duration("client-ttl", defaults.clientTtl());
         var delay = dns.duration("delay", defaults.delay());
+        var propagation = dns.duration("propagation", defaults.propagation());
         dns.close();
-        return dns.build(() -> new DnsPlan(ttl, clientTtl, delay)).orElse(defaults);
+        return dns.build(() -> new DnsPlan(ttl, clientTtl, delay, propagation)).orElse(defaults);
     }
 
     /// Returns the defaults after an error, so that faults on pods are not reported as well.

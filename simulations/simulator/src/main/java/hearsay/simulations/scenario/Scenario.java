@@ -28,6 +28,7 @@ import java.util.TreeMap;
 /// @param settleTime the time allowed afterwards, with all faults healed, for the views to converge
 /// @param seed the default seed; 1 if empty
 /// @param commandLog whether the nodes log the commands of clients
+/// @param fix the scenario's proposal, unless it is in effect already. A modified copy has none
 public record Scenario(
         String name,
         String description,
@@ -40,7 +41,8 @@ public record Scenario(
         Duration duration,
         Duration settleTime,
         OptionalLong seed,
-        CommandLogPlan commandLog) {
+        CommandLogPlan commandLog,
+        Optional<Fix> fix) {
 
     public Scenario {
         if (name.isBlank()) throw new IllegalArgumentException("a scenario must have a name");
@@ -54,6 +56,53 @@ public record Scenario(
         ArgumentChecks.requirePositive("lasts", duration);
         ArgumentChecks.requireNonNegative("settles", settleTime);
         Objects.requireNonNull(seed);
+    }
+
+    /// Creates a scenario without a fix.
+    public Scenario(
+            String name,
+            String description,
+            SortedMap<String, String> parameters,
+            WorldPlan world,
+            List<Workload> workloads,
+            List<Program> programs,
+            List<ScheduledFault> faults,
+            List<String> invariants,
+            Duration duration,
+            Duration settleTime,
+            OptionalLong seed,
+            CommandLogPlan commandLog) {
+        this(
+                name,
+                description,
+                parameters,
+                world,
+                workloads,
+                programs,
+                faults,
+                invariants,
+                duration,
+                settleTime,
+                seed,
+                commandLog,
+                Optional.empty());
+    }
+
+    public Scenario withFix(Fix newFix) {
+        return new Scenario(
+                name,
+                description,
+                parameters,
+                world,
+                workloads,
+                programs,
+                faults,
+                invariants,
+                duration,
+                settleTime,
+                seed,
+                commandLog,
+                Optional.of(newFix));
     }
 
     public Scenario with(List<Workload> newWorkloads, List<ScheduledFault> newFaults) {

@@ -41,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 /// faults = [{ at = 10s, crash = master of slot 0 }]      see FaultReader
 /// invariants { linearizable = off }                      the others are on
 /// command-log = on                                       see CommandLogReader
+/// fix { about = "a longer timeout", set { timeout = 5s } }    for a second run
 /// lasts = 60s
 /// settles = 30s
 /// seed = 7                                               the default seed
@@ -56,6 +57,9 @@ public final class ScenarioFile {
     private final String file;
     private final ClusterReader clusterReader;
     private final ScenarioErrors errors = new ScenarioErrors();
+
+    /// Whether this reads the scenario of a second run, which has no fix of its own.
+    private boolean isFixed;
 
     private ScenarioFile(String file, ClusterReader clusterReader) {
         this.file = file;
@@ -116,6 +120,9 @@ public final class ScenarioFile {
         CommandLogPlan commandLog = CommandLogReader.read(root, invariantSection);
         List<String> invariants =
                 readInvariants(invariantSection, world, workloads, programs, commandLog);
+        ScenarioSection fix = root.section("fix");
+        String fixDescription = root.has("fix") ? fix.required("about", "", String::strip) : "";
+        SortedMap<String, String> fixSettings = readFixSettings(root, fix, parameters);
         root.close();
 
         SortedMap<String, String> values = new TreeMap<>();
@@ -137,7 +144,30 @@ public final class ScenarioFile {
                                 seed,
                                 commandLog));
         errors.throwIfAny();
-        return scenario.orElseThrow();
+        if (isFixed || values.entrySet().containsAll(fixSettings.entrySet()))
+            return scenario.orElseThrow();
+
+        SortedMap<String, String> combined = new TreeMap<>(settings);
+        combined.putAll(fixSettings);
+        isFixed = true;
+        Scenario fixed = read(text, combined);
+        return scenario.orElseThrow().withFix(new Fix(fixDescription, fixSettings, fixed));
+    }
+
+    private SortedMap<String, String> readFixSettings(
+            ScenarioSection root, ScenarioSection fix, Config parameters) {
+        SortedMap<String, String> settings = new TreeMap<>();
+        for (var entry : fix.section("set").entries()) {
+            if (!parameters.root().containsKey(entry.key()))
+                addUndeclared(entry.origin(), entry.key(), parameters);
+            settings.put(entry.key(), entry.text());
+        }
+        if (root.has("fix") && settings.isEmpty())
+            errors.add(
+                    root.originOf("fix"),
+                    "a fix must change a parameter; expected for instance set { timeout = 5s }");
+        fix.close();
+        return settings;
     }
 
     private static OptionalLong parseSeed(String text) {

@@ -21,5 +21,13 @@ public record ManagedPlan(Duration downAfter, OldConnections oldConnections, boo
                     "down-after must be at least %sms, but was %s"
                             .formatted(minMillis, Quantities.of(downAfter)));
         Objects.requireNonNull(oldConnections);
+        checkMode(oldConnections, usesDns);
+    }
+
+    /// @throws IllegalArgumentException if the mode is not the default, and cannot take effect
+    public static void checkMode(OldConnections oldConnections, boolean usesDns) {
+        if (usesDns && oldConnections != OldConnections.CLOSE)
+            throw new IllegalArgumentException(
+                    "old-connections needs endpoint = relay; with dns, connections stay with the old master");
     }
 }

@@ -72,10 +72,11 @@ public final class ManagedService {
                         this::onEvent);
         relay.listen(PRIMARY_PORT, primary.primaryListener());
         relay.listen(READER_PORT, primary.readerListener());
-        if (dns != null)
+        if (dns != null) {
+            dns.register(PRIMARY_NAME, nodes.getFirst().ip());
             for (var node : nodes)
                 network.nat().forward(node.ip(), PRIMARY_PORT, node.ip(), node.port());
-        publishMaster();
+        }
         primary.start();
     }
 

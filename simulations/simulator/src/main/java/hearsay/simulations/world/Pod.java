@@ -76,8 +76,7 @@ final class Pod implements Host.Supervisor {
                 event(
                                 PlatformEvents.POD_DELETED,
                                 cause == Cause.DELETION ? "is deleted" : "is deleted by the " + cause)
-                        .withDetail(PlatformEvents.CAUSE, cause)
-                        .withDetail(PlatformEvents.IS_MASTER, host.isMaster()));
+                        .withDetail(PlatformEvents.CAUSE, cause));
         post(new Kubelet.Event.PodDeleted(request.gracePeriod().orElse(plan.gracePeriod())));
     }
 
@@ -98,6 +97,7 @@ final class Pod implements Host.Supervisor {
         if (!keepsVolume) text += ", with an empty volume";
         var event =
                 event(PlatformEvents.POD_CREATED, text)
+                        .withDetail(PlatformEvents.ADDRESS, host.address().ip())
                         .withDetail(PlatformEvents.HAS_NEW_ADDRESS, !isOwn)
                         .withDetail(PlatformEvents.HAS_EMPTY_VOLUME, !keepsVolume);
         host.logEvent(

@@ -259,7 +259,7 @@ public final class World implements AutoCloseable {
                 .withFileSystem(plan.fileSystem());
         infrastructure.configureNat(network, host.address());
         if (dns != null && plan.platform().kubernetes().isPresent())
-            dns.publish(plan.podName(port), host.ip());
+            dns.register(plan.podName(port), host.ip());
         host.clock().onChange(network::onClockChanged);
         (isSentinel ? sentinels : hosts).put(port, host);
         return host;

@@ -24,6 +24,7 @@ export function showAnswer(run, moment, box, toggleTheme) {
     make("p", { className: "about" }, run.about ?? ""),
     make("p", { className: "sentences" }, ...sentences),
     ...advice,
+    run.secondRun ? make("p", { className: "advice" }, make("b", {}, `${run.secondRun[0]} `), run.secondRun.slice(1).join(" ")) : "",
     figures(run, moment),
   );
 }

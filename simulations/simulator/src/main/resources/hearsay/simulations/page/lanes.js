@@ -3,6 +3,7 @@
 // Of many nodes those share a lane to which the same happened (groups.js), and only lanes are drawn that are seen: the
 // canvas stays where it is while they scroll.
 
+import { drawPeriods, periodsOf } from "hearsay/activities";
 import { GUTTER, MARGIN, clock, prepare, ticks, toTime, toX } from "hearsay/axis";
 import { make, set } from "hearsay/dom";
 import { Groups } from "hearsay/groups";
@@ -25,6 +26,7 @@ export class Lanes {
   #moment;
   #canvas;
   #eventsOf = [];
+  #periodsOf = [];
   #taken = 0;
   #groups;
   #width = 0;
@@ -108,6 +110,7 @@ export class Lanes {
       const event = events[this.#taken];
       for (const node of this.#concerned(event)) this.#eventsOf[node]?.push([event.time, event]);
     }
+    this.#periodsOf = this.#eventsOf.map((rows) => periodsOf(rows.map(([, event]) => event), this.#run.end));
     this.#groups.sort();
   }
 
@@ -248,6 +251,8 @@ export class Lanes {
       if (right > left) this.#drawPiece(draw, node, state, left, top, right - left, high);
       at = next;
     }
+    const lane = { x: (time) => this.#x(time), left: GUTTER, right: this.#width - MARGIN, top, height: high };
+    drawPeriods(draw, this.#periodsOf[node], lane, colours);
     this.#drawRefusals(draw, node, top);
     this.#drawCuts(draw, node, top, high);
   }

@@ -58,6 +58,11 @@ const KINDS = {
   serves: { shape: circle, colour: "good", says: "serves clients again", means: "All slots have a master again, as far as this node knows (cluster_state:ok)." },
   joins: { shape: plus, line: true, colour: "good", says: "joins", means: "Another node joins the cluster. As a master it serves no client until slots move to it." },
   leaves: { shape: minus, line: true, colour: "bad", says: "leaves", means: "Its slots went to other masters, and all nodes forgot it." },
+  probe: { shape: polygon([0, -0.8], [0.8, 0.6], [-0.8, 0.6]), colour: "bad", says: "fails a probe", means: "The kubelet's probe got an error or no answer in time. Only several failures in a row have an effect." },
+  probeKill: { shape: polygon([-1, -1], [1, -1], [1, 1], [-1, 1]), colour: "bad", edge: "ink", says: "stopped by the kubelet", means: "A liveness or startup probe has failed too often, or the grace period is over." },
+  deleted: { shape: minus, line: true, colour: "ink", says: "pod deleted", means: "A rolling update, a drain or an operator deletes the pod. Its StatefulSet creates another." },
+  held: { shape: bars, colour: "muted", says: "held back by Kubernetes", means: "The container waits in CrashLoopBackOff, or a disruption budget refuses the pod's eviction." },
+  ready: { shape: tick, line: true, colour: "good", says: "pod ready (yellow line below: not ready)", means: "The readiness probe passes, so rolling updates and disruption budgets count the pod as available." },
   broken: { shape: star, colour: "bad", says: "violates an invariant", means: "Something happened that must never happen." },
   other: { shape: (draw, x, y, r) => draw.arc(x, y, r * 0.35, 0, 7), colour: "muted", says: "anything else", means: "Point at it to read what happened." },
 };
@@ -70,11 +75,12 @@ const OF_WORDS = {
   suspects: "suspects", failed: "failed",
   "asks-for-votes": "asks", votes: "votes", "sentinel-votes": "votes", "refuses-vote": "denies", waits: "stalls", "lacks-votes": "stalls", "gives-up": "stalls",
   elected: "elected", takeover: "elected", "sentinel-elected": "asks", "sentinel-sees-promotion": "elected",
+  "probe-failed": "probe", "probe-kill": "probeKill", "grace-period-over": "probeKill", "pod-deleted": "deleted", "back-off": "held", "eviction-refused": "held", "pod-ready": "ready",
   "state-fail": "refuses", "state-ok": "serves", "broken-law": "broken",
 };
 
 // What matters most is drawn last, over the rest.
-const ORDER = ["other", "serves", "refuses", "suspects", "asks", "votes", "stalls", "denies", "heals", "starts", "joins", "leaves", "failed", "apart", "hit", "paused", "elected", "promoted", "killed", "broken"];
+const ORDER = ["other", "probe", "held", "ready", "serves", "refuses", "suspects", "asks", "votes", "stalls", "denies", "heals", "starts", "joins", "leaves", "failed", "apart", "hit", "paused", "elected", "promoted", "killed", "deleted", "probeKill", "broken"];
 
 export const kindOf = (word) => OF_WORDS[word] ?? "other";
 

@@ -1,6 +1,8 @@
 // A run, as the page's data has it, with what is asked of it again and again found fast.
 // Times are milliseconds since the world began. A node is its place in `nodes`; WORLD is no node.
 
+import { PLATFORM_EVENTS } from "hearsay/activities";
+
 export const WORLD = -1;
 
 // Where a message has the time at which it was sent.
@@ -22,7 +24,7 @@ export function lastUpTo(rows, time, place = 0) {
 }
 
 // What somebody did to the world, rather than a node itself.
-const TROUBLES = new Set(["crash", "power-cut", "pause", "worker-pauses", "partition", "fault", "gave-up", "manual-failover"]);
+const TROUBLES = new Set(["crash", "power-cut", "pause", "worker-pauses", "partition", "fault", "gave-up", "manual-failover", "pod-deleted"]);
 
 const APART = { partition: 1, heal: -1 };
 
@@ -247,7 +249,8 @@ export class Run {
     outages.push(...(this.breaches ?? []));
     const over = outages.filter(([from]) => from < first + 30000).map(([, to]) => to);
     const elected = this.events.find((event) => event.word === "elected" && event.time > first)?.time ?? first;
-    const last = Math.max(first + 2000, elected, ...over);
+    const settled = this.events.findLast((event) => PLATFORM_EVENTS.has(event.word))?.time ?? first;
+    const last = Math.max(first + 2000, elected, settled, ...over);
     const length = last - first;
     return [Math.max(this.begin, first - length * 0.15 - 300), Math.min(this.end, last + length * 0.25 + 300)];
   }

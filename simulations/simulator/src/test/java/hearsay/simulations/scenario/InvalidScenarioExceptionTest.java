@@ -65,16 +65,16 @@ class InvalidScenarioExceptionTest {
                 bad.conf: 4: unknown word 'pasue'; expected 'pause', or one of %s
                 bad.conf: 5: for: '5' is not a duration; expected a number with one of the units ns, us, ms, s, m, h, d, as in 500ms
                 bad.conf: 6: a fault without a time; expected at, every, between or on
-                bad.conf: 8: unknown word 'wordlaods'; expected 'workloads', or one of about, claim, command-log, exhibit, faults, invariants, lasts, parameters, seed, settles, workloads, world\
+                bad.conf: 8: unknown word 'wordlaods'; expected 'workloads', or one of about, claim, command-log, exhibit, faults, fix, invariants, lasts, parameters, seed, settles, workloads, world\
                 """
                         .formatted(
-                                "after, at, bandwidth, between, bridge, clock-drift, clock-jump,"
-                                        + " crash, cut-reply, deaf, delay, delay-command, delay-reply, drop, drop-reply,"
+                                "after, at, bandwidth, between, bridge, busy, clock-drift, clock-jump,"
+                                        + " crash, cut-reply, deaf, delay, delay-command, delay-reply, delete-pod, drain, drop, drop-reply,"
                                         + " duplication, error-reply, every, failed-sync, failover,"
                                         + " for, from, full-disk, halves, heal, hold, isolate,"
                                         + " lose-file, loss, mean, mute, nth, on, pause, pause-worker, power-cut,"
                                         + " random, refuse-connections, release, reordering, reset-connection, reset-links, reshard, restart,"
-                                        + " ring, rolling-restart, send, silence, slow-disk, slow-reply, stop, times, unreadable-file, until, weight"));
+                                        + " ring, rolling-restart, rolling-update, send, silence, slow-disk, slow-reply, stop, times, unreadable-file, until, weight"));
     }
 
     @Test
@@ -206,7 +206,7 @@ class InvalidScenarioExceptionTest {
                         + " loss, duplication, reordering, bandwidth, drop, reset-links, hold, release,"
                         + " reset-connection, error-reply, delay-command, silence, drop-reply, cut-reply,"
                         + " delay-reply, slow-reply, refuse-connections,"
-                        + " slow-disk, full-disk, failed-sync, unreadable-file, lose-file, heal, failover, reshard, send, random");
+                        + " slow-disk, full-disk, failed-sync, unreadable-file, lose-file, heal, failover, reshard, send, busy, delete-pod, rolling-update, drain, random");
         assertFaultRejected(
                 "{ at = 1s, crash = all, pause = all }",
                 "a fault must have one type, but has crash and pause");

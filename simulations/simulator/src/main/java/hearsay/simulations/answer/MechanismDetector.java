@@ -1,0 +1,14 @@
+package hearsay.simulations.answer;
+
+import hearsay.simulations.eventlog.EventLogEntry;
+import java.util.List;
+
+/// Finds mechanisms of one family while the event log is replayed.
+interface MechanismDetector {
+
+    /// Called before the entry has changed the [NodeStatuses].
+    void onEntry(EventLogEntry entry);
+
+    /// Called after the last entry.
+    List<Mechanism> mechanisms();
+}

@@ -1,0 +1,36 @@
+package hearsay.simulations.answer;
+
+import hearsay.simulations.scenario.RunResult;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Names the known failure mechanisms that occurred in a run, from its event log.
+public final class Mechanisms {
+
+    private Mechanisms() {}
+
+    public static List<Mechanism> of(RunResult result) {
+        return of(result, Outage.of(result.history(), result.scenario().world()));
+    }
+
+    static List<Mechanism> of(RunResult result, List<Outage> outages) {
+        var world = result.scenario().world();
+        var nodes = new NodeStatuses(world);
+        List<MechanismDetector> detectors = new ArrayList<>();
+        if (world.platform().kubernetes().isPresent()) {
+            detectors.add(new ProbeKillDetector(world.platform(), nodes));
+            detectors.add(new DisruptionDetector(result, nodes));
+            detectors.add(new ReplacedPodDetector(result, nodes));
+        }
+        // Names are stale after every change. That matters only if clients notice.
+        if (!outages.isEmpty()) detectors.add(new StaleNameDetector(world.platform().dns()));
+        detectors.add(new SyncLoopDetector(world));
+        detectors.add(new StallFailoverDetector(world, nodes));
+
+        for (var entry : result.eventLog().entries()) {
+            for (var detector : detectors) detector.onEntry(entry);
+            nodes.apply(entry);
+        }
+        return detectors.stream().flatMap(detector -> detector.mechanisms().stream()).toList();
+    }
+}

@@ -1,0 +1,149 @@
+package hearsay.simulations.answer;
+
+import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.eventlog.PlatformEvents;
+import hearsay.simulations.eventlog.PlatformEvents.Cause;
+import hearsay.simulations.kubernetes.Probe;
+import hearsay.simulations.text.ByteSizes;
+import hearsay.simulations.text.Durations;
+import hearsay.simulations.world.Platform;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/// Finds containers that the kubelet killed, and what they were doing then.
+final class ProbeKillDetector implements MechanismDetector {
+
+    private enum Situation {
+        LOADING_FROM_DISK,
+        LOADING_FROM_MASTER,
+        SYNCING,
+        STALLED,
+        OTHER
+    }
+
+    /// @param stall the cause of a stall, or null
+    private record Reason(Probe.Kind probe, Situation situation, @Nullable Cause stall) {}
+
+    private final Platform platform;
+    private final NodeStatuses nodes;
+    private final Map<Reason, Map<String, Integer>> kills = new LinkedHashMap<>();
+    private final Set<String> killedWhileSaving = new TreeSet<>();
+    private final Set<String> killedOtherwise = new TreeSet<>();
+
+    ProbeKillDetector(Platform platform, NodeStatuses nodes) {
+        this.platform = platform;
+        this.nodes = nodes;
+    }
+
+    @Override
+    public void onEntry(EventLogEntry entry) {
+        var node = nodes.get(entry.source());
+        if (node == null) return;
+        if (entry.is(PlatformEvents.GRACE_PERIOD_OVER))
+            (node.stall == Cause.SAVE ? killedWhileSaving : killedOtherwise).add(node.name);
+        if (!entry.is(PlatformEvents.PROBE_KILL)) return;
+        var probe =
+                PlatformEvents.has(entry, PlatformEvents.PROBE, Probe.Kind.STARTUP.keyword())
+                        ? Probe.Kind.STARTUP
+                        : Probe.Kind.LIVENESS;
+        var stall = entry.text().contains("-BUSY") ? Cause.SCRIPT : node.stall;
+        kills.computeIfAbsent(
+                        new Reason(probe, situationOf(node, stall), stall), key -> new TreeMap<>())
+                .merge(node.name, 1, Integer::sum);
+    }
+
+    private static Situation situationOf(NodeStatuses.Status node, @Nullable Cause stall) {
+        if (stall != null) return Situation.STALLED;
+        if (node.isLoading())
+            return node.hasRequestedSnapshot
+                    ? Situation.LOADING_FROM_MASTER
+                    : Situation.LOADING_FROM_DISK;
+        return node.activity.equals(PlatformEvents.SYNCING) ? Situation.SYNCING : Situation.OTHER;
+    }
+
+    @Override
+    public List<Mechanism> mechanisms() {
+        List<Mechanism> found = new ArrayList<>();
+        kills.forEach((reason, counts) -> found.add(describe(reason, counts)));
+        if (!killedWhileSaving.isEmpty()) {
+            String time = Durations.format(platform.data().orElseThrow().snapshotTime());
+            found.add(
+                    new Mechanism(
+                            Mechanism.Kind.GRACE_PERIOD_KILL,
+                            "%s while saving, which takes %s, so the snapshot on disk is the old one."
+                                    .formatted(gracePeriodKill(killedWhileSaving), time),
+                            "a terminationGracePeriodSeconds above " + time));
+        }
+        if (!killedOtherwise.isEmpty())
+            found.add(
+                    new Mechanism(
+                            Mechanism.Kind.GRACE_PERIOD_KILL,
+                            gracePeriodKill(killedOtherwise) + ".",
+                            "a longer terminationGracePeriodSeconds"));
+        return found;
+    }
+
+    private String gracePeriodKill(Set<String> killed) {
+        return "The kubelet killed %s at the end of the grace period of %s"
+                .formatted(
+                        Mechanism.list(killed),
+                        Durations.format(platform.kubernetes().orElseThrow().gracePeriod()));
+    }
+
+    private Mechanism describe(Reason reason, Map<String, Integer> counts) {
+        String victims =
+                Mechanism.list(
+                        counts.entrySet().stream()
+                                .map(kill -> kill.getKey() + " " + Mechanism.times(kill.getValue()))
+                                .toList());
+        String activity =
+                switch (reason.situation) {
+                    case LOADING_FROM_DISK -> "loading";
+                    case LOADING_FROM_MASTER -> "loading its master's snapshot";
+                    case SYNCING -> "receiving its master's snapshot";
+                    case STALLED -> "blocked by a " + reason.stall;
+                    case OTHER -> "";
+                };
+        String sentence = "The %s probe killed %s".formatted(reason.probe.keyword(), victims);
+        if (!activity.isEmpty())
+            sentence += (counts.size() == 1 ? " while it was " : " while they were ") + activity;
+        return new Mechanism(
+                Mechanism.Kind.PROBE_KILL, sentence + explanation(reason) + ".", remedy(reason));
+    }
+
+    private String explanation(Reason reason) {
+        boolean isLoading =
+                reason.situation == Situation.LOADING_FROM_DISK
+                        || reason.situation == Situation.LOADING_FROM_MASTER;
+        if (!isLoading || platform.data().isEmpty()) return "";
+        var data = platform.data().get();
+        var probe =
+                Objects.requireNonNull(platform.kubernetes().orElseThrow().probes().get(reason.probe));
+        var allowed = probe.period().multipliedBy(probe.failures() - 1);
+        if (reason.situation == Situation.LOADING_FROM_DISK)
+            allowed = allowed.plus(probe.initialDelay());
+        return ": %s take %s to load, and the probe allows %s"
+                .formatted(
+                        ByteSizes.format(data.size()),
+                        Durations.format(data.loadTime()),
+                        Durations.format(allowed));
+    }
+
+    private static String remedy(Reason reason) {
+        String probe = "a " + reason.probe.keyword() + " probe that ";
+        return switch (reason.situation) {
+            case LOADING_FROM_DISK -> "a startup probe that outlasts the load";
+            case LOADING_FROM_MASTER -> probe + "accepts -LOADING";
+            case SYNCING -> probe + "does not depend on the link to the master";
+            case STALLED -> probe + "outlasts the longest " + reason.stall;
+            case OTHER -> probe + "tests only whether the process answers";
+        };
+    }
+}

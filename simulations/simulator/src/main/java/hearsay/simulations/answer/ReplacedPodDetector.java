@@ -1,0 +1,158 @@
+package hearsay.simulations.answer;
+
+import hearsay.gossip.eventlog.ClusterLogEvent;
+import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.eventlog.LogLine;
+import hearsay.simulations.eventlog.MemberEvent;
+import hearsay.simulations.eventlog.PlatformEvents;
+import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.world.SentinelPlan;
+import hearsay.simulations.world.WorldPlan;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// Finds the consequences of a pod that returns with another address or without its volume.
+final class ReplacedPodDetector implements MechanismDetector {
+
+    /// A node that has run for less at the end may yet be found.
+    private static final long MIN_UPTIME_NANOS = 10_000_000_000L;
+
+    private final RunResult result;
+    private final WorldPlan world;
+    private final NodeStatuses nodes;
+    private final Map<Mechanism.Kind, Mechanism> found = new EnumMap<>(Mechanism.Kind.class);
+
+    /// The nodes whose new address no other node is known to have learned.
+    private final Set<String> moved = new TreeSet<>();
+
+    /// The nodes that got an empty volume, and have not synced since.
+    private final Set<String> emptied = new TreeSet<>();
+
+    private final Map<String, String> ownerByAddress = new HashMap<>(); // never iterated
+    private final Map<String, String> masterOf = new HashMap<>(); // never iterated
+
+    /// The last reuse of an address in each shard that it concerns, as the start of a sentence.
+    private final Map<Integer, String> reuses = new HashMap<>(); // never iterated
+
+    ReplacedPodDetector(RunResult result, NodeStatuses nodes) {
+        this.result = result;
+        this.nodes = nodes;
+        world = result.scenario().world();
+    }
+
+    @Override
+    public void onEntry(EventLogEntry entry) {
+        var node = nodes.get(entry.source());
+        if (node == null) return;
+        if (entry.is(PlatformEvents.POD_CREATED)) onCreated(node, entry);
+        if (entry.content() instanceof MemberEvent(ClusterLogEvent.AddressChanged change))
+            moved.remove(Integer.toString(change.port()));
+        if (world.isCluster() || !entry.is(LogLine.TYPE)) return;
+        NodeStatuses.connectedMaster(entry)
+                .map(to -> ownerByAddress.getOrDefault(to.host(), Integer.toString(to.port())))
+                .ifPresent(master -> masterOf.put(node.name, master));
+        if (NodeStatuses.isEndOfFullSync(entry)) onFullSync(node);
+    }
+
+    private void onCreated(NodeStatuses.Status node, EventLogEntry entry) {
+        if (PlatformEvents.has(entry, PlatformEvents.HAS_NEW_ADDRESS, true)) moved.add(node.name);
+        if (PlatformEvents.has(entry, PlatformEvents.HAS_EMPTY_VOLUME, true)) emptied.add(node.name);
+        ownerByAddress.put(
+                PlatformEvents.detail(entry, PlatformEvents.ADDRESS, String.class).orElseThrow(),
+                node.name);
+        PlatformEvents.detail(entry, PlatformEvents.FORMER_OWNER, Integer.class)
+                .map(port -> nodes.get(port.toString()))
+                .ifPresent(
+                        former -> {
+                            String text = node.name + " got the former address of " + former.name;
+                            reuses.put(node.shard, text);
+                            reuses.put(former.shard, text);
+                        });
+    }
+
+    private void onFullSync(NodeStatuses.Status replica) {
+        var master = nodes.get(masterOf.getOrDefault(replica.name, ""));
+        if (master == null) return;
+        boolean wasEmpty = emptied.remove(replica.name);
+        String reuse = reuses.get(replica.shard);
+        if (master.shard != replica.shard && reuse != null)
+            add(
+                    Mechanism.Kind.ADDRESS_REUSED,
+                    "%s and was taken for it. So %s of %s replaced its data with that of %s of %s."
+                            .formatted(
+                                    reuse,
+                                    replica.name,
+                                    SentinelPlan.masterName(replica.shard),
+                                    master.name,
+                                    SentinelPlan.masterName(master.shard)),
+                    "host names in place of addresses, and a password for each installation");
+        else if (emptied.contains(master.name) && !wasEmpty)
+            add(
+                    Mechanism.Kind.RETURNED_EMPTY,
+                    "%s came back as a master with an empty volume, and %s copied its empty data set."
+                            .formatted(master.name, replica.name),
+                    "a persistent volume");
+    }
+
+    @Override
+    public List<Mechanism> mechanisms() {
+        if (world.isCluster()) {
+            // Without its nodes.conf a node is a stranger, whatever its address.
+            moved.removeAll(emptied);
+            addStrangers();
+        }
+        moved.removeIf(name -> !isLost(Objects.requireNonNull(nodes.get(name))));
+        if (!moved.isEmpty()) addStaleAddresses();
+        return List.copyOf(found.values());
+    }
+
+    private void addStrangers() {
+        var strangers =
+                nodes.all().stream()
+                        .filter(node -> emptied.contains(node.name) && !node.hasSynced)
+                        .map(node -> node.name)
+                        .toList();
+        if (strangers.isEmpty()) return;
+        add(
+                Mechanism.Kind.RETURNED_EMPTY,
+                "%s came back with an empty volume. A node without its nodes.conf has a new ID, and neither slots nor a master."
+                        .formatted(Mechanism.list(strangers)),
+                "a persistent volume for nodes.conf");
+    }
+
+    private boolean isLost(NodeStatuses.Status node) {
+        if (!node.isUp || node.isLoading() || result.nanos() - node.startNanos < MIN_UPTIME_NANOS)
+            return false;
+        if (world.isCluster()) return world.nodeCount() > 1;
+        return !node.hasSynced
+                && !node.hasRequestedSnapshot
+                && !world.platform().kubernetes().orElseThrow().announcesHostnames();
+    }
+
+    private void addStaleAddresses() {
+        String subject =
+                moved.size() == world.nodeCount() ? "All " + moved.size() + " nodes" : Mechanism.list(moved);
+        subject += moved.size() == 1 ? " came back at a new address" : " came back at new addresses";
+        if (world.isCluster())
+            add(
+                    Mechanism.Kind.STALE_ADDRESSES,
+                    subject
+                            + " that no other node learned: nodes.conf lists only the old addresses, so no node reaches another.",
+                    "a CLUSTER MEET with the other pods at each start, or a stable address for each pod");
+        else
+            add(
+                    Mechanism.Kind.STALE_ADDRESSES,
+                    subject
+                            + " and did not rejoin: Sentinels and replicas know only the old addresses.",
+                    "host names in place of addresses, or a stable address for each pod");
+    }
+
+    private void add(Mechanism.Kind kind, String sentence, String remedy) {
+        found.putIfAbsent(kind, new Mechanism(kind, sentence, remedy));
+    }
+}

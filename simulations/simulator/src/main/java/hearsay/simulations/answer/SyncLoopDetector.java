@@ -1,0 +1,84 @@
+package hearsay.simulations.answer;
+
+import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.eventlog.LogLine;
+import hearsay.simulations.text.ByteSizes;
+import hearsay.simulations.text.Durations;
+import hearsay.simulations.world.DataPlan;
+import hearsay.simulations.world.WorldPlan;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/// Finds a replica that is stuck in a full-sync loop, by counting the full syncs that its master
+/// caused by dropping it.
+final class SyncLoopDetector implements MechanismDetector {
+
+    /// One full sync is normal after a start, and another one after a fault.
+    private static final int THRESHOLD = 3;
+
+    private static final String FULL_SYNC_MESSAGE = "Full resync from master";
+    private static final String OVERFLOW_MESSAGE = "overcoming of output buffer limits";
+    private static final String TIMEOUT_MESSAGE = "timedout replica";
+    private static final String OVERFLOW =
+            "its output buffer overflowed. Raise client-output-buffer-limit replica";
+    private static final String TIMEOUT = "it timed out. Raise repl-timeout";
+
+    private final WorldPlan world;
+    private final Map<String, String> dropReasons = new HashMap<>(); // never iterated
+    private final Map<String, String> reasons = new HashMap<>(); // never iterated
+    private final Map<String, Integer> counts = new TreeMap<>();
+
+    SyncLoopDetector(WorldPlan world) {
+        this.world = world;
+    }
+
+    @Override
+    public void onEntry(EventLogEntry entry) {
+        if (!entry.is(LogLine.TYPE)) return;
+        String text = entry.text();
+        if (text.contains(OVERFLOW_MESSAGE) || text.contains(TIMEOUT_MESSAGE)) {
+            String port = text.replaceFirst("^.*replica.*?:(\\d+).*$", "$1");
+            dropReasons.put(port, text.contains(OVERFLOW_MESSAGE) ? OVERFLOW : TIMEOUT);
+        }
+        String reason =
+                text.startsWith(FULL_SYNC_MESSAGE) ? dropReasons.remove(entry.source()) : null;
+        if (reason == null) return;
+        counts.merge(entry.source(), 1, Integer::sum);
+        reasons.put(entry.source(), reason);
+    }
+
+    @Override
+    public List<Mechanism> mechanisms() {
+        return counts.entrySet().stream()
+                .filter(count -> count.getValue() >= THRESHOLD)
+                .max(Map.Entry.comparingByValue())
+                .map(count -> describe(count.getKey(), count.getValue()))
+                .stream()
+                .toList();
+    }
+
+    private Mechanism describe(String replica, int count) {
+        String reason = Objects.requireNonNull(reasons.get(replica));
+        String need =
+                world.platform()
+                        .data()
+                        .filter(data -> data.writes() > 0 && reason.equals(OVERFLOW))
+                        .map(SyncLoopDetector::describeNeed)
+                        .orElse("");
+        return new Mechanism(
+                Mechanism.Kind.SYNC_LOOP,
+                "Replica %s is in a full-sync loop: its master dropped it %s times, because %s%s."
+                        .formatted(replica, count, reason, need),
+                "");
+    }
+
+    private static String describeNeed(DataPlan data) {
+        return " above %s, the writes during a sync of %s"
+                .formatted(
+                        ByteSizes.format(data.writes() * (data.fullSyncTime().toMillis() / 1e3)),
+                        Durations.format(data.fullSyncTime()));
+    }
+}

@@ -1,0 +1,160 @@
+package hearsay.simulations.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import hearsay.simulations.answer.Mechanism;
+import hearsay.simulations.answer.Mechanisms;
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.eventlog.EventNames;
+import hearsay.simulations.eventlog.PlatformEvents;
+import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.story.BadStory;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class KubernetesScenarioTest {
+
+    private static List<Mechanism.Kind> kinds(RunResult result) {
+        return Mechanisms.of(result).stream().map(Mechanism::kind).toList();
+    }
+
+    @Test
+    void a_rolling_update_with_handovers_loses_nothing() {
+        var result =
+                ScenarioFixture.run(
+                        """
+                        world { data = 100mb, kubernetes { readiness { check = synced, period = 1s }, pre-stop = failover, start-delay = 1s } }
+                        workloads = [{ kind = counters, rate = 10, clients = 2 }]
+                        lasts = 70s, settles = 2s
+                        faults = [{ at = 1s, rolling-update = all }]
+                        """);
+        assertThat(
+                        result.eventLog().entries().stream()
+                                .filter(entry -> entry.is(PlatformEvents.POD_DELETED))
+                                .map(EventLogEntry::source))
+                .containsExactly("7005", "7004", "7003", "7002", "7001", "7000");
+        assertThat(ScenarioFixture.metric(MetricId.ROLLING_UPDATE, result)).isPositive();
+        assertThat(ScenarioFixture.metric(MetricId.MOST_PODS_UNAVAILABLE, result)).isEqualTo(1);
+        assertThat(ScenarioFixture.metric(MetricId.LOST_WRITES, result)).isZero();
+        assertThat(ScenarioFixture.failedInvariants(result)).isEmpty();
+        assertThat(kinds(result)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3s, true", "10s, false"})
+    void a_save_that_outlasts_the_grace_period_leaves_the_old_snapshot(String grace, boolean isKilled) {
+        var result =
+                ScenarioFixture.run(
+                        """
+                        world {
+                          masters = 1, replicas = 0, redis-conf { save = "3600 1" }
+                          data { size = 500mb, snapshot = 100mb, load = 1gb }
+                          kubernetes { grace-period = %s, start-delay = 1s, address = kept }
+                        }
+                        workloads = [{ kind = counters, rate = 20, clients = 2, until = 2s }]
+                        lasts = 15s, settles = 2s
+                        faults = [{ at = 3s, delete-pod = 7000 }]
+                        """
+                                .formatted(grace));
+        assertThat(ScenarioFixture.metric(MetricId.LOST_WRITES, result) > 0).isEqualTo(isKilled);
+        assertThat(ScenarioFixture.answer(result).contains("while saving, which takes 5.0 s"))
+                .isEqualTo(isKilled);
+        assertThat(ScenarioFixture.metric(MetricId.EMPTIED_SHARDS, result)).isZero();
+    }
+
+    @Test
+    void a_budget_that_allows_nothing_blocks_the_drain() {
+        var result =
+                ScenarioFixture.run(
+                        """
+                        world.kubernetes.budget.max-unavailable = 0
+                        lasts = 12s, settles = 0s
+                        faults = [{ at = 1s, drain = machine 1 }]
+                        """);
+        assertThat(ScenarioFixture.metric(MetricId.REFUSED_EVICTIONS, result)).isEqualTo(3);
+        assertThat(MetricId.DRAIN.find(result.metrics())).isEmpty();
+        assertThat(ScenarioFixture.answer(result)).contains("the disruption budget protects 7000");
+    }
+
+    @Test
+    void budgets_for_each_shard_let_a_majority_of_the_masters_go() {
+        var result =
+                ScenarioFixture.run(
+                        """
+                        world.kubernetes.budget { max-unavailable = 1, scope = shard }
+                        lasts = 3s, settles = 0s
+                        faults = [{ at = 1s, drain = all masters, parallel = 3 }]
+                        """);
+        assertThat(kinds(result)).contains(Mechanism.Kind.MAJORITY_EVICTED);
+    }
+
+    @Test
+    void probes_are_local_and_faults_follow_a_pod_to_its_new_address() {
+        var result =
+                ScenarioFixture.run(
+                        """
+                        world.kubernetes { start-delay = 1s, liveness { period = 1s, initial-delay = 1s } }
+                        lasts = 20s, settles = 5s
+                        faults = [{ at = 1s, delete-pod = 7003 }, { at = 10s, hold = 7003, for = 8s }]
+                        """);
+        assertThat(ScenarioFixture.metric(MetricId.PROBE_KILLS, result)).isZero();
+        assertThat(result.eventLog().entries())
+                .anyMatch(entry -> entry.isFrom("7003") && entry.is(EventNames.SUSPECTS));
+        assertThat(ScenarioFixture.failedInvariants(result)).isEmpty();
+    }
+
+    @Test
+    void a_container_stays_down_while_its_machine_is() {
+        var result =
+                ScenarioFixture.run(
+                        """
+                        world { masters = 1, kubernetes {} }
+                        lasts = 10s, settles = 0s
+                        faults = [{ at = 1s, power-cut = 7001, for = 5s }]
+                        """);
+        var times =
+                result.eventLog().entries().stream()
+                        .filter(entry -> entry.is(WorldEvent.POWER_CUT) || entry.is(WorldEvent.START))
+                        .map(EventLogEntry::nanos)
+                        .toList();
+        assertThat(times).containsExactly(times.getFirst(), times.getFirst() + 5_000_000_000L);
+    }
+
+    @Test
+    void a_fix_is_the_scenario_with_other_parameters() {
+        var fix = ScenarioCatalogue.scenario("k8s-empty-volume").fix().orElseThrow();
+        assertThat(fix.scenario().world().platform().kubernetes().orElseThrow().keepsVolume()).isTrue();
+        assertThat(ScenarioCatalogue.scenario("k8s-empty-volume", fix.settings()).fix()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+                    faults = [{ at = 1s, drain = all }]                     | drain needs Kubernetes
+                    world.data = lots                                       | data: 'lots' is not a number
+                    world.data = 5000gb                                     | from 0 to 1024gb
+                    world.data { size = 1gb, load = 0 }                     | a rate must be at least 1kb
+                    world.dns.ttl = 5s                                      | nothing has a name
+                    world { kubernetes {}, nat = yes }                      | kubernetes cannot be combined
+                    world.kubernetes.liveness.check = pong                  | unknown word 'pong'
+                    world.kubernetes.liveness.period = 0s                   | period must be at least 1s
+                    world.kubernetes.liveness.successes = 2                 | must be 1, as in Kubernetes
+                    world.kubernetes.pre-stop = save                        | unknown hook 'save'
+                    world.kubernetes.budget {}                              | either max-unavailable or min-available
+                    world { sentinels.count = 3, kubernetes.post-start = meet } | meet needs a cluster
+                    world.kubernetes {}, faults = [{ at = 1s, delete-pod = 7000, address = of 9 }] | the nodes are 7000 to 7005
+                    fix { about = x, set { size = 1 } }                     | 'size' is not declared as a parameter
+                    fix { about = x }                                       | a fix must change a parameter
+                    """)
+    void bad_input_names_its_cause(String text, String message) {
+        assertThatThrownBy(() -> ScenarioFixture.parse(text))
+                .isInstanceOfSatisfying(BadStory.class, e -> assertThat(e.text()).contains(message));
+    }
+}
