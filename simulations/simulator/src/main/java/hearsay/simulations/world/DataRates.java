@@ -1,7 +1,7 @@
 package hearsay.simulations.world;
 
 /// The speed of work on declared data, in bytes of `used_memory` per second. The defaults are
-/// explained in the guide to Kubernetes.
+/// what `hearsay experiment calibrate` measured for Redis 7.2 with values of 500 bytes.
 ///
 /// @param fork copying the page tables, during which the process stalls
 /// @param snapshot writing an RDB, to a file or to replicas
@@ -14,7 +14,7 @@ public record DataRates(long fork, long snapshot, long transfer, long load, long
     private static final long GB = 1 << 30;
 
     public static final DataRates DEFAULT =
-            new DataRates(80 * GB, 200 * MB, 120 * MB, 150 * MB, 2 * GB);
+            new DataRates(20 * GB, 70 * MB, 250 * MB, 170 * MB, 350 * MB);
 
     public DataRates {
         for (long rate : new long[] {fork, snapshot, transfer, load, free})

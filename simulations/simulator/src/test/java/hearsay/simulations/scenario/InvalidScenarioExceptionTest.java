@@ -29,8 +29,8 @@ class InvalidScenarioExceptionTest {
                   mastres = 3
                 }
                 """,
-                "bad.conf: 3: unknown word 'mastres'; expected 'masters', or one of clocks, disk,"
-                        + " first-port, heartbeats, like, machines, managed, masters, nat, network, node-timeout, nodes, places, redis-conf,"
+                "bad.conf: 3: unknown word 'mastres'; expected 'masters', or one of clocks, data, disk, dns,"
+                        + " first-port, heartbeats, kubernetes, like, machines, managed, masters, nat, network, node-timeout, nodes, places, redis-conf,"
                         + " replicas, sentinels, version, zones");
     }
 
