@@ -20,7 +20,6 @@ public final class HelpPage {
     private static String page() {
         return """
         First steps: %1$s up, then kill master of slot 0, status and down.
-
         Launch    up          Launches a cluster, a Sentinel group or a managed primary, or resumes one
                   down        Stops every node and deletes the data, unless --keep-data is given
                   restart     Restarts nodes in their directories, with their old IDs
