@@ -72,7 +72,7 @@ public final class ClientsCommand implements Callable<Integer> {
     private static final String DEFAULT_WATCH = "75s";
 
     private static final int MAX_PARALLEL = 256;
-    private static final int MAX_IN_PROCESS_NODES = 180;
+    private static final int MAX_IN_PROCESS_NODES = 120;
     private static final int MAX_REAL_SERVERS = 12;
 
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -108,8 +108,8 @@ public final class ClientsCommand implements Callable<Integer> {
     @Option(names = "--start-timeout", paramLabel = "TIME", description = "The time that a client has to work before the fault (default: 90s).")
     private String startTimeout = "90s";
 
-    @Option(names = "--parallel", paramLabel = "N", description = "Cells to run at once; each needs about 60 MB (default: 64).")
-    private int parallel = 64;
+    @Option(names = "--parallel", paramLabel = "N", description = "Cells to run at once; each needs about 60 MB (default: 96).")
+    private int parallel = 96;
 
     @Option(names = "--compare", paramLabel = "FILE", description = "Lists the verdicts that differ from an earlier results.json.")
     private Optional<Path> earlierFile = Optional.empty();

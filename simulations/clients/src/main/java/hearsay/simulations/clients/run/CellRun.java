@@ -32,6 +32,11 @@ final class CellRun implements AutoCloseable {
 
     private static final long WARM_UP_TICK_MILLIS = 50;
     private static final long RETRY_MILLIS = 250;
+
+    /// The most that one tick counts towards the watch, so that a stall of the machine is not held
+    /// against the client.
+    private static final long MAX_TICK_MILLIS = 500;
+
     private static final int MAX_CONNECT_ATTEMPTS = 3;
     private static final int MAX_WARM_UP_ERRORS = 20;
 
@@ -51,6 +56,8 @@ final class CellRun implements AutoCloseable {
     private @Nullable Judgement exclusion;
 
     private long hitAt = Long.MAX_VALUE;
+    private long lastTickAt;
+    private long watchedMillis;
     private boolean isSettled;
 
     CellRun(Cell cell, Namespace names, Servers servers, Operator operator, Limits limits) {
@@ -173,7 +180,9 @@ final class CellRun implements AutoCloseable {
             isSettled = isHit && load.worksSince(Math.max(hitAt, nemesis.readyAt()));
             if (isSettled || load.hasGivenUp()) return true;
         }
-        long remainingMillis = nemesis.readyAt() + limits.watch().toMillis() - now;
+        watchedMillis += Math.min(MAX_TICK_MILLIS, now - Math.max(lastTickAt, nemesis.readyAt()));
+        lastTickAt = now;
+        long remainingMillis = limits.watch().toMillis() - watchedMillis;
         if (remainingMillis <= limits.watch().toMillis() / 4 && pingsSince(nemesis.readyAt()).isEmpty() && !cell.client().manifest().isBlocking())
             session().send(Order.of(Order.Op.PING, new JsonObject()));
         if (remainingMillis <= 0 && hasLasted) {

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 final class SituationRun implements Audience {
 
     private static final long TICK_MILLIS = 250;
-    private static final long MASTER_CHECK_MILLIS = 2_000;
+    private static final long MASTER_CHECK_MILLIS = 5_000;
 
     /// Receives each cell's result once.
     interface Listener {
@@ -68,7 +68,8 @@ final class SituationRun implements Audience {
     }
 
     /// @param starts limits how many servers and drivers start at once, which takes most of the CPU time
-    void run(Servers.Factory factory, Semaphore starts) throws InterruptedException {
+    /// @param onPrepared called when the drivers have started
+    void run(Servers.Factory factory, Semaphore starts, Runnable onPrepared) throws InterruptedException {
         List<Namespace> names = IntStream.rangeClosed(1, cells.size()).mapToObj(Namespace::new).toList();
         Servers started;
         starts.acquire();
@@ -83,7 +84,7 @@ final class SituationRun implements Audience {
         try (Servers servers = started; var operator = new Operator(servers, situation.world())) {
             for (int i = 0; i < cells.size(); i++) runs.add(new CellRun(cells.get(i), names.get(i), servers, operator, limits));
             try {
-                stage(servers, operator, starts);
+                stage(servers, operator, starts, onPrepared);
             } catch (IOException | RuntimeException e) {
                 List<CellRun> open = open();
                 for (CellRun run : open) run.exclude("the situation could not be staged: " + e.getMessage());
@@ -94,7 +95,7 @@ final class SituationRun implements Audience {
         }
     }
 
-    private void stage(Servers servers, Operator operator, Semaphore starts) throws IOException, InterruptedException {
+    private void stage(Servers servers, Operator operator, Semaphore starts, Runnable onPrepared) throws IOException, InterruptedException {
         int master = operator.awaitHealthy(slot());
         inParallel(run -> {
             starts.acquire();
@@ -104,6 +105,7 @@ final class SituationRun implements Audience {
                 starts.release();
             }
         });
+        onPrepared.run();
         inParallel(run -> run.prepareForFaults(master));
         finish(open().stream().filter(CellRun::isExcluded).toList(), servers::log, false);
         if (open().isEmpty()) return;

@@ -11,15 +11,19 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/// Runs cells, as many at once as the limits allow. A cell that the servers spoil is run once more.
+/// Runs cells, as many at once as the limits and the machine allow. A cell that the servers spoil is run once more.
 public final class TableRun {
 
     /// A group takes 100 client faults, and each client needs its own.
     private static final int MAX_CLIENTS_PER_GROUP = 24;
+
+    /// Servers that wait for their turn to start drivers would only use up processor time.
+    private static final int MAX_PREPARING_GROUPS = 3;
 
     private final Servers.Factory factory;
     private final boolean isReal;
@@ -27,6 +31,7 @@ public final class TableRun {
     private final Consumer<CellResult> listener;
     private final Semaphore freeCells;
     private final Semaphore freeNodes;
+    private final Semaphore preparations = new Semaphore(MAX_PREPARING_GROUPS);
     private final Semaphore starts = new Semaphore(2 * Runtime.getRuntime().availableProcessors(), true);
 
     /// @param isReal whether the factory starts real servers
@@ -62,6 +67,8 @@ public final class TableRun {
         try (var threads = Executors.newThreadPerTaskExecutor(Thread.ofPlatform().name("hearsay-situation-", 1).daemon().factory())) {
             for (List<Cell> batch : batches(cells)) {
                 int nodes = Math.min(limits.nodes(), batch.getFirst().situation().world().nodeCount());
+                preparations.acquire();
+                while (freeNodes.availablePermits() < limits.nodes() && LagMeter.isOverloaded()) Thread.sleep(500);
                 freeCells.acquire(batch.size());
                 freeNodes.acquire(nodes);
                 pending.add(threads.submit(() -> {
@@ -78,13 +85,18 @@ public final class TableRun {
     /// A cell's place is free as soon as it has a result, so a few slow clients hold up no others.
     private void runBatch(List<Cell> batch, int nodes, SituationRun.Listener results) throws InterruptedException {
         var held = new AtomicInteger(batch.size());
+        var isPreparing = new AtomicBoolean(true);
+        Runnable onPrepared = () -> {
+            if (isPreparing.getAndSet(false)) preparations.release();
+        };
         try {
             new SituationRun(batch, limits, (result, isServersFault) -> {
                 held.decrementAndGet();
                 freeCells.release();
                 results.onResult(result, isServersFault);
-            }).run(factory, starts);
+            }).run(factory, starts, onPrepared);
         } finally {
+            onPrepared.run();
             freeCells.release(held.get());
             freeNodes.release(nodes);
         }

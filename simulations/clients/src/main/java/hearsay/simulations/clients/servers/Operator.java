@@ -126,8 +126,9 @@ public final class Operator implements AutoCloseable {
         switch (world.topology()) {
             case CLUSTER -> {
                 for (int port : responsiveDataNodes()) {
-                    if (!"ok".equals(callForFields(port, "CLUSTER", "INFO").get("cluster_state"))) return Set.of();
                     for (var line : clusterNodes(port)) if (line.slots().contains(slot)) named.add(line.port());
+                    if (named.size() > 1 || !named.stream().allMatch(servers::isResponsive)) return Set.of();
+                    if (!"ok".equals(callForFields(port, "CLUSTER", "INFO").get("cluster_state"))) return Set.of();
                 }
             }
             case SENTINEL -> {
