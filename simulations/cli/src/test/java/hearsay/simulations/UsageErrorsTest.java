@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class UsageErrorsTest {
@@ -43,6 +44,30 @@ class UsageErrorsTest {
 
         assertThat(result.exitCode()).isEqualTo(2);
         assertThat(result.output()).contains("--port", "99999");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "no-such-client, is not a known client",
+        "jedis@../1, expected a version",
+        "jedis jedis, two clients have the name",
+        "--package none=1, no selected client has the package",
+        "--driver missing.conf, there is no such file",
+        "--situation none-*, matches no situation",
+        "--settings best, --settings must be",
+        "--watch 5, --watch must be a time",
+        "--parallel 0, --parallel must be",
+        "--compare missing.json, expected the results.json",
+        "--server /no/such/server, There is no program",
+        "--app ring, --app must be one of",
+        "--app managed --situation cluster-*, None of these situations",
+        "--port 7000, --port needs --app"
+    })
+    void bad_arguments_of_clients_are_usage_errors(String arguments, String message) {
+        var result = CliResult.run(("clients " + arguments).split(" ", -1));
+
+        assertThat(result.exitCode()).as(result.output()).isEqualTo(2);
+        assertThat(result.output()).contains(message);
     }
 
     @Test

@@ -16,6 +16,9 @@ final class JobLoad implements Load {
     /// Time for the worker to acknowledge its last job.
     private static final long ACKNOWLEDGE_MILLIS = 1_500;
 
+    /// Time for which the producer waits for a job to run, so that a slow worker builds no backlog.
+    private static final long BACKPRESSURE_MILLIS = 2_000;
+
     private final Session session;
 
     JobLoad(Session session) {
@@ -26,8 +29,13 @@ final class JobLoad implements Load {
     @Override
     public void tick(Phase phase, int master) {
         List<Call> calls = session.calls(Order.Op.ENQUEUE);
-        if (phase != Phase.DRAIN && calls.stream().allMatch(Call::isAnswered))
+        if (phase != Phase.DRAIN && (calls.isEmpty() || isDone(calls.getLast())))
             session.send(Order.about(Order.Op.ENQUEUE, "job", "job" + calls.size(), new JsonObject()));
+    }
+
+    private boolean isDone(Call call) {
+        if (!call.succeeded()) return call.isAnswered();
+        return haveRun(List.of(call)) || System.currentTimeMillis() - call.answeredAt() > BACKPRESSURE_MILLIS;
     }
 
     private List<Call.Message> runs() {
@@ -40,7 +48,7 @@ final class JobLoad implements Load {
         List<Call> calls = session.calls(Order.Op.ENQUEUE);
         if (calls.isEmpty()) return false;
         List<Call> accepted = calls.subList(0, calls.size() - 1).stream().filter(Call::succeeded).toList();
-        return haveRun(accepted) && accepted.stream().filter(call -> call.sentAt() >= time).count() >= 2 * STREAK;
+        return haveRun(accepted) && accepted.stream().filter(call -> call.sentAt() >= time).count() >= STREAK;
     }
 
     private boolean haveRun(List<Call> accepted) {

@@ -107,9 +107,9 @@ final class SituationRun implements Audience {
         });
         onPrepared.run();
         inParallel(run -> run.prepareForFaults(master));
+        if (operator.awaitHealthy(slot()) != master) throw new IOException("the master changed before the fault");
         finish(open().stream().filter(CellRun::isExcluded).toList(), servers::log, false);
         if (open().isEmpty()) return;
-        if (operator.awaitHealthy(slot()) != master) throw new IOException("the master changed before the fault");
 
         var faults = new Nemesis(situation, servers, operator, this, master);
         nemesis = faults;
