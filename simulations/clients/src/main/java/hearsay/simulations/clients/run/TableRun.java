@@ -25,6 +25,9 @@ public final class TableRun {
     /// Servers that wait for their turn to start drivers would only use up processor time.
     private static final int MAX_PREPARING_GROUPS = 3;
 
+    /// Groups spend most of their time waiting for a client to time out, so a few cost little.
+    private static final int NODES_DESPITE_OVERLOAD = 36;
+
     private final Servers.Factory factory;
     private final boolean isReal;
     private final Limits limits;
@@ -68,7 +71,7 @@ public final class TableRun {
             for (List<Cell> batch : batches(cells)) {
                 int nodes = Math.min(limits.nodes(), batch.getFirst().situation().world().nodeCount());
                 preparations.acquire();
-                while (freeNodes.availablePermits() < limits.nodes() && LagMeter.isOverloaded()) Thread.sleep(500);
+                while (limits.nodes() - freeNodes.availablePermits() > NODES_DESPITE_OVERLOAD && LagMeter.isOverloaded()) Thread.sleep(500);
                 freeCells.acquire(batch.size());
                 freeNodes.acquire(nodes);
                 pending.add(threads.submit(() -> {
