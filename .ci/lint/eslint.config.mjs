@@ -3,7 +3,7 @@ import globals from "globals";
 
 export default [
   js.configs.recommended,
-  // Scripts under src/main/resources run in the report page, all others in Node.js.
+  // The .js files under src/main/resources run in the report page, all other scripts in Node.js.
   { files: ["**/src/main/resources/**/*.js"], languageOptions: { globals: globals.browser } },
-  { ignores: ["**/src/main/resources/**"], languageOptions: { globals: globals.node } },
+  { ignores: ["**/src/main/resources/**/*.js"], languageOptions: { globals: globals.node } },
 ];

@@ -1,5 +1,6 @@
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -42,6 +43,7 @@ final class Protocol {
             List<String> keys,
             List<Long> amounts,
             String watch,
+            long pause,
             String source,
             long after,
             String channel,
@@ -171,7 +173,8 @@ final class Protocol {
     }
 
     private static void send(Order order, String field, Object value) {
-        System.out.println("{\"id\":" + order.id() + ",\"" + field + "\":" + JSON.toJson(value) + "}");
+        System.out.println(
+                "{\"id\":" + order.id() + ",\"" + field + "\":" + JSON.toJson(value) + "}");
     }
 
     private static String versionOf(Class<?> library) {

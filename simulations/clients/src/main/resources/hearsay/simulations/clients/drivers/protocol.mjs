@@ -1,6 +1,7 @@
 // The JSON-lines protocol of the Node.js drivers; see docs/guides/write-a-driver.md.
 import { readFileSync } from "node:fs";
 import { createInterface } from "node:readline";
+import { setTimeout as sleep } from "node:timers/promises";
 
 /**
  * An order from the harness. Each operation uses only some of the fields.
@@ -9,8 +10,8 @@ import { createInterface } from "node:readline";
  *   id: number, op: string,
  *   topology: "cluster" | "sentinel" | "managed", nodes: { host: string, port: number }[], master: string,
  *   username: string, password: string, database: number, tuned: boolean, queue: string,
- *   key: string, amount: number, keys: string[], amounts: number[], watch?: string, source?: string, after: number,
- *   channel: string, sharded: boolean, job: string, millis: number
+ *   key: string, amount: number, keys: string[], amounts: number[], watch?: string, pause?: number,
+ *   source?: string, after: number, channel: string, sharded: boolean, job: string, millis: number
  * }} Order
  * @typedef {Record<string, (order: Order) => Promise<unknown>>} Operations
  */
@@ -57,6 +58,15 @@ export async function serve(library, connect) {
  */
 export function emit(order, message) {
   send(order, { message });
+}
+
+/**
+ * Waits for the time that the application computes between the read of a watched key and MULTI.
+ *
+ * @param {Order} order
+ */
+export async function compute({ pause }) {
+  if (pause) await sleep(pause);
 }
 
 /** @returns {Promise<never>} a promise that never settles, for orders that have no answer while they succeed */

@@ -10,7 +10,7 @@ import time
 from typing import Any
 from urllib.parse import quote
 
-import celery
+import celery  # type: ignore[import-not-found]  # Celery has no type information.
 from protocol import Order, emit, serve
 
 
@@ -24,7 +24,9 @@ def create_app(target: Order) -> Any:
         transport["master_name"] = target["master"]
     if target["tuned"]:
         transport |= {"socket_timeout": 5, "socket_connect_timeout": 2}
-    return celery.Celery(broker=";".join(urls), broker_transport_options=transport)
+    return celery.Celery(
+        broker=";".join(urls), broker_transport_options=transport, broker_channel_error_retry=target["tuned"]
+    )
 
 
 class Driver:

@@ -1,5 +1,5 @@
 import glide from "@valkey/valkey-glide";
-import { describe, emit, forever, lazy, serve, Unsupported } from "./protocol.mjs";
+import { compute, describe, emit, forever, lazy, serve, Unsupported } from "./protocol.mjs";
 
 /** @import { Batch, ClusterBatch, GlideClient, GlideClusterClient, PubSubMsg } from "@valkey/valkey-glide" */
 /** @import { Order } from "./protocol.mjs" */
@@ -31,6 +31,7 @@ await serve("@valkey/valkey-glide", async (target) => {
       if (order.watch) {
         await client.watch([order.watch]);
         await client.get(order.watch);
+        await compute(order);
       }
       return execute(client, order, true);
     },
@@ -53,6 +54,7 @@ await serve("@valkey/valkey-glide", async (target) => {
 /**
  * @param {Order} target
  * @param {object} [extra]
+ * @returns {Promise<GlideClient | GlideClusterClient>}
  */
 function open({ topology, nodes, username, password, database, tuned }, extra) {
   const options = { addresses: nodes, credentials: { username, password }, ...(tuned && TUNED), ...extra };

@@ -1,5 +1,5 @@
 import ioredis from "ioredis";
-import { describe, emit, forever, lazy, log, serve, Unsupported, versionOf } from "./protocol.mjs";
+import { compute, describe, emit, forever, lazy, log, serve, Unsupported, versionOf } from "./protocol.mjs";
 
 /** @import { ChainableCommander, Cluster, Redis } from "ioredis" */
 /** @import { Order } from "./protocol.mjs" */
@@ -32,6 +32,7 @@ await serve("ioredis", async (target) => {
       if (order.watch) {
         await client.watch(order.watch);
         await client.get(order.watch);
+        await compute(order);
       }
       return execute(client.multi(), order);
     },

@@ -1,8 +1,3 @@
-import java.io.IOException;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Set;
 import redis.clients.jedis.AbstractPipeline;
 import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.DefaultJedisClientConfig;
@@ -15,6 +10,12 @@ import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.RedisSentinelClient;
 import redis.clients.jedis.Response;
 import redis.clients.jedis.UnifiedJedis;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 
 /** Driver for Jedis 7.2 and newer. */
 final class JedisDriver implements Protocol.Client {
@@ -52,9 +53,10 @@ final class JedisDriver implements Protocol.Client {
     }
 
     @Override
-    public Object run(Protocol.Order order) {
+    public Object run(Protocol.Order order) throws InterruptedException {
         if (order.hasScript()) {
-            throw new Protocol.Unsupported("Jedis leaves the caching of scripts to the application");
+            throw new Protocol.Unsupported(
+                    "Jedis leaves the caching of scripts to the application");
         }
         return switch (order.op()) {
             case "incr" -> client.incrBy(order.key(), order.amount());
@@ -90,7 +92,7 @@ final class JedisDriver implements Protocol.Client {
         }
     }
 
-    private List<Object> transaction(Protocol.Order order) {
+    private List<Object> transaction(Protocol.Order order) throws InterruptedException {
         if (client instanceof RedisClusterClient) {
             throw new Protocol.Unsupported("RedisClusterClient has no transactions");
         }
@@ -98,6 +100,7 @@ final class JedisDriver implements Protocol.Client {
             if (order.hasWatch()) {
                 transaction.watch(order.watch());
                 transaction.get(order.watch());
+                Thread.sleep(order.pause());
             }
             transaction.multi();
             for (int i = 0; i < order.keys().size(); i++) {

@@ -1,3 +1,5 @@
+import static io.lettuce.core.ClientOptions.DisconnectedBehavior.REJECT_COMMANDS;
+
 import io.lettuce.core.AbstractRedisClient;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.RedisClient;
@@ -18,6 +20,7 @@ import io.lettuce.core.masterreplica.MasterReplica;
 import io.lettuce.core.pubsub.RedisPubSubAdapter;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
 import io.lettuce.core.resource.ClientResources;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +29,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Driver for Lettuce 6.4 and newer. */
@@ -64,23 +66,26 @@ final class LettuceDriver implements Protocol.Client {
             client = cluster;
             connect = () -> Connection.of(cluster.connect());
             subscriber =
-                    new Protocol.Lazy<>(
-                            () -> {
-                                var connection = cluster.connectPubSub();
-                                connection.setNodeMessagePropagation(true);
-                                return connection;
-                            });
+                    new Protocol.Lazy<>(() -> {
+                        var connection = cluster.connectPubSub();
+                        connection.setNodeMessagePropagation(true);
+                        return connection;
+                    });
         } else {
             boolean sentinel = target.topology().equals("sentinel");
-            RedisURI uri = uri(sentinel ? sentinels(target) : address(target.nodes().get(0)), target);
+            RedisURI uri =
+                    uri(sentinel ? sentinels(target) : address(target.nodes().get(0)), target);
             RedisClient single = RedisClient.create(RESOURCES, uri);
             if (target.tuned()) {
-                single.setOptions(withoutReplay(ClientOptions.builder()).build());
+                single.setOptions(
+                        ClientOptions.builder().disconnectedBehavior(REJECT_COMMANDS).build());
             }
             client = single;
             connect =
                     sentinel && target.tuned()
-                            ? () -> Connection.of(MasterReplica.connect(single, StringCodec.UTF8, uri))
+                            ? () ->
+                                    Connection.of(
+                                            MasterReplica.connect(single, StringCodec.UTF8, uri))
                             : () -> Connection.of(single.connect());
             subscriber = new Protocol.Lazy<>(single::connectPubSub);
         }
@@ -101,7 +106,8 @@ final class LettuceDriver implements Protocol.Client {
     @Override
     public Object run(Protocol.Order order) throws Exception {
         if (order.hasScript()) {
-            throw new Protocol.Unsupported("Lettuce leaves the caching of scripts to the application");
+            throw new Protocol.Unsupported(
+                    "Lettuce leaves the caching of scripts to the application");
         }
         return switch (order.op()) {
             case "incr" -> shared.sync().incrby(order.key(), order.amount());
@@ -120,26 +126,20 @@ final class LettuceDriver implements Protocol.Client {
     }
 
     private static RedisClusterClient clusterClient(Protocol.Order target) {
-        List<RedisURI> seeds = target.nodes().stream().map(node -> uri(address(node), target)).toList();
+        List<RedisURI> seeds =
+                target.nodes().stream().map(node -> uri(address(node), target)).toList();
         RedisClusterClient cluster = RedisClusterClient.create(RESOURCES, seeds);
         if (target.tuned()) {
             var refresh =
-                    ClusterTopologyRefreshOptions.builder().enablePeriodicRefresh(Duration.ofSeconds(5));
+                    ClusterTopologyRefreshOptions.builder()
+                            .enablePeriodicRefresh(Duration.ofSeconds(5));
             cluster.setOptions(
-                    ClusterClientOptions.builder().topologyRefreshOptions(refresh.build()).build());
+                    ClusterClientOptions.builder()
+                            .disconnectedBehavior(REJECT_COMMANDS)
+                            .topologyRefreshOptions(refresh.build())
+                            .build());
         }
         return cluster;
-    }
-
-    /** Calls replayFilter by reflection, so that the driver compiles with versions before 6.6. */
-    private static ClientOptions.Builder withoutReplay(ClientOptions.Builder options) {
-        Predicate<Object> all = command -> true;
-        try {
-            ClientOptions.Builder.class.getMethod("replayFilter", Predicate.class).invoke(options, all);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("The tuned settings need Lettuce 6.6 or newer", e);
-        }
-        return options;
     }
 
     private static RedisURI.Builder address(Protocol.Node node) {
@@ -178,13 +178,15 @@ final class LettuceDriver implements Protocol.Client {
         return replies;
     }
 
-    private synchronized List<Object> transaction(Protocol.Order order) {
+    private synchronized List<Object> transaction(Protocol.Order order)
+            throws InterruptedException {
         if (!(transactional.get().sync() instanceof RedisCommands<String, String> commands)) {
             throw new Protocol.Unsupported("A cluster connection has no transactions");
         }
         if (order.hasWatch()) {
             commands.watch(order.watch());
             commands.get(order.watch());
+            Thread.sleep(order.pause());
         }
         commands.multi();
         for (int i = 0; i < order.keys().size(); i++) {
@@ -194,7 +196,9 @@ final class LettuceDriver implements Protocol.Client {
         if (result.wasDiscarded()) {
             throw new IllegalStateException("the transaction was discarded");
         }
-        return result.stream().map(r -> r instanceof Throwable e ? Protocol.describe(e) : r).toList();
+        return result.stream()
+                .map(r -> r instanceof Throwable e ? Protocol.describe(e) : r)
+                .toList();
     }
 
     private String pop(Protocol.Order order) {

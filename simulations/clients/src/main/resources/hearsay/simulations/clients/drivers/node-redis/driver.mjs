@@ -1,5 +1,5 @@
 import redis from "redis";
-import { describe, emit, forever, lazy, log, serve, Unsupported } from "./protocol.mjs";
+import { compute, describe, emit, forever, lazy, log, serve, Unsupported } from "./protocol.mjs";
 
 /** @import { CommandParser, RedisClientType, RedisClusterType, RedisSentinelType } from "redis" */
 /** @import { Order } from "./protocol.mjs" */
@@ -78,7 +78,13 @@ function create({ topology, nodes, master, username, password, database, tuned }
       return redis.createCluster({ rootNodes: nodes.map((socket) => ({ socket })), defaults: options, scripts });
     case "sentinel":
       if (!redis.createSentinel) throw new Unsupported("Sentinel needs version 5 or newer");
-      return redis.createSentinel({ name: master, sentinelRootNodes: nodes, nodeClientOptions: { ...options, database }, scripts });
+      return redis.createSentinel({
+        name: master,
+        sentinelRootNodes: nodes,
+        nodeClientOptions: { ...options, database },
+        scripts,
+        ...(tuned && { maxCommandRediscovers: 0 }),
+      });
     case "managed":
       return redis.createClient({ ...options, socket: { ...options.socket, ...nodes[0] }, database, scripts });
   }
@@ -97,10 +103,12 @@ function asClient(client) {
  * @param {RedisClientType} client
  * @param {Order} order
  */
-async function transact(client, { keys, amounts, watch }) {
+async function transact(client, order) {
+  const { keys, amounts, watch } = order;
   if (watch) {
     await client.watch(watch);
     await client.get(watch);
+    await compute(order);
   }
   const multi = client.multi();
   keys.forEach((key, i) => multi.incrBy(key, amounts[i]));

@@ -47,7 +47,7 @@ function run(Redis|RedisCluster $client, stdClass $order): mixed
     if ($result === false) {
         throw new RuntimeException($client->getLastError() ?? 'the call returned false');
     }
-    return is_array($result) ? array_map(fn (mixed $reply): mixed => $reply === false ? null : $reply, $result) : $result;
+    return is_array($result) ? array_map(fn (mixed $each): mixed => $each === false ? null : $each, $result) : $result;
 }
 
 function pipeline(Redis|RedisCluster $client, stdClass $order): mixed
@@ -64,8 +64,15 @@ function transaction(Redis|RedisCluster $client, stdClass $order): mixed
     if (isset($order->watch)) {
         $client->watch($order->watch);
         $client->get($order->watch);
+        usleep(($order->pause ?? 0) * 1000);
     }
-    return $client->multi() === false ? false : execute($client, $order);
+    try {
+        return $client->multi() === false ? false : execute($client, $order);
+    } finally {
+        if ($client->getMode() === Redis::MULTI) {
+            $client->discard();
+        }
+    }
 }
 
 function execute(Redis|RedisCluster $client, stdClass $order): mixed

@@ -36,6 +36,7 @@ function transaction(Predis\Client $client, stdClass $order): mixed
     $transaction = $client->transaction(isset($order->watch) ? ['cas' => true, 'watch' => $order->watch] : []);
     if (isset($order->watch)) {
         $transaction->get($order->watch);
+        usleep(($order->pause ?? 0) * 1000);
         $transaction->multi();
     }
     return execute($transaction, $order);

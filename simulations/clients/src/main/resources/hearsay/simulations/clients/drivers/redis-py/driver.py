@@ -62,6 +62,7 @@ class Driver:
             if order.get("watch"):
                 pipeline.watch(order["watch"])
                 pipeline.get(order["watch"])
+                time.sleep(order.get("pause", 0) / 1000)
                 pipeline.multi()
             for key, amount in zip(order["keys"], order["amounts"]):
                 pipeline.incrby(key, amount)

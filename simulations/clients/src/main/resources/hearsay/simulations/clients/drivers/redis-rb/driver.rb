@@ -28,6 +28,7 @@ class Driver
 
     @client.watch(order[:watch]) do |connection|
       connection.get(order[:watch])
+      sleep(order.fetch(:pause, 0) / 1000.0)
       connection.multi { |multi| add_commands(multi, order) }
     end
   end

@@ -1,8 +1,3 @@
-import java.io.IOException;
-import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.redisson.Redisson;
 import org.redisson.api.BatchOptions;
 import org.redisson.api.RBatch;
@@ -13,6 +8,12 @@ import org.redisson.api.RedissonClient;
 import org.redisson.client.codec.StringCodec;
 import org.redisson.config.BaseConfig;
 import org.redisson.config.Config;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** Driver for Redisson, which has objects instead of commands: RAtomicLong.addAndGet is INCRBY. */
 final class RedissonDriver implements Protocol.Client {
@@ -59,7 +60,8 @@ final class RedissonDriver implements Protocol.Client {
     public Object run(Protocol.Order order) throws Exception {
         return switch (order.op()) {
             case "incr" -> client.getAtomicLong(order.key()).addAndGet(order.amount());
-            case "pipeline", "script-pipeline" -> batch(order, BatchOptions.ExecutionMode.IN_MEMORY);
+            case "pipeline", "script-pipeline" ->
+                    batch(order, BatchOptions.ExecutionMode.IN_MEMORY);
             case "transaction" -> batch(order, BatchOptions.ExecutionMode.IN_MEMORY_ATOMIC);
             case "script" -> script(order);
             case "pop" -> client.getBlockingQueue(order.key()).take();
@@ -84,7 +86,13 @@ final class RedissonDriver implements Protocol.Client {
             long amount = order.amounts().get(i);
             if (order.hasScript()) {
                 batch.getScript()
-                        .evalAsync(key, RScript.Mode.READ_WRITE, order.source(), NUMBER, List.of(key), amount);
+                        .evalAsync(
+                                key,
+                                RScript.Mode.READ_WRITE,
+                                order.source(),
+                                NUMBER,
+                                List.of(key),
+                                amount);
             } else {
                 batch.getAtomicLong(key).addAndGetAsync(amount);
             }
@@ -95,7 +103,13 @@ final class RedissonDriver implements Protocol.Client {
     private Object script(Protocol.Order order) {
         List<Object> keys = List.of(order.key());
         return client.getScript()
-                .eval(order.key(), RScript.Mode.READ_WRITE, order.source(), NUMBER, keys, order.amount());
+                .eval(
+                        order.key(),
+                        RScript.Mode.READ_WRITE,
+                        order.source(),
+                        NUMBER,
+                        keys,
+                        order.amount());
     }
 
     private Long cancel(Protocol.Order order) throws ExecutionException, InterruptedException {
