@@ -12,6 +12,7 @@ import hearsay.node.cluster.Membership;
 import hearsay.node.config.Directive;
 import hearsay.node.config.Directives;
 import hearsay.node.dispatch.Dispatcher;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -63,8 +64,26 @@ final class TestMember implements Bus {
                                         member.configure(
                                                 GossipSettingsFactory.of(newSettings),
                                                 network.nowMillis())));
+        server.settings()
+                .onChange(
+                        List.of("availability-zone"),
+                        changed ->
+                                membership.applyEffects(
+                                        member.configure(
+                                                GossipSettingsFactory.of(changed), network.nowMillis())));
         host.components().attachMembership(membership);
         dispatcher.enableClusterRouting(member);
+        var migrations = host.components().slotMigrations();
+        if (migrations != null) {
+            migrations.setScheduler(delayMillis ->
+                    network.schedule(
+                            delayMillis + 1,
+                            () -> {
+                                server.now();
+                                migrations.work();
+                                endTurn();
+                            }));
+        }
         membership.start(network.nowMillis());
     }
 

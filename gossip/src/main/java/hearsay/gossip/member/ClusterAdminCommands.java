@@ -100,6 +100,16 @@ final class ClusterAdminCommands {
         state.view.openSlots.closeImports(range.first(), range.last());
     }
 
+    /// Completes an atomic import. Like SETSLOT NODE, it takes an epoch without an election.
+    void takeSlots(SlotSet slots) {
+        state.bumpEpoch();
+        state.view.bind(state.self(), slots);
+        state.out.log(new ClusterLogEvent.SlotsRebound(state.self().name(), slots, state.self().configEpoch()));
+        state.out.defer(DeferredTask.UPDATE_STATE);
+        state.out.defer(DeferredTask.BROADCAST_PONG);
+        state.out.saveSync();
+    }
+
     void flushSlots(boolean keyspaceEmpty) {
         if (!keyspaceEmpty) {
             throw new ClusterCommandException("DB must be empty to perform CLUSTER FLUSHSLOTS.");
@@ -123,6 +133,20 @@ final class ClusterAdminCommands {
         if (self.master() == master && state.has(Difference.REPLICATE_IS_BROADCAST)) return;
         state.becomeReplicaOf(master);
         state.broadcastRoleIf(Difference.REPLICATE_IS_BROADCAST);
+        saveAndUpdate();
+    }
+
+    /// Turns a replica into an empty master of a new shard.
+    void leaveShard() {
+        var self = state.self();
+        if (self.isMaster()) return;
+        state.view.setMaster(self);
+        state.stopReplicating();
+        state.out.add(new Effect.DropAllKeys());
+        state.view.openSlots.closeAll();
+        state.endManualFailover();
+        self.setShardId(NodeId.random(state.random));
+        state.out.defer(DeferredTask.BROADCAST_PONG);
         saveAndUpdate();
     }
 

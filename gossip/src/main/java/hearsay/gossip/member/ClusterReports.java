@@ -139,6 +139,7 @@ final class ClusterReports {
         if (preferred != PreferredEndpoint.HOSTNAME && !address.hostname().isEmpty()) {
             metadata.put("hostname", address.hostname());
         }
+        if (!node.zone().isEmpty()) metadata.put("availability-zone", node.zone());
         var endpoint = preferred == PreferredEndpoint.UNKNOWN_ENDPOINT ? null : endpoint(node);
         return new SlotsRow.Server(
                 endpoint, address.port(), address.tlsPort(), node.id(), metadata);
@@ -198,7 +199,8 @@ final class ClusterReports {
                 address.hostname(),
                 node.isReplica() ? "replica" : "master",
                 offset,
-                health);
+                health,
+                node.zone());
     }
 
     private long offset(Node node) {

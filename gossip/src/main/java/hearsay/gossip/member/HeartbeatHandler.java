@@ -572,6 +572,7 @@ final class HeartbeatHandler {
             sender.setNodename(extensions.nodename());
             state.out.saveSoon();
         }
+        if (state.has(Difference.ZONES_ARE_GOSSIPED)) sender.setZone(extensions.zone());
         var shardId = extensions.shardId();
         boolean usesMasterShardId =
                 sender.master() != null && state.has(Difference.REPLICA_KEEPS_MASTERS_SHARD_ID);

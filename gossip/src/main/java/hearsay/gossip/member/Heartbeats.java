@@ -220,12 +220,13 @@ final class Heartbeats {
                 && last.forgotten().isEmpty()
                 && self.shardId().equals(last.shardId())
                 && self.address().hostname().equals(last.hostname())
-                && self.nodename().equals(last.nodename())) {
+                && self.nodename().equals(last.nodename())
+                && self.zone().equals(last.zone())) {
             return last;
         }
         extensions =
                 new Extensions(
-                        self.address().hostname(), self.nodename(), self.shardId(), forgotten);
+                        self.address().hostname(), self.nodename(), self.shardId(), forgotten, self.zone());
         return extensions;
     }
 }

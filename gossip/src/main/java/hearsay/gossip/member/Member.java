@@ -131,6 +131,7 @@ public final class Member {
         var ip = self.address().ip().isEmpty() ? state.listenAddress.ip() : self.address().ip();
         self.setAddress(state.announcedAddress(ip));
         self.setNodename(state.settings.announce().nodename());
+        if (state.has(Difference.ZONES_ARE_GOSSIPED)) self.setZone(state.settings.announce().zone());
         self.setNoFailover(state.settings.replicaNoFailover());
     }
 
@@ -326,12 +327,27 @@ public final class Member {
         return runCommand(nowMillis, setSlotHandler::closeAll);
     }
 
+    /// Claims the slots of an atomic import whose source has granted the takeover.
+    public List<Effect> takeSlots(SlotSet slots, long nowMillis) {
+        return runCommand(nowMillis, () -> adminCommands.takeSlots(slots));
+    }
+
+    /// Sets the slots whose takeover this node has granted; see [ClusterView#grantedSlots].
+    public void setGrantedSlots(SlotSet slots) {
+        view.grantedSlots = slots;
+    }
+
     public List<Effect> flushSlots(boolean keyspaceEmpty, long nowMillis) {
         return runCommand(nowMillis, () -> adminCommands.flushSlots(keyspaceEmpty));
     }
 
     public List<Effect> replicate(String masterId, boolean keyspaceEmpty, long nowMillis) {
         return runCommand(nowMillis, () -> adminCommands.replicate(masterId, keyspaceEmpty));
+    }
+
+    /// CLUSTER REPLICATE NO ONE.
+    public List<Effect> leaveShard(long nowMillis) {
+        return runCommand(nowMillis, adminCommands::leaveShard);
     }
 
     public List<Effect> failover(FailoverKind kind, long nowMillis) {
@@ -459,6 +475,18 @@ public final class Member {
     public @Nullable NodeId ownerOf(int slot) {
         var owner = view.slots.owner(slot);
         return owner == null ? null : owner.id();
+    }
+
+    /// Returns the owner of all these slots, or null if they have no common one.
+    public @Nullable NodeId ownerOf(SlotSet slots) {
+        var owner = slots.isEmpty() ? null : view.slots.owner(slots.next(0));
+        return owner != null && slots.minus(owner.slots()).isEmpty() ? owner.id() : null;
+    }
+
+    /// Returns a node's address, or null if the node is unknown.
+    public @Nullable Address addressOf(NodeId id) {
+        var node = view.node(id);
+        return node == null ? null : node.address();
     }
 
     /// Returns whether a manual failover is in progress. During one, a master sends no replication

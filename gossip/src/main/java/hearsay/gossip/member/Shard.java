@@ -16,6 +16,7 @@ public record Shard(List<SlotRange> slots, List<Server> nodes) {
     /// @param hostname omitted from the reply if ""
     /// @param role `master` or `replica`
     /// @param health `online`, `loading` or `fail`
+    /// @param zone the availability zone; omitted from the reply if ""
     public record Server(
             NodeId id,
             int port,
@@ -25,5 +26,6 @@ public record Shard(List<SlotRange> slots, List<Server> nodes) {
             String hostname,
             String role,
             long replicationOffset,
-            String health) {}
+            String health,
+            String zone) {}
 }

@@ -14,7 +14,8 @@ public record SlotsRow(SlotRange range, List<Server> servers) {
     /// A node that serves the range.
     ///
     /// @param endpoint null means the host that the client is connected to; "?" means unknown
-    /// @param metadata `ip` and `hostname`, except the one used as the endpoint, in reply order
+    /// @param metadata `ip` and `hostname`, except the one used as the endpoint, and
+    ///   `availability-zone`, in reply order
     public record Server(
             @Nullable String endpoint,
             int port,

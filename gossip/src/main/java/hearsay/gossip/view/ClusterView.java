@@ -34,6 +34,10 @@ public final class ClusterView {
     /// True if the cluster state is `ok` in this view.
     public boolean ok;
 
+    /// Slots that this node has allowed the target of an atomic migration to take. A claim to them
+    /// wins whatever its epoch, because this node may have taken a greater one meanwhile.
+    public SlotSet grantedSlots = SlotSet.EMPTY;
+
     /// Number of replicas whose master is known.
     private int replicaCount;
 

@@ -39,6 +39,7 @@ public final class Node {
     private NodeId shardId;
     private Address address = Address.NONE;
     private String nodename = "";
+    private String zone = "";
     private boolean handshake;
     private boolean noAddress;
 
@@ -116,6 +117,11 @@ public final class Node {
 
     public Address address() {
         return address;
+    }
+
+    /// Returns the availability zone that the node announces, or "".
+    public String zone() {
+        return zone;
     }
 
     public String nodename() {
@@ -375,6 +381,12 @@ public final class Node {
         boolean differs = !this.shardId.equals(shardId);
         this.shardId = shardId;
         if (differs) incrementVersion();
+    }
+
+    public void setZone(String zone) {
+        if (this.zone.equals(zone)) return;
+        this.zone = zone;
+        incrementVersion();
     }
 
     public void setNodename(String nodename) {

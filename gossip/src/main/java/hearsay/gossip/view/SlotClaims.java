@@ -96,6 +96,7 @@ public final class SlotClaims {
         }
         return owner == null
                 || slots.isUnclaimed(slot)
+                || view.grantedSlots.contains(slot)
                 || view.rules.outranks(epoch, owner.configEpoch());
     }
 

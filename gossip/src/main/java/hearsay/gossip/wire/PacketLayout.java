@@ -56,6 +56,7 @@ final class PacketLayout {
     static final int NODENAME       = 1;
     static final int FORGOTTEN      = 2;
     static final int SHARD_ID       = 3;
+    static final int ZONE = 8;
 
     static final int MODULE_LENGTH = 8;
     static final int MODULE_TYPE   = 12;

@@ -257,6 +257,7 @@ public final class PacketReader {
         if (remaining == 0) return Extensions.NONE;
         String hostname = "";
         String nodename = "";
+        String zone = "";
         NodeId shardId = null;
         var forgotten = new ArrayList<Forgotten>(0);
         int offset =
@@ -271,6 +272,7 @@ public final class PacketReader {
                         hostname = PacketText.readName(packet, dataOffset, available);
                 case PacketLayout.NODENAME ->
                         nodename = PacketText.readName(packet, dataOffset, available);
+                case PacketLayout.ZONE -> zone = PacketText.readName(packet, dataOffset, available);
                 case PacketLayout.FORGOTTEN -> {
                     requireLength(available >= PacketLayout.FORGOTTEN_BYTES);
                     long ttlSeconds = packet.getLong(dataOffset + PacketLayout.ID_BYTES);
@@ -285,7 +287,7 @@ public final class PacketReader {
             offset += length;
         }
         return new Extensions(
-                hostname, nodename, shardId, forgotten.isEmpty() ? List.of() : forgotten);
+                hostname, nodename, shardId, forgotten.isEmpty() ? List.of() : forgotten, zone);
     }
 
     private static void requireLength(boolean longEnough) throws MalformedPacketException {

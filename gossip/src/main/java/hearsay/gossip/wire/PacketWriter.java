@@ -90,6 +90,7 @@ public final class PacketWriter {
         int headerBytes = PacketLayout.EXTENSION_DATA;
         return lengthOfText(extensions.hostname())
                 + lengthOfText(extensions.nodename())
+                + lengthOfText(extensions.zone())
                 + (headerBytes + PacketLayout.FORGOTTEN_BYTES) * extensions.forgotten().size()
                 + (extensions.shardId() == null ? 0 : headerBytes + PacketLayout.ID_BYTES);
     }
@@ -157,6 +158,10 @@ public final class PacketWriter {
         int offset = PacketLayout.DATA + entryCount * PacketLayout.ENTRY_BYTES;
         if (!extensions.hostname().isEmpty()) {
             offset = writeText(PacketLayout.HOSTNAME, extensions.hostname(), offset);
+            count++;
+        }
+        if (!extensions.zone().isEmpty()) {
+            offset = writeText(PacketLayout.ZONE, extensions.zone(), offset);
             count++;
         }
         if (!extensions.nodename().isEmpty()) {

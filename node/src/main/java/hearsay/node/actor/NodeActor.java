@@ -224,6 +224,8 @@ public final class NodeActor {
         owner.onLoaded();
         components.replication().onDataLoaded();
         if (membership == null) return;
+        var migrations = components.slotMigrations();
+        if (migrations != null && membership.member().isMaster()) migrations.abortMirrored("Process restarted");
         // nodes.conf may be older than the data.
         clusterActions.checkKeys();
         membership.onLoaded(server.nowMillis());
@@ -263,7 +265,14 @@ public final class NodeActor {
         clusterMembership.buffers().setLimit(server.settings().cluster().linkSendbufLimit());
         components.attachMembership(clusterMembership);
         dispatcher.enableClusterRouting(member);
+        var migrations = components.slotMigrations();
+        if (migrations != null) {
+            Runnable requestTurn = () -> self.accept(new TaskCompleted(migrations::work));
+            migrations.setScheduler(delayMillis ->
+                    scheduler.scheduleOnce(Duration.ofMillis(delayMillis), requestTurn, SAME_THREAD));
+        }
         server.settings().onChange(MEMBER_DIRECTIVES, this::configureMember);
+        server.settings().onChange(List.of("availability-zone"), this::configureMember);
         clusterMembership.start(server.nowMillis());
         return clusterMembership;
     }

@@ -7,23 +7,16 @@ import hearsay.gossip.model.SlotSet;
 import hearsay.gossip.routing.Redirect;
 import hearsay.gossip.version.Difference;
 import hearsay.node.cluster.ClusterActions;
-import hearsay.node.keyspace.Entry;
-import hearsay.node.keyspace.Keyspace;
-import hearsay.node.keyspace.KeyspaceObserver.EventClass;
 import hearsay.node.parts.NodeComponents;
-import hearsay.node.resp.Arguments;
 import hearsay.node.resp.Bytes;
 import hearsay.node.server.Blocked;
 import hearsay.node.server.Pause;
 import hearsay.node.server.Server;
-import java.nio.charset.StandardCharsets;
+import hearsay.node.slotmigration.SlotKeyDeleter;
 import java.util.function.Consumer;
 
 /// Applies the decisions of the cluster protocol to the rest of the node.
 public final class NodeClusterActions implements ClusterActions {
-
-    private static final byte[] DEL = "DEL".getBytes(StandardCharsets.US_ASCII);
-    private static final byte[] UNLINK = "UNLINK".getBytes(StandardCharsets.US_ASCII);
 
     private final NodeComponents components;
     private final Server server;
@@ -52,6 +45,7 @@ public final class NodeClusterActions implements ClusterActions {
 
     @Override
     public void replicateFrom(Address address) {
+        updateSlotMigrations();
         var ip = address.ip();
         boolean tls = server.settings().tls().replication();
         int port = tls ? address.tlsPort() : address.port();
@@ -70,34 +64,29 @@ public final class NodeClusterActions implements ClusterActions {
     @Override
     public void becomeMaster() {
         components.replication().becomeMaster();
+        var migrations = components.slotMigrations();
+        if (migrations != null) migrations.abortMirrored("A failover occurred during slot import");
     }
 
     @Override
     public void checkKeys() {
         var membership = components.membership();
         if (membership == null || server.keyspaces().isEmpty()) return;
-        membership.applyEffects(
-                membership.member().adoptKeys(server.keyspaces().slotsWithKeys(), server.nowMillis()));
+        var keyspaces = server.keyspaces();
+        // The keys of an unfinished import are incomplete, and its job deletes them.
+        var slots = keyspaces.slotsWithKeys().minus(keyspaces.importing().slots());
+        membership.applyEffects(membership.member().adoptKeys(slots, server.nowMillis()));
     }
 
     @Override
     public void dropKeys(SlotSet slots) {
-        var db = server.keyspaces().get(0);
-        for (int slot = slots.next(0); slot >= 0; slot = slots.next(slot + 1)) {
-            var keys = db.slotKeys();
-            keys.forEach(slot, keys.count(slot), entry -> dropKey(db, entry));
-        }
+        updateSlotMigrations();
+        SlotKeyDeleter.drop(server, slots);
     }
 
-    private void dropKey(Keyspace db, Entry slotEntry) {
-        var key = slotEntry.key();
-        var entry = db.lookupWrite(key, 0, key.length);
-        if (entry == null) return;
-        db.remove(entry);
-        // Redis sends this notification to modules only, not to clients.
-        db.signalModified(entry, EventClass.GENERIC, "");
-        boolean lazy = server.settings().memory().lazyServerDel();
-        server.propagation().propagate(db.index(), Arguments.of(lazy ? UNLINK : DEL, key));
+    private void updateSlotMigrations() {
+        var migrations = components.slotMigrations();
+        if (migrations != null) migrations.onTopologyChanged();
     }
 
     @Override
@@ -133,6 +122,7 @@ public final class NodeClusterActions implements ClusterActions {
 
     @Override
     public void onSlotsChanged(SlotSet slots) {
+        updateSlotMigrations();
         components.pubsub().slotsChanged(slots);
     }
 

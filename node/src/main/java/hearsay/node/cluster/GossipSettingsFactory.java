@@ -36,7 +36,8 @@ public final class GossipSettingsFactory {
                                 : settings.tls().port(),
                         cluster.announceBusPort(),
                         cluster.announceHostname(),
-                        cluster.announceHumanNodename()));
+                        cluster.announceHumanNodename(),
+                        settings.server().availabilityZone()));
     }
 
     /// Returns the node's listening address: its first bound address, its port and its bus port.

@@ -9,6 +9,7 @@ import hearsay.node.command.collection.ListCommands;
 import hearsay.node.command.collection.ListMoveCommands;
 import hearsay.node.command.collection.SetCommands;
 import hearsay.node.command.collection.SortedSetCommands;
+import hearsay.node.command.key.ClusterScanCommand;
 import hearsay.node.command.key.DumpCommands;
 import hearsay.node.command.key.KeyCommands;
 import hearsay.node.command.key.MigrateCommand;
@@ -102,6 +103,7 @@ public final class Commands {
         table.addAll("server", "", ModuleCommands.TABLE);
         table.addAll("cluster", "CONNECTION", ConnectionCommands.CLUSTER_TABLE);
         table.addAll("cluster", "", ClusterCommands.TABLE);
+        table.addAll("cluster", "", ClusterScanCommand.TABLE);
         table.addAll("connection", "CONNECTION", ClientCommands.TABLE);
         table.addAll("server", "", ReplicationCommands.TABLE);
         table.addAll("generic", "CONNECTION", ReplicationCommands.WAIT_TABLE);

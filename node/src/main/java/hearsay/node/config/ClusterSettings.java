@@ -6,6 +6,7 @@ import java.util.List;
 
 /// The node's cluster settings.
 ///
+/// @param databases the number of databases in cluster mode
 /// @param usesAkka true to use Akka remoting for the cluster bus, false to use Redis' protocol
 /// @param busPort `cluster-port`, or the port + [#busPortOffset]
 /// @param pingIntervalMillis 0 for the default interval
@@ -20,6 +21,7 @@ import java.util.List;
 /// @param blockedPeers peers separated from this node by a deliberate partition
 public record ClusterSettings(
         boolean enabled,
+        int databases,
         String configFile,
         boolean usesAkka,
         int busPort,
@@ -81,6 +83,7 @@ public record ClusterSettings(
     static ClusterSettings of(DirectiveValues values) {
         return new ClusterSettings(
                 values.getBoolean("cluster-enabled"),
+                values.getInt("cluster-databases"),
                 values.getString("cluster-config-file"),
                 isAkkaBus(values),
                 busPort(values),

@@ -74,6 +74,15 @@ final class DirectiveTable {
         return null;
     }
 
+    /// Returns the directive with this name from the newest version that has it, or null.
+    static @Nullable Directive<?> findInNewestVersion(String name) {
+        for (ServerVersion version : ServerVersion.lines().reversed()) {
+            Directive<?> directive = of(version).find(name);
+            if (directive != null) return directive;
+        }
+        return null;
+    }
+
     /// Returns whether the directive is missing from Redis 7.2 but exists in a newer version.
     static boolean isNewerThanDefault(String name) {
         return of(ServerVersion.DEFAULT).find(name) == null && findInAnyVersion(name) != null;

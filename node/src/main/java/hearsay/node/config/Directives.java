@@ -25,6 +25,7 @@ import hearsay.node.config.SpecialDirectiveTypes.Directory;
 import hearsay.node.config.SpecialDirectiveTypes.OomScores;
 import hearsay.node.config.SpecialDirectiveTypes.Percentiles;
 import hearsay.node.version.ServerVersion;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -99,8 +100,8 @@ public final class Directives {
         choice("enable-module-command",    "", "no", Choice.of("no", "yes", "local"), MODULES, IMMUTABLE),
         choice("hearsay-version",          "", ServerVersion.DEFAULT.id(), new Choice(ServerVersion.ids(), Map.of()), SUPPORTED, IMMUTABLE),
         integer("shutdown-timeout",        "", 0, INT, 10,           SUPPORTED),
-        signal("shutdown-on-sigint",       "",                       SUPPORTED),
-        signal("shutdown-on-sigterm",      "",                       SUPPORTED),
+        signal("shutdown-on-sigint",       List.of()),
+        signal("shutdown-on-sigterm",      List.of()),
         yesNo("always-show-logo",          "", false,                SUPPORTED, IMMUTABLE),
         text("ignore-warnings",            "", "",                   INTERNALS),
 
@@ -360,14 +361,16 @@ public final class Directives {
     }
 
     /// Declares a directive that holds the shutdown options for a signal.
-    private static Directive<Set<String>> signal(
-            String name, String alias, DirectiveFeature feature, Trait... traits) {
+    /// @param newerOptions the options that Redis 7.2 lacks
+    static Directive<Set<String>> signal(String name, List<String> newerOptions) {
+        var options = new ArrayList<>(List.of("default", "save", "nosave", "now", "force"));
+        options.addAll(newerOptions);
         DirectiveType<Set<String>> type =
                 new Choice.MultiChoice(
-                        List.of("default", "save", "nosave", "now", "force"),
+                        List.copyOf(options),
                         List.of("save", "nosave"),
                         "shutdown options SAVE and NOSAVE can't be used simultaneously");
-        return custom(name, alias, type, Set.of(), feature, traits);
+        return custom(name, "", type, Set.of(), SUPPORTED);
     }
 
     static Directive<Long> integer(

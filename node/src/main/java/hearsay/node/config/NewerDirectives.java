@@ -15,6 +15,7 @@ import hearsay.node.version.ServerVersion;
 import hearsay.node.version.Since;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Changes to redis.conf and valkey.conf since Redis 7.2: new and removed directives, aliases, and
 /// changed defaults. [DirectiveTable] derives each version's table from them.
@@ -26,6 +27,7 @@ final class NewerDirectives {
     private static final long MB = 1L << 20;
     private static final long INT = Integer.MAX_VALUE;
     private static final long LONG = Long.MAX_VALUE;
+    private static final List<String> VALKEY_SHUTDOWN_OPTIONS = List.of("safe", "failover");
 
     private record AddedDirective(Since since, Directive<?> directive) {}
 
@@ -46,8 +48,8 @@ final class NewerDirectives {
         addDirective("8.2", "8.0", yesNo("cluster-slot-stats-enabled",                    "", false,                            PLANNED)),
         addDirective("8.2", "-",   yesNo("vset-force-single-threaded-execution",          "", false,                            PLANNED)),
         addDirective("8.4", "-",   integer("aof-load-corrupt-tail-max-size",              "", 0, LONG, 0,                       PLANNED)),
-        addDirective("8.4", "-",   size("cluster-slot-migration-handoff-max-lag-bytes",   "", 0, LONG, MB,                      PLANNED)),
-        addDirective("8.4", "-",   integer("cluster-slot-migration-write-pause-timeout",  "", 0, LONG, 10_000,                  PLANNED)),
+        addDirective("8.4", "-",   size("cluster-slot-migration-handoff-max-lag-bytes",   "", 0, LONG, MB,                      SUPPORTED)),
+        addDirective("8.4", "-",   integer("cluster-slot-migration-write-pause-timeout",  "", 0, LONG, 10_000,                  SUPPORTED)),
         addDirective("8.4", "-",   integer("lookahead",                                   "", 1, INT, 16,                       INTERNALS)),
 
         addDirective("-", "8.0",   text("availability-zone",                              "", "",                               SUPPORTED)),
@@ -63,9 +65,9 @@ final class NewerDirectives {
         addDirective("-", "8.1",   integer("active-defrag-cycle-us",                      "", 0, 100_000, 500,                  INTERNALS)),
         addDirective("-", "9.0",   integer("cluster-announce-client-port",                "", 0, 65535, 0,                      PLANNED)),
         addDirective("-", "9.0",   integer("cluster-announce-client-tls-port",            "", 0, 65535, 0,                      PLANNED)),
-        addDirective("-", "9.0",   integer("cluster-databases",                           "", 1, INT, 1,                        PLANNED, IMMUTABLE)),
+        addDirective("-", "9.0",   integer("cluster-databases",                           "", 1, INT, 1,                        SUPPORTED, IMMUTABLE)),
         addDirective("-", "8.1",   integer("cluster-manual-failover-timeout",             "", 1, INT, 5000,                     PLANNED)),
-        addDirective("-", "9.0",   integer("cluster-slot-migration-log-max-len",          "", 0, LONG, 1000,                    PLANNED)),
+        addDirective("-", "9.0",   integer("cluster-slot-migration-log-max-len",          "", 0, LONG, 1000,                    SUPPORTED)),
         addDirective("-", "8.1",   integer("commandlog-large-reply-max-len",              "", 0, LONG, 128,                     SUPPORTED)),
         addDirective("-", "8.1",   integer("commandlog-large-request-max-len",            "", 0, LONG, 128,                     SUPPORTED)),
         addDirective("-", "8.1",   integer("commandlog-reply-larger-than",                "", -1, LONG, MB,                     SUPPORTED)),
@@ -81,7 +83,9 @@ final class NewerDirectives {
         addDirective("-", "8.1",   integer("rdma-port",                                   "", 0, 65535, 0,                      PLANNED)),
         addDirective("-", "8.1",   integer("rdma-rx-size",                                "", 64 << 10, 16 * MB, MB,            PLANNED, IMMUTABLE)),
         addDirective("-", "9.0",   yesNo("repl-mptcp",                                    "", false,                            PLANNED, IMMUTABLE)),
-        addDirective("-", "9.0",   size("slot-migration-max-failover-repl-bytes",         "", -1L, LONG, 0,                     PLANNED)),
+        addDirective("-", "9.0",   size("slot-migration-max-failover-repl-bytes",         "", -1L, LONG, 0,                     SUPPORTED)),
+        addDirective("-", "9.0",   Directives.signal("shutdown-on-sigint",                VALKEY_SHUTDOWN_OPTIONS)),
+        addDirective("-", "9.0",   Directives.signal("shutdown-on-sigterm",               VALKEY_SHUTDOWN_OPTIONS)),
         addDirective("-", "9.1",   choice("cluster-config-save-behavior",                 "", "sync", Choice.of("sync", "best-effort"), PLANNED)),
         addDirective("-", "9.1",   text("hash-seed",                                      "", "",                              PLANNED, IMMUTABLE)),
         addDirective("-", "9.1",   integer("tls-auto-reload-interval",                    "", 0, INT, 0,                       PLANNED)),
@@ -149,6 +153,14 @@ final class NewerDirectives {
         }
         directives.removeIf(directive -> isRemoved(directive.name(), version));
         return directives;
+    }
+
+    /// Returns whether a later version accepts more values for the directive than an earlier one.
+    static boolean gainsValues(String directive) {
+        return Stream.concat(Directives.ALL.stream(), DIRECTIVES.stream().map(AddedDirective::directive))
+                        .filter(row -> row.name().equals(directive))
+                        .count()
+                > 1;
     }
 
     static boolean isRemoved(String directive, ServerVersion version) {

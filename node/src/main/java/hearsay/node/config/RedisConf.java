@@ -1,5 +1,6 @@
 package hearsay.node.config;
 
+import hearsay.gossip.version.Difference;
 import hearsay.node.acl.InvalidRuleException;
 import hearsay.node.acl.RuleParser;
 import hearsay.node.acl.Users;
@@ -13,11 +14,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// Reads redis.conf and the command line as `redis-server` 7.2 does.
@@ -63,6 +66,9 @@ public final class RedisConf {
 
     /// Deferred errors for directives newer than Redis 7.2, thrown if the version lacks them.
     private final Map<String, ConfigException> deferredDirectiveErrors = new LinkedHashMap<>();
+
+    /// Checks of directives whose values depend on the version, which may be set later in the file.
+    private final Map<String, Consumer<ServerVersion>> deferredValueChecks = new TreeMap<>();
 
     private final Set<String> removedCommands = new TreeSet<>();
     private final Set<String> addedCommands = new TreeSet<>();
@@ -185,7 +191,7 @@ public final class RedisConf {
                                                 + "; hearsay-version "
                                                 + DirectiveTable.versionsWith(name)
                                                 + " has it"));
-                    readDirective(name, args);
+                    readDirective(name, args, i + 1, line, text.locationOf(i));
                 }
             } catch (ConfigException reason) {
                 throw fatalError(i + 1, line, reason.text(), text.locationOf(i));
@@ -218,9 +224,21 @@ public final class RedisConf {
         return new UserLine(name, rules, location);
     }
 
-    private void readDirective(String name, List<String> args) {
+    private void readDirective(
+            String name, List<String> args, int lineNumber, String line, String location) {
         Directive<?> directive = Directives.find(name);
-        if (directive != null) {
+        if (directive != null && NewerDirectives.gainsValues(name)) {
+            set(Objects.requireNonNull(DirectiveTable.findInNewestVersion(name)), args);
+            deferredValueChecks.put(
+                    name,
+                    version -> {
+                        try {
+                            set(DirectiveTable.of(version).require(name), args);
+                        } catch (ConfigException reason) {
+                            throw fatalError(lineNumber, line, reason.text(), location);
+                        }
+                    });
+        } else if (directive != null) {
             set(directive, args);
         } else if (DEPRECATED_DIRECTIVES.contains(name) && args.size() == 2) {
             return;
@@ -314,13 +332,6 @@ public final class RedisConf {
         checkRenames();
         settings.userLines(users);
         boolean cluster = settings.getBoolean("cluster-enabled");
-        if (cluster && !settings.version().supportsCluster()) {
-            throw fatalError(
-                    "hearsay-version "
-                            + settings.version()
-                            + " not allowed in cluster mode: redis-cli would move its slots with"
-                            + " CLUSTER MIGRATION, which is not implemented");
-        }
         if (cluster && settings.<Optional<HostPort>>value("replicaof").isPresent()) {
             throw fatalError("replicaof directive not allowed in cluster mode");
         }
@@ -344,7 +355,7 @@ public final class RedisConf {
                             65535 - offset));
         }
         int databases = settings.getInt("databases");
-        if (cluster && databases > 1) {
+        if (cluster && databases > 1 && !settings.version().has(Difference.CLUSTER_DATABASES)) {
             if (seenDirectives.contains("databases")) {
                 warnings.add(
                         "WARNING: Changing databases number from "
@@ -360,6 +371,7 @@ public final class RedisConf {
         deferredDirectiveErrors.forEach((name, error) -> {
             if (!DirectiveTable.isKnown(name, version)) throw error;
         });
+        deferredValueChecks.values().forEach(check -> check.accept(version));
     }
 
     /// Checks the renames against the version, which is known only after reading everything.

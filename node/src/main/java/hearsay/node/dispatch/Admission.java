@@ -133,7 +133,7 @@ final class Admission {
             if (denial != null)
                 return aclRejection(denial).text().formatted(userName(session), command);
         }
-        if (conditions.isSet(Condition.CLUSTER) && !session.isMaster()) {
+        if (conditions.isSet(Condition.CLUSTER) && !session.isReplicated()) {
             var redirect = findRedirect(session, command, request);
             redirected = redirect != null;
             if (redirected) return redirect;
@@ -175,7 +175,7 @@ final class Admission {
         }
         if (conditions.isSet(Condition.BUSY)
                 && !command.is(Flag.ALLOW_BUSY)
-                && !session.isMaster()) {
+                && !session.isReplicated()) {
             return busyError.get();
         }
         boolean isReplicaOrMonitor = session.isReplica() || session.kind() == Session.Kind.MONITOR;
@@ -287,7 +287,7 @@ final class Admission {
         // Wait until the master's address is known; otherwise the command would already have been
         // redirected.
         if (shouldRedirectToMaster(session, command)) return true;
-        if (conditions.isSet(Condition.BUSY) && session.isMaster()) return true;
+        if (conditions.isSet(Condition.BUSY) && session.isReplicated()) return true;
         return conditions.isSet(Condition.WRITES_PAUSED)
                 && hasAnyFlag(session, command, REPLICATED);
     }

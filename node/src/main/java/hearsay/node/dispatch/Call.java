@@ -138,7 +138,7 @@ public final class Call {
     /// Returns whether the command may block the client. It may not in a transaction, which is
     /// atomic, or if it comes from our master, where it has already blocked.
     public boolean mayBlock() {
-        return session.transaction() == null && !session.isMaster();
+        return session.transaction() == null && !session.isReplicated();
     }
 
     /// Returns whether the command was called by a script or function.

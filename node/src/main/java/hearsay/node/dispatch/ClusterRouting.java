@@ -4,7 +4,7 @@ import hearsay.gossip.member.Member;
 import hearsay.gossip.member.Member.Access;
 import hearsay.gossip.routing.HashSlot;
 import hearsay.gossip.routing.Redirect;
-import hearsay.node.keyspace.Keyspace;
+import hearsay.node.keyspace.Keyspaces;
 import hearsay.node.resp.Arguments;
 import hearsay.node.server.Session;
 import org.jspecify.annotations.Nullable;
@@ -22,12 +22,12 @@ final class ClusterRouting implements Routing {
 
     private final CommandTable table;
     private final Member member;
-    private final Keyspace keyspace;
+    private final Keyspaces keyspaces;
 
-    ClusterRouting(CommandTable table, Member member, Keyspace keyspace) {
+    ClusterRouting(CommandTable table, Member member, Keyspaces keyspaces) {
         this.table = table;
         this.member = member;
-        this.keyspace = keyspace;
+        this.keyspaces = keyspaces;
     }
 
     @Override
@@ -40,8 +40,9 @@ final class ClusterRouting implements Routing {
             return toError(crossSlotRedirect(NO_SLOT, command, request), tls);
         var access = accessOf(command);
         if (member.hasOpenSlots() && member.isOpen(slot)) {
-            var keys = new KeyPresenceCounter(keyspace);
-            if (access != Access.PUBSUB_SHARD) keys.add(command, request);
+            if (crossesDatabases(command, request, session.database())) return toError(Redirect.TRY_AGAIN, tls);
+            var keys = new KeyPresenceCounter();
+            if (access != Access.PUBSUB_SHARD) keys.add(keyspaces.get(session.database()), command, request);
             boolean asking = session.isAsking() || command.is(Flag.ASKING);
             return toError(
                     member.routeOpen(
@@ -77,10 +78,14 @@ final class ClusterRouting implements Routing {
         var access =
                 writes ? Access.EXECUTE_WRITES : hasChannels ? Access.PUBSUB_SHARD : Access.READ;
         if (member.hasOpenSlots() && member.isOpen(slot)) {
-            var keys = new KeyPresenceCounter(keyspace);
+            var keys = new KeyPresenceCounter();
+            int database = session.database();
             for (var request : transaction.queue()) {
                 var queued = table.lookup(request);
-                if (queued != null && !queued.is(Flag.PUBSUB)) keys.add(queued, request);
+                if (queued == null || queued.is(Flag.PUBSUB)) continue;
+                if (queued.name().equals("SELECT")) database = parseDatabase(request, 1, database);
+                if (crossesDatabases(queued, request, database)) return toError(Redirect.TRY_AGAIN, tls);
+                keys.add(keyspaces.get(database), queued, request);
             }
             boolean asking = session.isAsking();
             return toError(
@@ -92,6 +97,24 @@ final class ClusterRouting implements Routing {
                     tls);
         }
         return toError(member.route(slot, access, session.isReadOnly()), tls);
+    }
+
+    /// Returns whether a request writes to another database. It must wait while its slot is open,
+    /// because the key in that database may be on the other node.
+    private boolean crossesDatabases(Command command, Arguments request, int database) {
+        if (keyspaces.count() == 1) return false;
+        if (command.name().equals("MOVE")) return true;
+        if (!command.name().equals("COPY")) return false;
+        for (int i = 3; i + 1 < request.count(); i++) {
+            if (request.equalsIgnoreCase(i, "DB") && parseDatabase(request, i + 1, database) != database)
+                return true;
+        }
+        return false;
+    }
+
+    private int parseDatabase(Arguments request, int index, int fallback) {
+        long number = IntegerArguments.parseOr(request, index, -1);
+        return number >= 0 && number < keyspaces.count() ? (int) number : fallback;
     }
 
     /// Returns the error for keys in different slots. Redis checks the first key first, so an

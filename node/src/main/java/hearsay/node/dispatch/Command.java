@@ -38,7 +38,7 @@ public final class Command {
     }
 
     private record Revision(
-            Since since, Set<Flag> addedFlags, Set<Flag> removedFlags, List<KeySpec> keySpecs) {}
+            Since since, int arity, Set<Flag> addedFlags, Set<Flag> removedFlags, List<KeySpec> keySpecs) {}
 
     private static final long WRITE = Flag.WRITE.bit();
     private static final long RUNS_QUEUED = Flag.RUNS_QUEUED.bit();
@@ -51,7 +51,7 @@ public final class Command {
     private final List<KeySpec> keySpecs;
     private final Handler handler;
     private final List<Command> subcommands;
-    private final int singleKeyIndex;
+    private int singleKeyIndex;
     private @Nullable KeyFinder keyFinder;
     private @Nullable FlagFinder flagFinder;
     private int number;
@@ -59,7 +59,7 @@ public final class Command {
     private Set<String> categories = Set.of();
     private Since since = Since.ALWAYS;
 
-    /// Changes to the flags or key specifications in later versions.
+    /// Changes to the arity, flags or key specifications in later versions.
     private List<Revision> revisions = List.of();
 
     /// Argument keywords newer than Redis 7.2, with the versions that introduced them.
@@ -161,21 +161,21 @@ public final class Command {
         merged.addAll(flags);
         merged.addAll(revision.addedFlags);
         merged.removeAll(revision.removedFlags);
-        return copy(java.util.Collections.unmodifiableSet(merged), revision.keySpecs, subcommands)
+        return copy(revision.arity, java.util.Collections.unmodifiableSet(merged), revision.keySpecs, subcommands)
                 .categorize(group, "");
     }
 
     private Command withSubcommands(List<Command> keptSubcommands) {
-        return keptSubcommands.equals(subcommands) ? this : copy(flags, keySpecs, keptSubcommands);
+        return keptSubcommands.equals(subcommands) ? this : copy(arity, flags, keySpecs, keptSubcommands);
     }
 
-    private Command copy(Set<Flag> newFlags, List<KeySpec> newKeys, List<Command> keptSubcommands) {
+    private Command copy(int newArity, Set<Flag> newFlags, List<KeySpec> newKeys, List<Command> keptSubcommands) {
         String container = fullName.substring(0, Math.max(0, fullName.indexOf('|')));
-        var copy = new Command(container, name, arity, newFlags, newKeys, handler, keptSubcommands);
+        var copy = new Command(container, name, newArity, newFlags, newKeys, handler, keptSubcommands);
         copy.categories = categories;
         copy.group = group;
         copy.number = number;
-        copy.keyFinder = keyFinder;
+        if (keyFinder != null) copy.withKeyFinder(keyFinder);
         copy.flagFinder = flagFinder;
         copy.revisions = revisions;
         copy.since = since;
@@ -213,6 +213,7 @@ public final class Command {
     /// Sets a custom key finder, for commands whose key specifications are only approximate.
     public Command withKeyFinder(KeyFinder finder) {
         keyFinder = finder;
+        singleKeyIndex = -1;
         return this;
     }
 
@@ -228,7 +229,7 @@ public final class Command {
         var requestFlags = flagFinder.flags(components, request);
         if (requestFlags == null) return this;
         var copy = new Command("", name, arity, requestFlags, keySpecs, handler, subcommands);
-        copy.keyFinder = keyFinder;
+        if (keyFinder != null) copy.withKeyFinder(keyFinder);
         copy.number = number;
         return copy;
     }
@@ -265,18 +266,23 @@ public final class Command {
 
     /// Adds flags that the command has from the given versions on. Not supported for subcommands.
     public Command flagsSince(String names, String redis, String valkey) {
-        return add(new Revision(new Since(redis, valkey), parseFlags(names), Set.of(), keySpecs));
+        return add(new Revision(new Since(redis, valkey), arity, parseFlags(names), Set.of(), keySpecs));
     }
 
     /// Sets flags that the command no longer has from the given versions on.
     public Command flagsRemovedSince(String names, String redis, String valkey) {
-        return add(new Revision(new Since(redis, valkey), Set.of(), parseFlags(names), keySpecs));
+        return add(new Revision(new Since(redis, valkey), arity, Set.of(), parseFlags(names), keySpecs));
     }
 
     /// Sets the key specifications that the command has from the given versions on.
     public Command keysSince(String keys, String redis, String valkey) {
         return add(
-                new Revision(new Since(redis, valkey), Set.of(), Set.of(), KeySpec.parseAll(keys)));
+                new Revision(new Since(redis, valkey), arity, Set.of(), Set.of(), KeySpec.parseAll(keys)));
+    }
+
+    /// Sets the arity that the command has from the given versions on.
+    public Command aritySince(int newArity, String redis, String valkey) {
+        return add(new Revision(new Since(redis, valkey), newArity, Set.of(), Set.of(), keySpecs));
     }
 
     private Command add(Revision revision) {

@@ -17,7 +17,9 @@ import hearsay.node.server.RequestRunner;
 import hearsay.node.server.Server;
 import hearsay.node.server.Session;
 import hearsay.node.transaction.Transaction;
+import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -116,7 +118,7 @@ public final class Dispatcher implements RequestRunner {
 
     /// Enables cluster routing, so that requests are served by the node that owns their keys.
     public void enableClusterRouting(Member member) {
-        admission.setRouting(new ClusterRouting(table, member, server.keyspaces().get(0)));
+        admission.setRouting(new ClusterRouting(table, member, server.keyspaces()));
     }
 
     /// Sets the routing that decides which cluster node serves a request.
@@ -310,6 +312,12 @@ public final class Dispatcher implements RequestRunner {
     }
 
     @Override
+    public void forEachKey(Arguments request, IntConsumer visitor) {
+        var command = table.lookup(request);
+        if (command != null) command.forEachKey(request, visitor);
+    }
+
+    @Override
     public void resume(Session session) {
         if (session.isMaster()) components.replication().resume(session);
         else serveRequests(session);
@@ -407,7 +415,7 @@ public final class Dispatcher implements RequestRunner {
         session.beginCommand();
         var command = find(session, request);
         if (command != null) admitAndRun(session, command, request);
-        if (session.isMuted() || session.isMaster()) session.replies().truncate(mark);
+        if (session.isMuted() || session.isReplicated()) discardReply(session, mark);
         // A blocked command has not finished, so its per-command flags must survive until the
         // retry.
         if (session.isBlocked()) return;
@@ -422,6 +430,19 @@ public final class Dispatcher implements RequestRunner {
                 && session.transaction() == null
                 && (command == null || !command.is(Flag.KEEPS_ASKING))) {
             session.asking(false);
+        }
+    }
+
+    private void discardReply(Session session, int mark) {
+        var replies = session.replies();
+        var migrations = components.slotMigrations();
+        boolean isError = replies.length() > mark && replies.bytes()[mark] == '-';
+        if (isError && migrations != null && session.kind() == Session.Kind.SLOT_IMPORT) {
+            var error = new String(replies.bytes(), mark + 1, replies.length() - mark - 1, StandardCharsets.UTF_8);
+            replies.truncate(mark);
+            migrations.onImportError(session, error.strip());
+        } else {
+            replies.truncate(mark);
         }
     }
 
@@ -447,13 +468,14 @@ public final class Dispatcher implements RequestRunner {
     private void callWithSessionFlags(Session session, Command command, Arguments request) {
         var keyspaces = server.keyspaces();
         var expiry = keyspaces.expiry();
+        boolean isReplicated = session.isReplicated();
         boolean noTouch = session.isNoTouch() && !command.is(Flag.ALWAYS_TOUCHES);
-        if (session.isMaster()) keyspaces.expiry(hearsay.node.keyspace.Keyspaces.ExpiryMode.IGNORE);
+        if (isReplicated) keyspaces.expiry(hearsay.node.keyspace.Keyspaces.ExpiryMode.IGNORE);
         if (noTouch) keyspaces.setTouchOnAccess(false);
         call(session, command, request);
         if (session.tracking() != null) trackReadKeys(session, command, request);
         if (noTouch) keyspaces.setTouchOnAccess(true);
-        if (session.isMaster()) keyspaces.expiry(expiry);
+        if (isReplicated) keyspaces.expiry(expiry);
     }
 
     private void enqueue(
@@ -581,7 +603,7 @@ public final class Dispatcher implements RequestRunner {
         }
         server.statistics().errorReplies++;
         commandStats.recordError("ERR");
-        if (!session.isMuted() && !session.isMaster()) {
+        if (!session.isMuted() && !session.isReplicated()) {
             session.replies().error("ERR " + error.getMessage());
         }
         session.closeAfterReply();

@@ -10,22 +10,17 @@ import org.jspecify.annotations.Nullable;
 /// is migrating or importing.
 final class KeyPresenceCounter {
 
-    private final Keyspace keyspace;
     private int presentCount;
     private int missingCount;
     private @Nullable Arguments firstRequest;
     private int firstIndex;
     private boolean hasMultipleKeys;
 
-    KeyPresenceCounter(Keyspace keyspace) {
-        this.keyspace = keyspace;
+    void add(Keyspace keyspace, Command command, Arguments request) {
+        command.forEachKey(request, index -> add(keyspace, request, index));
     }
 
-    void add(Command command, Arguments request) {
-        command.forEachKey(request, index -> add(request, index));
-    }
-
-    private void add(Arguments request, int index) {
+    private void add(Keyspace keyspace, Arguments request, int index) {
         if (presentCount + missingCount == 0) {
             firstRequest = request;
             firstIndex = index;

@@ -85,6 +85,11 @@ public sealed class Entry extends Dictionary.Node permits Entry.SlotEntry {
         return expireAt;
     }
 
+    /// Returns whether the entry has been removed from its database.
+    public final boolean isRemoved() {
+        return accountedSize < 0;
+    }
+
     public final boolean expires() {
         return expireAt != NEVER;
     }

@@ -53,7 +53,7 @@ public final class EvictionSelector {
             selectedDatabase = db;
             for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
                 var entry = randomEntry(db);
-                if (!keyspaces.inFlight().contains(entry.key())) return entry;
+                if (!keyspaces.isPinned(entry.key())) return entry;
             }
         }
         return null;
@@ -65,7 +65,7 @@ public final class EvictionSelector {
                 var db = keyspaces.get(pool.lastPolledDatabase());
                 var entry = db.find(key);
                 if (entry == null || (policy.isVolatile() && !entry.expires())) continue;
-                if (keyspaces.inFlight().contains(key)) continue;
+                if (keyspaces.isPinned(key)) continue;
                 selectedDatabase = db;
                 return entry;
             }

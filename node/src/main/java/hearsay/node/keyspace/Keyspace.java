@@ -49,6 +49,20 @@ public final class Keyspace {
         return dictionary.size() == 0;
     }
 
+    /// Returns the number of keys that are not [hidden][#isHidden].
+    public int visibleSize() {
+        var hidden = keyspaces.importing().slots();
+        int count = size();
+        for (int slot = hidden.next(0); slot >= 0; slot = hidden.next(slot + 1))
+            count -= slotKeys().count(slot);
+        return count;
+    }
+
+    /// Returns whether the key is in a slot that is being imported; see [ImportingSlots].
+    public boolean isHidden(Entry entry) {
+        return keyspaces.importing().containsKey(entry.key());
+    }
+
     public int expiringKeyCount() {
         return expiringEntries.size();
     }
@@ -250,6 +264,20 @@ public final class Keyspace {
         keyspaces.observer().onValueRemoved(this, entry, value);
     }
 
+    /// Removes an entry of this database that was not looked up. If it has expired, it is removed as
+    /// expired; otherwise the caller reports the change.
+    ///
+    /// @return false if the entry had expired
+    public boolean removeIfLive(Entry entry) {
+        if (isExpired(entry)) {
+            deleteExpired(entry);
+            return false;
+        }
+        keyspaces.beforeRemoval(this, entry);
+        remove(entry);
+        return true;
+    }
+
     /// Sets the expiry time of an entry obtained from [#lookupWrite].
     ///
     /// @param atMillis Unix time in milliseconds; negative values are clamped to 0
@@ -311,16 +339,27 @@ public final class Keyspace {
     /// Returns a random unexpired key, or null if there is none. A node that may not remove expired
     /// keys can return one after 100 attempts.
     public @Nullable Entry random() {
-        boolean allHaveTtl = size() > 0 && expiringEntries.size() == size();
-        for (int attempts = 0; !isEmpty(); attempts++) {
-            var entry = dictionary.random(keyspaces.random());
+        boolean mayAllHaveTtl = expiringEntries.size() >= visibleSize();
+        for (int attempts = 0; visibleSize() > 0; attempts++) {
+            var entry = randomVisibleEntry();
             // A replica keeps expired keys, so do not search forever for a live one.
             if (!isExpired(entry)) return entry;
-            if (keyspaces.expiry() != ExpiryMode.REMOVE && allHaveTtl && attempts >= 100)
+            if (keyspaces.expiry() != ExpiryMode.REMOVE && mayAllHaveTtl && attempts >= 100)
                 return entry;
             removeExpired(entry);
         }
         return null;
+    }
+
+    private Entry randomVisibleEntry() {
+        if (keyspaces.importing().isEmpty()) return randomEntry();
+        var hidden = keyspaces.importing().slots();
+        int rank = keyspaces.random().nextInt(visibleSize());
+        for (int slot = 0; ; slot++) {
+            int count = hidden.contains(slot) ? 0 : slotKeys().count(slot);
+            if (rank < count) return slotKeys().entries(slot, rank + 1).getLast();
+            rank -= count;
+        }
     }
 
     /// Returns a random key, expired or not. The database must not be empty.
@@ -345,7 +384,7 @@ public final class Keyspace {
         return entry.expireAt != Entry.NEVER
                 && entry.expireAt < keyspaces.nowMillis()
                 && keyspaces.expiry() != ExpiryMode.IGNORE
-                && !keyspaces.inFlight().contains(entry.key());
+                && !keyspaces.isPinned(entry.key());
     }
 
     /// Removes an entry that [#isExpired], if this node may remove expired keys.
@@ -519,7 +558,7 @@ public final class Keyspace {
                 && entry.value() instanceof HashValue hash
                 && hash.earliestExpiry() < keyspaces.nowMillis()
                 && keyspaces.expiry() != ExpiryMode.IGNORE
-                && !keyspaces.inFlight().contains(entry.key());
+                && !keyspaces.isPinned(entry.key());
     }
 
     public boolean isFieldExpired(Entry entry, byte[] bytes, int offset, int length) {

@@ -1,5 +1,6 @@
 package hearsay.node.keyspace;
 
+import hearsay.gossip.migration.MigrationSpec;
 import hearsay.gossip.model.Slot;
 import hearsay.gossip.model.SlotSet;
 import hearsay.node.encoding.Dictionary;
@@ -21,6 +22,15 @@ public final class Keyspaces implements Dictionary.GrowthCheck {
         HIDE,
         /// For commands from the replication stream: an expired key is still visible.
         IGNORE
+    }
+
+    /// Observes the replacement of all data, which ends atomic slot migrations.
+    public interface ReplacementListener {
+
+        /// Called after all keys have been dropped or replaced.
+        ///
+        /// @param imports the imports that the new data records
+        void onReplaced(List<MigrationSpec> imports);
     }
 
     private static final KeyspaceObserver NO_OP_OBSERVER =
@@ -81,6 +91,8 @@ public final class Keyspaces implements Dictionary.GrowthCheck {
     private Runnable onGrowth = () -> {};
     private boolean reportsMisses;
     private final KeysInFlight inFlight = new KeysInFlight();
+    private final ImportingSlots importing = new ImportingSlots();
+    private ReplacementListener replacementListener = imports -> {};
     private final ReplicaLocalExpiries replicaLocalExpiries = new ReplicaLocalExpiries();
     private @Nullable Snapshot snapshot;
     private int snapshotCount;
@@ -117,6 +129,7 @@ public final class Keyspaces implements Dictionary.GrowthCheck {
     public void adopt(Keyspaces source) {
         usedDatabaseCount = count();
         for (int i = 0; i < databases.size(); i++) databases.get(i).adopt(source.get(i));
+        replacementListener.onReplaced(source.importing.imports());
     }
 
     public Keyspace get(int index) {
@@ -276,6 +289,7 @@ public final class Keyspaces implements Dictionary.GrowthCheck {
 
     public void clear() {
         databases.forEach(Keyspace::clear);
+        replacementListener.onReplaced(List.of());
     }
 
     /// Exchanges the content of two databases.
@@ -313,6 +327,20 @@ public final class Keyspaces implements Dictionary.GrowthCheck {
     /// Returns the keys that are being migrated to another node.
     public KeysInFlight inFlight() {
         return inFlight;
+    }
+
+    /// Returns the slots that are being imported atomically.
+    public ImportingSlots importing() {
+        return importing;
+    }
+
+    /// Returns whether a migration keeps this key from expiring and from being evicted.
+    boolean isPinned(byte[] key) {
+        return inFlight.contains(key) || importing.containsKey(key);
+    }
+
+    public void setReplacementListener(ReplacementListener listener) {
+        replacementListener = listener;
     }
 
     /// Starts a point-in-time snapshot of all databases.

@@ -3,6 +3,8 @@ package hearsay.node.keyspace;
 import hearsay.gossip.model.Slot;
 import hearsay.gossip.routing.HashSlot;
 import hearsay.node.encoding.Heap;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,13 @@ public final class SlotKeys {
             visitor.accept(e);
             e = next;
         }
+    }
+
+    /// Returns a copy of a slot's first `maxCount` entries.
+    public List<Entry> entries(int slot, int maxCount) {
+        var entries = new ArrayList<Entry>(Math.min(maxCount, count(slot)));
+        forEach(slot, maxCount, entries::add);
+        return entries;
     }
 
     void add(Entry.SlotEntry entry) {

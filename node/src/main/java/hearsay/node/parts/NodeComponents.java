@@ -1,5 +1,6 @@
 package hearsay.node.parts;
 
+import hearsay.gossip.version.Difference;
 import hearsay.node.cluster.Membership;
 import hearsay.node.heap.HeapRegulator;
 import hearsay.node.migration.Migrations;
@@ -11,6 +12,8 @@ import hearsay.node.script.ScriptRunner;
 import hearsay.node.script.Scripts;
 import hearsay.node.server.Server;
 import hearsay.node.server.Shutdown;
+import hearsay.node.slotmigration.ImportTasks;
+import hearsay.node.slotmigration.SlotMigrations;
 import hearsay.node.storage.Storage;
 import hearsay.node.tracking.ClientTracking;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +29,8 @@ public final class NodeComponents {
     private final Shutdown shutdown;
     private final @Nullable DataComponents data;
     private @Nullable Membership membership;
+    private @Nullable SlotMigrations slotMigrations;
+    private @Nullable ImportTasks importTasks;
 
     /// The components that only a data node has.
     private record DataComponents(
@@ -119,6 +124,28 @@ public final class NodeComponents {
     public void attachMembership(Membership newMembership) {
         membership = newMembership;
         replication().attach(newMembership);
+        shutdown.setClusterRole(
+                new Shutdown.ClusterRole() {
+                    @Override
+                    public boolean isMasterWithSlots() {
+                        return !newMembership.member().mySlots().isEmpty();
+                    }
+
+                    @Override
+                    public void failOver() {
+                        replication().promoteReplicaBeforeShutdown();
+                    }
+                });
+        if (server.settings().server().version().hasAtomicSlotMigration()) {
+            var migrations = new SlotMigrations(server, newMembership);
+            server.add(migrations);
+            slotMigrations = migrations;
+            if (server.settings().server().version().has(Difference.IMPORTS_SLOTS_ATOMICALLY)) {
+                var tasks = new ImportTasks(server, newMembership, migrations);
+                server.add(tasks);
+                importTasks = tasks;
+            }
+        }
         server.limits().countExtraConnections(() -> newMembership.member().links().size());
         server.info()
                 .registerGauge("cluster_connections", () -> newMembership.member().links().size());
@@ -191,6 +218,16 @@ public final class NodeComponents {
     /// Returns this node's cluster membership, or null outside cluster mode.
     public @Nullable Membership membership() {
         return membership;
+    }
+
+    /// Returns the atomic slot migrations, or null outside cluster mode and in older versions.
+    public @Nullable SlotMigrations slotMigrations() {
+        return slotMigrations;
+    }
+
+    /// Returns the tasks of CLUSTER MIGRATION, or null unless this is a cluster node of Redis 8.
+    public @Nullable ImportTasks importTasks() {
+        return importTasks;
     }
 
     private DataComponents data() {

@@ -1,5 +1,6 @@
 package hearsay.node.persistence;
 
+import hearsay.gossip.migration.MigrationSpec;
 import hearsay.node.keyspace.Entry;
 import hearsay.node.keyspace.Keyspace;
 import hearsay.node.keyspace.Keyspaces;
@@ -148,6 +149,7 @@ public final class LoadedData implements RdbSink {
                 if (parseNumber(value) > 0) log.notice("RDB is base AOF");
             }
             case DeclaredData.AUX_FIELD -> declaredBytes += Math.max(0, parseNumber(value));
+            case SlotImportRecord.AUX_NAME -> onSlotImport(SlotImportRecord.parse(value));
             case "repl-offset" -> replicationOffset = parseNumber(value);
             case "repl-stream-db" -> streamDatabase = (int) Math.max(0, parseNumber(value));
             default -> {}
@@ -208,6 +210,12 @@ public final class LoadedData implements RdbSink {
     @Override
     public void onFunction(byte[] code) {
         libraries.add(code);
+    }
+
+    @Override
+    public void onSlotImport(MigrationSpec spec) {
+        // DEBUG RELOAD NOFLUSH merges into the live databases, whose imports belong to their jobs.
+        if (!replaceExisting) keyspaces.importing().add(spec);
     }
 
     @Override

@@ -3,6 +3,12 @@ package hearsay.node.persistence;
 /// RDB opcodes for records other than keys, and the prefix bytes of length and string encodings.
 final class RdbOpcode {
 
+    /// A running atomic slot import; only in Valkey's own format.
+    static final int SLOT_IMPORT = 243;
+
+    /// The sizes of a slot's tables, which Redis 7.4 and later write in cluster mode.
+    static final int SLOT_INFO = 244;
+
     static final int FUNCTION2 = 245;
     static final int FUNCTION_PRE_GA = 246;
     static final int MODULE_AUX = 247;

@@ -33,6 +33,11 @@ public final class RdbReader {
     private static final Shape.Sequence MODULE_AUX =
             Shape.sequence(Shape.LENGTH, Shape.LENGTH, Shape.LENGTH, Shape.MODULE_ITEMS);
 
+    private static final Shape.Sequence THREE_NUMBERS =
+            Shape.sequence(Shape.LENGTH, Shape.LENGTH, Shape.LENGTH);
+    private static final Shape.Sequence SLOT_IMPORT =
+            Shape.sequence(Shape.TEXT, Shape.repeated(Shape.LENGTH, Shape.LENGTH));
+
     private enum Phase {
         MAGIC,
         OPCODE,
@@ -154,8 +159,10 @@ public final class RdbReader {
 
     private Shape.Sequence resolveShape() {
         isKey = false;
+        if (opcode == RdbOpcode.SLOT_IMPORT && settings.version().usesValkeyRdb()) return SLOT_IMPORT;
         return switch (opcode) {
             case RdbOpcode.FUNCTION2 -> ONE_STRING;
+            case RdbOpcode.SLOT_INFO -> THREE_NUMBERS;
             case RdbOpcode.MODULE_AUX -> MODULE_AUX;
             case RdbOpcode.IDLE, RdbOpcode.SELECTDB -> NUMBER;
             case RdbOpcode.FREQ -> BYTE;
@@ -188,6 +195,11 @@ public final class RdbReader {
     private void emitRecord() {
         switch (opcode) {
             case RdbOpcode.FUNCTION2 -> sink.onFunction(shapeReader.text(0));
+            case RdbOpcode.SLOT_INFO -> {}
+            case RdbOpcode.SLOT_IMPORT ->
+                    sink.onSlotImport(
+                            SlotImportRecord.of(
+                                    decodeLatin1(shapeReader.text(0)), shapeReader.numbers()));
             case RdbOpcode.MODULE_AUX -> sink.onModuleAux(shapeReader.number(0));
             case RdbOpcode.IDLE -> setIdleSeconds(shapeReader.number(0));
             case RdbOpcode.FREQ -> setFrequency((int) shapeReader.number(0) & 0xff);

@@ -1,5 +1,6 @@
 package hearsay.node.persistence;
 
+import hearsay.gossip.migration.MigrationSpec;
 import hearsay.node.keyspace.Value;
 
 /// Receives the records that an [RdbReader] parses, in file order.
@@ -29,6 +30,9 @@ public interface RdbSink {
 
     /// Receives the source of a function library, in the form that FUNCTION LOAD accepts.
     void onFunction(byte[] code);
+
+    /// Receives an atomic slot import that was running when the snapshot was taken.
+    default void onSlotImport(MigrationSpec spec) {}
 
     /// Reports skipped module data. The ID is the module's name in Redis' packed encoding.
     void onModuleAux(long moduleId);

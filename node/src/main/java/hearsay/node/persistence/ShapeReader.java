@@ -1,16 +1,21 @@
 package hearsay.node.persistence;
 
+import hearsay.gossip.model.Slot;
 import hearsay.node.keyspace.Value;
 import hearsay.node.resp.Doubles;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Parses one entry according to its [Shape], across any number of input chunks. Keeps the
-/// requested number of leading strings and the first two numbers. Parts after those strings go to
+/// requested number of leading strings and its numbers. Parts after those strings go to
 /// the value builder, or are skipped if there is none.
 final class ShapeReader {
 
     private static final int MAX_DEPTH = 6;
+
+    /// The longest record of numbers is a slot import with a range for every slot.
+    private static final int MAX_NUMBERS = 2 * Slot.COUNT;
 
     /// Length bytes that denote special scores rather than decimal text.
     private static final int NAN = 253;
@@ -45,7 +50,7 @@ final class ShapeReader {
     private final byte[][] strings = new byte[2][];
     private int stringCount;
     private int stringsToKeep;
-    private final long[] numbers = new long[2];
+    private long[] numbers = new long[4];
     private int numberCount;
     private @Nullable ValueBuilder builder;
 
@@ -79,6 +84,10 @@ final class ShapeReader {
 
     long number(int index) {
         return numbers[index];
+    }
+
+    List<Long> numbers() {
+        return Arrays.stream(numbers, 0, numberCount).boxed().toList();
     }
 
     /// Returns the built value, or null if it is an empty collection.
@@ -230,7 +239,12 @@ final class ShapeReader {
 
     private void emitNumber(long number) {
         if (builder != null) builder.onNumber(number);
-        else if (numberCount < numbers.length) numbers[numberCount++] = number;
+        else if (numberCount < MAX_NUMBERS) keep(number);
+    }
+
+    private void keep(long number) {
+        if (numberCount == numbers.length) numbers = Arrays.copyOf(numbers, 2 * numberCount);
+        numbers[numberCount++] = number;
     }
 
     /// Buffers a length, whose first byte may instead denote a special encoding.

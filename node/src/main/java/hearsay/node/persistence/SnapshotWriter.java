@@ -64,6 +64,7 @@ public final class SnapshotWriter implements Snapshot.Sink {
     public Snapshot begin(Keyspaces source, EvictionPolicy evictionPolicy) {
         keyspaces = source;
         policy = evictionPolicy;
+        for (var spec : source.importing().imports()) SlotImportRecord.write(spec, out);
         snapshot = source.startSnapshot(this);
         return snapshot;
     }

@@ -44,7 +44,7 @@ final class BusCodec {
         long size = 0;
         for (var entry : heartbeat.gossip()) size += 100 + entry.ip().length() * 3L;
         Extensions extensions = heartbeat.extensions();
-        size += 100 + (extensions.hostname().length() + extensions.nodename().length()) * 3L;
+        size += 100 + (extensions.hostname().length() + extensions.nodename().length() + extensions.zone().length()) * 3L;
         return size + extensions.forgotten().size() * 60L;
     }
 
@@ -170,6 +170,7 @@ final class BusCodec {
     private static void write(Extensions extensions, WireWriter out) {
         out.writeString(extensions.hostname())
                 .writeString(extensions.nodename())
+                .writeString(extensions.zone())
                 .writeNodeId(extensions.shardId());
         out.writeVarint(extensions.forgotten().size());
         for (var forgotten : extensions.forgotten()) {
@@ -180,12 +181,13 @@ final class BusCodec {
     private static Extensions readExtensions(WireReader in) throws MalformedException {
         String hostname = in.readString();
         String nodename = in.readString();
+        String zone = in.readString();
         var shard = in.readNullableNodeId();
         int count = in.readCount(MIN_FORGOTTEN_BYTES);
         var forgotten = new ArrayList<Extensions.Forgotten>(count);
         for (int i = 0; i < count; i++) {
             forgotten.add(new Extensions.Forgotten(in.readNodeId(), in.readVarint()));
         }
-        return new Extensions(hostname, nodename, shard, forgotten);
+        return new Extensions(hostname, nodename, shard, forgotten, zone);
     }
 }

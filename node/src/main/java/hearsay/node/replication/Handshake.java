@@ -29,6 +29,7 @@ final class Handshake {
     /// @param requestedOffset the offset of the first missing byte, or -1 with `?`
     /// @param failover true if the other node is still a replica and is being asked to become the
     ///   master
+    /// @param nodeId the replica's ID in the cluster; empty outside cluster mode
     record HandshakeParameters(
             String user,
             String password,
@@ -37,7 +38,8 @@ final class Handshake {
             String replicationId,
             long requestedOffset,
             boolean failover,
-            ServerVersion version) {}
+            ServerVersion version,
+            String nodeId) {}
 
     /// The result of processing a line from the master.
     sealed interface Outcome {
@@ -70,6 +72,7 @@ final class Handshake {
         ADDRESS,
         CAPABILITIES,
         VERSION,
+        NODE_ID,
         PSYNC
     }
 
@@ -112,6 +115,7 @@ final class Handshake {
             case ADDRESS -> onReplconfReply(line, "ip-address");
             case CAPABILITIES -> onReplconfReply(line, "capa");
             case VERSION -> onReplconfReply(line, "VERSION");
+            case NODE_ID -> onReplconfReply(line, "SET-CLUSTER-NODE-ID");
             case PSYNC -> onPsyncReply(line);
         };
     }
@@ -161,6 +165,10 @@ final class Handshake {
         if (version.has(Difference.SETSLOT_WAITS_FOR_REPLICAS)) {
             expectedReplies.add(Step.VERSION);
             out.writeBytes(encodeCommand("REPLCONF", "version", version.number()));
+        }
+        if (version.has(Difference.SHUTDOWN_CAN_FAIL_OVER) && !parameters.nodeId().isEmpty()) {
+            expectedReplies.add(Step.NODE_ID);
+            out.writeBytes(encodeCommand("REPLCONF", "SET-CLUSTER-NODE-ID", parameters.nodeId()));
         }
         return out.toByteArray();
     }

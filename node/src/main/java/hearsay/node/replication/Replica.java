@@ -44,6 +44,10 @@ final class Replica {
     private State state = new State.Handshaking();
     int listeningPort;
     String announcedAddress = "";
+    
+    /// The replica's ID in the cluster, or "" if it has not sent it.
+    String nodeId = "";
+
     boolean supportsEof;
     boolean supportsPsync2;
     boolean supportsSetSlot;

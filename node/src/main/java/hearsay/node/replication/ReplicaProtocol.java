@@ -99,7 +99,8 @@ final class ReplicaProtocol {
                 isResumable ? stream.history().id() : "?",
                 isResumable ? stream.offset() + 1 : -1,
                 failover.isRequestingPromotion(),
-                server.settings().server().version());
+                server.settings().server().version(),
+                replicas.ownNodeId());
     }
 
     /// Returns the snapshot being received, or null.

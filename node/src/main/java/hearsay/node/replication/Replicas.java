@@ -53,6 +53,7 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
     private final List<Replica> attached = new ArrayList<>();
     private final FullSyncScheduler syncs;
     private final DeclaredWrites declaredWrites;
+    private Supplier<String> ownNodeId = () -> "";
     private int goodCount;
 
     /// Whether the most recently attached replica supports [SetSlotReplication].
@@ -103,6 +104,16 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
 
     DeclaredWrites declaredWrites() {
         return declaredWrites;
+    }
+
+    /// Returns this node's ID in the cluster, which it sends to its own master, or "" outside
+    /// cluster mode.
+    String ownNodeId() {
+        return ownNodeId.get();
+    }
+
+    void setOwnNodeId(Supplier<String> nodeId) {
+        ownNodeId = nodeId;
     }
 
     /// Returns the number of replicas in any state.
@@ -173,6 +184,10 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
 
     public void setListeningPort(Session session, int port) {
         of(session).listeningPort = port;
+    }
+
+    public void setNodeId(Session session, String nodeId) {
+        of(session).nodeId = nodeId;
     }
 
     public void setAnnouncedAddress(Session session, String address) {

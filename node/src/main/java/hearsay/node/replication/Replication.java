@@ -6,6 +6,7 @@ import hearsay.node.config.ReplicationSettings;
 import hearsay.node.info.InfoText;
 import hearsay.node.persistence.LoadProgress;
 import hearsay.node.persistence.SnapshotHeader;
+import hearsay.node.resp.Arguments;
 import hearsay.node.resp.Replies;
 import hearsay.node.script.Functions;
 import hearsay.node.server.Server;
@@ -109,6 +110,7 @@ public final class Replication implements TurnComponent.Sending {
     public void attach(Membership newMembership) {
         membership = newMembership;
         setSlotReplication.attach(newMembership);
+        replicas.setOwnNodeId(() -> newMembership.member().myId().hex());
         replacement.attach(newMembership);
     }
 
@@ -252,6 +254,28 @@ public final class Replication implements TurnComponent.Sending {
     public void onAofSynced(long offset) {
         aofOffset = offset;
         offsetWaiters.unblockSatisfied();
+    }
+
+    /// SHUTDOWN FAILOVER: tells a replica that has acknowledged the whole stream to start an
+    /// election. All replicas read the command, so all must understand its REPLICAID.
+    public void promoteReplicaBeforeShutdown() {
+        if (!isMaster()) return;
+        String successor = "";
+        for (var replica : replicas.all()) {
+            if (!replica.readsValkeyRdb) {
+                server.log()
+                        .notice("Unable to perform auto failover on shutdown since there are legacy replicas.");
+                return;
+            }
+            boolean isInSync = replica.isOnline() && replica.acknowledgedOffset == offset();
+            if (isInSync && !replica.nodeId.isEmpty()) successor = replica.nodeId;
+        }
+        if (successor.isEmpty()) {
+            server.log().notice("Unable to find a replica to perform the auto failover on shutdown.");
+            return;
+        }
+        feed.append(Arguments.of("CLUSTER", "FAILOVER", "FORCE", "REPLICAID", successor));
+        server.log().notice("Perform auto failover to replica " + successor + " on shutdown.");
     }
 
     /// Closes the link to the master permanently, at shutdown.

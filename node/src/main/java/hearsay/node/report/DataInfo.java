@@ -131,11 +131,12 @@ final class DataInfo {
 
     void writeKeyspace(InfoText text) {
         for (var db : keyspaces.all()) {
-            if (db.isEmpty()) continue;
+            int keyCount = version.has(Difference.EXPORTS_SLOTS_ATOMICALLY) ? db.visibleSize() : db.size();
+            if (keyCount == 0) continue;
             text.line(
                     "db" + db.index(),
                     "keys="
-                            + db.size()
+                            + keyCount
                             + ",expires="
                             + db.expiringKeyCount()
                             + ",avg_ttl="

@@ -64,7 +64,8 @@ public final class ClientEviction {
     private @Nullable Session findLargestClient() {
         Session largest = null;
         for (var session : sessions.all()) {
-            if (session.isReplica() || session.isMaster() || session.isNoEvict()) continue;
+            if (session.isReplica() || session.isReplicated() || session.isNoEvict()) continue;
+            if (session.kind() == Session.Kind.SLOT_EXPORT) continue;
             if (largest == null || session.accountedMemory > largest.accountedMemory)
                 largest = session;
         }

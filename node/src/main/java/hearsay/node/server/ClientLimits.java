@@ -118,7 +118,7 @@ public final class ClientLimits {
     /// class changes.
     public void apply(Session session) {
         long maxLength = Math.min(maxArgumentLength, network().protoMaxBulkLen());
-        session.requests().setMaxBulkLength(session.isMaster() ? Long.MAX_VALUE : maxLength);
+        session.requests().setMaxBulkLength(session.isReplicated() ? Long.MAX_VALUE : maxLength);
         session.replies().setLimit(hardLimit(session));
         authenticator.updateRequestLimits(session);
     }
@@ -127,7 +127,7 @@ public final class ClientLimits {
     public boolean checkQueryBuffer(Session session) {
         int pendingBytes = session.requests().pendingBytes();
         long limit =
-                session.isMaster() ? MAX_QUERY_BUFFER_BYTES : network().clientQueryBufferLimit();
+                session.isReplicated() ? MAX_QUERY_BUFFER_BYTES : network().clientQueryBufferLimit();
         if (pendingBytes <= MAX_QUERY_BUFFER_BYTES
                 && Long.compareUnsigned(pendingBytes, limit) <= 0) return true;
         statistics.queryLimitDisconnections++;
@@ -210,8 +210,8 @@ public final class ClientLimits {
 
     private static ClientClass classOf(Session session) {
         return switch (session.kind()) {
-            case NORMAL, MASTER, MONITOR -> ClientClass.NORMAL;
-            case REPLICA -> ClientClass.REPLICA;
+            case NORMAL, MASTER, MONITOR, SLOT_IMPORT -> ClientClass.NORMAL;
+            case REPLICA, SLOT_EXPORT -> ClientClass.REPLICA;
             case PUBSUB -> ClientClass.PUBSUB;
         };
     }

@@ -16,7 +16,9 @@ public final class Pause {
         CLIENT_PAUSE,
         FAILOVER,
         /// Lets the replicas catch up before the node shuts down.
-        SHUTDOWN
+        SHUTDOWN,
+        /// Lets the target of an atomic slot migration catch up and take the slots.
+        SLOT_MIGRATION
     }
 
     /// The commands that a pause blocks.
@@ -28,7 +30,7 @@ public final class Pause {
     }
 
     private final Conditions conditions;
-    private final Scope[] scopes = {Scope.NONE, Scope.NONE, Scope.NONE};
+    private final Scope[] scopes = {Scope.NONE, Scope.NONE, Scope.NONE, Scope.NONE};
     private final long[] untilMillis = new long[Purpose.values().length];
     private Scope effectiveScope = Scope.NONE;
 

@@ -2,6 +2,7 @@ package hearsay.node.server;
 
 import hearsay.node.resp.Arguments;
 import hearsay.node.resp.QueuedRequests;
+import java.util.function.IntConsumer;
 
 /// Executes requests. Implemented by the dispatcher, which knows the commands and, through them,
 /// all components of the node.
@@ -20,6 +21,9 @@ public interface RequestRunner {
 
     /// Returns whether the request names a known command.
     boolean isKnownCommand(Arguments request);
+
+    /// Visits the positions of the keys of a request. An unknown command has none.
+    void forEachKey(Arguments request, IntConsumer visitor);
 
     /// Resumes a session that has been unblocked.
     void resume(Session session);

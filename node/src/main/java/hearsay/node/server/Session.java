@@ -22,7 +22,11 @@ public final class Session {
         REPLICA,
         /// Our master. Its commands are executed without a reply.
         MASTER,
-        MONITOR
+        MONITOR,
+        /// The source of an atomic slot migration. Its commands are executed like a master's.
+        SLOT_IMPORT,
+        /// The target of an atomic slot migration, to which this node has connected.
+        SLOT_EXPORT
     }
 
     /// The close state of a session. It only ever advances.
@@ -50,6 +54,7 @@ public final class Session {
     private static final int TRACKING = 1 << 11;
     private static final int ACL_RESTRICTED = 1 << 12;
     private static final int FOLLOWS_REDIRECTS = 1 << 13;
+    private static final int REPLICATED = 1 << 14;
 
     private final long id;
     private final Link link;
@@ -180,6 +185,7 @@ public final class Session {
     public void kind(Kind newKind) {
         kind = newKind;
         set(SPECIAL_KIND, newKind != Kind.NORMAL);
+        set(REPLICATED, newKind == Kind.MASTER || newKind == Kind.SLOT_IMPORT);
     }
 
     /// Returns whether the dispatcher can skip its per-session checks: no transaction, special
@@ -190,6 +196,13 @@ public final class Session {
 
     public boolean isMaster() {
         return kind == Kind.MASTER;
+    }
+
+    /// Returns whether the session's commands have already run on another node: our master or the
+    /// source of a slot migration. They are not redirected, never block, see expired keys and get
+    /// no reply.
+    public boolean isReplicated() {
+        return hasFlag(REPLICATED);
     }
 
     public boolean isReplica() {

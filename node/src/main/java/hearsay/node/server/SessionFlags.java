@@ -18,6 +18,8 @@ public final class SessionFlags {
             case REPLICA -> flags.append('S');
             case MASTER -> flags.append('M');
             case MONITOR -> flags.append('O');
+            case SLOT_IMPORT -> flags.append('i');
+            case SLOT_EXPORT -> flags.append('E');
         }
         if (session.transaction() != null) flags.append('x');
         if (session.isBlocked()) flags.append('b');

@@ -25,7 +25,11 @@ public final class Shutdown implements Component {
         /// Do not wait for replicas.
         NOW,
         /// Exit even if an error occurs.
-        FORCE;
+        FORCE,
+        /// Refuse to exit as a cluster master with slots, unless forced.
+        SAFE,
+        /// Make a replica that has all data take over.
+        FAILOVER;
 
         /// Returns the option with this name (case-insensitive), or null.
         public static @Nullable Option fromName(String optionName) {
@@ -41,12 +45,21 @@ public final class Shutdown implements Component {
         boolean save(Set<Option> activeOptions);
     }
 
+    /// The part that a cluster node plays in its shutdown.
+    public interface ClusterRole {
+        boolean isMasterWithSlots();
+
+        /// Tells a replica to take over, in the last bytes of the replication stream.
+        void failOver();
+    }
+
     private static final String SHUTDOWN_ERROR = "ERR Errors trying to SHUTDOWN. Check logs.";
 
     private final Server server;
     private final String programName;
     private final boolean hasDataset;
     private @Nullable FinalSave finalSave;
+    private @Nullable ClusterRole clusterRole;
     private @Nullable Runnable exitAction;
     private @Nullable Set<Option> requestedOptions;
     private @Nullable Set<Option> activeOptions;
@@ -64,6 +77,10 @@ public final class Shutdown implements Component {
     /// Sets the action that saves the dataset before exit.
     public void setFinalSave(FinalSave saver) {
         finalSave = saver;
+    }
+
+    public void setClusterRole(ClusterRole role) {
+        clusterRole = role;
     }
 
     /// Sets the action that stops the node. It runs on the node's thread, possibly in the middle of
@@ -146,21 +163,40 @@ public final class Shutdown implements Component {
     }
 
     private void finish(Set<Option> current) {
+        if (isUnsafe(current)) {
+            boolean isForced = current.contains(Option.FORCE);
+            server.log()
+                    .warning(
+                            "This is a voting primary. Shutting down may cause the cluster to go down. "
+                                    + (isForced ? "Exit anyway." : "Can't exit."));
+            if (!isForced) {
+                giveUp();
+                return;
+            }
+        }
         if (!trySave(current)) {
             if (!current.contains(Option.FORCE)) {
                 server.log().warning("Error trying to save the DB, can't exit.");
-                server.log()
-                        .warning(
-                                "Errors trying to shut down the server. Check the logs for more information.");
-                cancel();
+                giveUp();
                 return;
             }
             server.log().warning("Error trying to save the DB. Exit anyway.");
         }
         finished = true;
+        if (clusterRole != null && current.contains(Option.FAILOVER)) clusterRole.failOver();
         server.log().warning(programName + " is now ready to exit, bye bye...");
         server.flush();
         Objects.requireNonNull(exitAction, "this node has no shutdown handler").run();
+    }
+
+    private boolean isUnsafe(Set<Option> current) {
+        return current.contains(Option.SAFE) && clusterRole != null && clusterRole.isMasterWithSlots();
+    }
+
+    private void giveUp() {
+        server.log()
+                .warning("Errors trying to shut down the server. Check the logs for more information.");
+        cancel();
     }
 
     /// Runs the final save, if any (a Sentinel has none), and returns whether it succeeded.

@@ -22,22 +22,28 @@ import java.util.List;
 import java.util.Objects;
 
 /// Writes snapshot entries as the commands that recreate them: the AOF base for
-/// `aof-use-rdb-preamble no`.
+/// `aof-use-rdb-preamble no`, and the keys of an atomic slot migration.
 ///
 /// Streams are written as RESTORE with a payload, because their consumer groups and deleted entries
 /// would each need many commands.
-final class AofCommandSink implements Snapshot.Sink {
+public final class AofCommandSink implements Snapshot.Sink {
 
     /// Maximum number of elements per command, as in Redis.
     private static final int MAX_ELEMENTS_PER_COMMAND = 64;
 
     private final CommandWriter out;
-    private final DumpPayload payload = new DumpPayload(RdbWriter.Options.DEFAULT);
+    private final DumpPayload payload;
     private final List<byte[]> args = new ArrayList<>();
     private long entryCount;
 
     AofCommandSink(CommandWriter out) {
+        this(out, RdbWriter.Options.DEFAULT);
+    }
+
+    /// @param options the format of the payloads of streams
+    public AofCommandSink(CommandWriter out, RdbWriter.Options options) {
         this.out = out;
+        payload = new DumpPayload(options);
     }
 
     /// Returns the number of entries written so far.

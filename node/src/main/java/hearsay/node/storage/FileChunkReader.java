@@ -1,5 +1,6 @@
 package hearsay.node.storage;
 
+import hearsay.gossip.migration.MigrationSpec;
 import hearsay.node.disk.ReadableFile;
 import hearsay.node.keyspace.Value;
 import hearsay.node.keyspace.ValueSettings;
@@ -250,6 +251,11 @@ final class FileChunkReader {
         @Override
         public void onFunction(byte[] code) {
             addOtherRecord(sink -> sink.onFunction(code));
+        }
+
+        @Override
+        public void onSlotImport(MigrationSpec spec) {
+            addOtherRecord(sink -> sink.onSlotImport(spec));
         }
 
         @Override

@@ -161,10 +161,9 @@ public enum ServerVersion {
                 .collect(Collectors.joining(", "));
     }
 
-    /// Returns whether this version can be emulated in cluster mode. Redis 8.4 cannot: redis-cli
-    /// automatically sends it CLUSTER MIGRATION, which is not implemented yet.
-    public boolean supportsCluster() {
-        return this != REDIS_8_4;
+    /// Returns whether a cluster can move slots atomically, by Redis' command or by Valkey's.
+    public boolean hasAtomicSlotMigration() {
+        return has(Difference.EXPORTS_SLOTS_ATOMICALLY) || has(Difference.IMPORTS_SLOTS_ATOMICALLY);
     }
 
     /// Returns whether the product is Valkey. To choose a behaviour, check for a [Difference]

@@ -37,10 +37,8 @@ final class NewerCommands {
             new TreeMap<>(
                     Map.of(
                             "BGSAVE CANCEL", new Since("-", "8.1"),
-                            "CLUSTER REPLICATE NO ONE", new Since("-", "9.0"),
                             "GEOSEARCH BYPOLYGON", new Since("-", "9.0"),
-                            "GEOSEARCHSTORE BYPOLYGON", new Since("-", "9.0"),
-                            "SHUTDOWN FAILOVER SAFE", new Since("-", "9.0")));
+                            "GEOSEARCHSTORE BYPOLYGON", new Since("-", "9.0")));
 
     private NewerCommands() {}
 

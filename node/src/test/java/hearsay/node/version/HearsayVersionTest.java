@@ -123,12 +123,10 @@ class HearsayVersionTest {
     }
 
     @Test
-    void rejects_redis_8_4_in_cluster_mode() {
-        assertThatThrownBy(() ->
-                        new TestNode("--hearsay-version", "redis-8.4", "--cluster-enabled", "yes"))
-                .isInstanceOfSatisfying(
-                        ConfigException.class,
-                        error -> assertThat(error.text()).contains("CLUSTER MIGRATION"));
+    void accepts_redis_8_4_in_cluster_mode() {
+        var node = new TestNode("--hearsay-version", "redis-8.4", "--cluster-enabled", "yes");
+
+        assertThat(node.server().isClusterEnabled()).isTrue();
     }
 
     @Test

@@ -3,6 +3,7 @@ package hearsay.node.command.key;
 import static hearsay.node.dispatch.Command.command;
 import static hearsay.node.dispatch.Command.container;
 
+import hearsay.gossip.version.Difference;
 import hearsay.node.dispatch.Call;
 import hearsay.node.dispatch.Command;
 import hearsay.node.dispatch.CommandError;
@@ -132,7 +133,7 @@ public final class KeyCommands {
     }
 
     private static void move(Call call) {
-        if (call.server().isClusterEnabled()) {
+        if (call.server().isClusterEnabled() && !call.version().has(Difference.CLUSTER_DATABASES)) {
             throw new CommandError("ERR MOVE is not allowed in cluster mode");
         }
         var db = call.db();
@@ -206,7 +207,7 @@ public final class KeyCommands {
         var count = new int[1];
         db.forEach(entry -> {
             if (!matchesAll && !Glob.matches(pattern, entry.key())) return;
-            if (db.isExpired(entry)) return;
+            if (db.isExpired(entry) || db.isHidden(entry)) return;
             reply.bulk(entry.key());
             count[0]++;
         });

@@ -24,7 +24,7 @@ final class ScanCommand {
                         cursor,
                         db::scan,
                         (Entry entry) -> {
-                            if (!options.matches(entry.key())) return;
+                            if (!options.matches(entry.key()) || db.isHidden(entry)) return;
                             (db.isExpired(entry) ? expired : matches).add(entry);
                         });
         for (var entry : expired) db.removeExpired(entry);

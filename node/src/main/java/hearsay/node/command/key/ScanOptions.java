@@ -1,5 +1,7 @@
 package hearsay.node.command.key;
 
+import hearsay.gossip.model.Slot;
+import hearsay.gossip.routing.HashSlot;
 import hearsay.gossip.version.Difference;
 import hearsay.node.dispatch.Call;
 import hearsay.node.dispatch.CommandError;
@@ -39,6 +41,7 @@ public final class ScanOptions {
     private byte @Nullable [] pattern;
     private @Nullable String type;
     private boolean omitsValues;
+    private int slot = -1;
 
     private ScanOptions() {}
 
@@ -46,15 +49,20 @@ public final class ScanOptions {
     ///
     /// @param from the index of the first option
     public static ScanOptions of(Call call, int from) {
-        return parse(call, from, false);
+        return parse(call, from, false, false);
     }
 
     /// Parses the options of a scan over the keyspace, which include TYPE.
     static ScanOptions parseForKeyspace(Call call, int from) {
-        return parse(call, from, true);
+        return parse(call, from, true, false);
     }
 
-    private static ScanOptions parse(Call call, int from, boolean isKeyScan) {
+    /// Parses the options of CLUSTERSCAN, which include TYPE and SLOT.
+    static ScanOptions parseForCluster(Call call, int from) {
+        return parse(call, from, true, true);
+    }
+
+    private static ScanOptions parse(Call call, int from, boolean isKeyScan, boolean allowsSlot) {
         var options = new ScanOptions();
         for (int i = from; i < call.argCount(); i++) {
             boolean hasValue = i + 1 < call.argCount();
@@ -69,6 +77,9 @@ public final class ScanOptions {
                 if (call.version().has(Difference.SCAN_CHECKS_TYPE) && !isKnownType(options.type)) {
                     throw new CommandError("ERR unknown type name '" + options.type + "'");
                 }
+            } else if (allowsSlot && call.is(i, "SLOT") && hasValue) {
+                if (options.slot >= 0) throw new CommandError("ERR SLOT option can only be specified once");
+                options.slot = (int) call.integer(++i, 0, Slot.COUNT - 1, "ERR Invalid or out of range slot");
             } else if (call.is(i, "NOVALUES")) {
                 options.parseOmitOption(call, i, "HSCAN", Difference.SCAN_KNOWS_NOVALUES);
             } else if (call.is(i, "NOSCORES")) {
@@ -100,6 +111,29 @@ public final class ScanOptions {
     /// without scores.
     public boolean omitsValues() {
         return omitsValues;
+    }
+
+    long count() {
+        return count;
+    }
+
+    /// Returns the slot of the SLOT option, or -1.
+    int slot() {
+        return slot;
+    }
+
+    /// Returns the slot of all keys that match the pattern, or -1 if they can be in several.
+    int patternSlot() {
+        if (pattern == null) return -1;
+        int open = -1;
+        for (int i = 0; i < pattern.length; i++) {
+            if ("*?[\\".indexOf(pattern[i]) >= 0) return -1;
+            if (open == -1 && pattern[i] == '{') open = i;
+            // An empty tag does not count, so the whole key is hashed.
+            else if (open >= 0 && pattern[i] == '}' && i == open + 1) open = -2;
+            else if (open >= 0 && pattern[i] == '}') break;
+        }
+        return HashSlot.of(pattern);
     }
 
     /// Returns whether an element matches the MATCH pattern.

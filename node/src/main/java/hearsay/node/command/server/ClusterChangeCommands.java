@@ -6,6 +6,7 @@ import hearsay.gossip.member.Member;
 import hearsay.gossip.member.Member.FailoverKind;
 import hearsay.gossip.member.SlotArguments;
 import hearsay.gossip.model.SlotRange;
+import hearsay.gossip.version.Difference;
 import hearsay.node.cluster.Membership;
 import hearsay.node.dispatch.Call;
 import hearsay.node.dispatch.CommandError;
@@ -13,6 +14,9 @@ import hearsay.node.keyspace.Keyspaces;
 import hearsay.node.server.Blocked;
 import hearsay.node.server.Session;
 import hearsay.node.server.Sessions;
+import hearsay.node.slotmigration.ImportTasks;
+import hearsay.node.slotmigration.SlotKeyDeleter;
+import hearsay.node.slotmigration.SlotMigrations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -59,6 +63,16 @@ final class ClusterChangeCommands {
         applyChange(call, member -> member.flushSlots(hasNoKeys, call.nowMillis()));
     }
 
+    static void flushSlot(Call call) {
+        ClusterAccess.of(call);
+        if (call.argCount() > 4) throw CommandError.subcommandSyntax("CLUSTER", call.text(1));
+        int slot = ClusterAccess.slot(call, 2);
+        if (call.argCount() == 4 && !call.is(3, "ASYNC") && !call.is(3, "SYNC"))
+            throw CommandError.syntax();
+        SlotKeyDeleter.flush(call.server(), slot);
+        call.reply().ok();
+    }
+
     static void meet(Call call) {
         if (call.argCount() > 5) throw CommandError.subcommandSyntax("CLUSTER", call.text(1));
         long port = parseInteger(call, 3, "ERR Invalid base port specified: %s");
@@ -77,13 +91,27 @@ final class ClusterChangeCommands {
     }
 
     static void replicate(Call call) {
+        if (call.argCount() > 3) {
+            ClusterAccess.of(call);
+            if (call.argCount() > 4 || !call.is(2, "NO") || !call.is(3, "ONE"))
+                throw CommandError.subcommandSyntax("CLUSTER", call.text(1));
+            applyChange(call, member -> member.leaveShard(call.nowMillis()));
+            return;
+        }
         boolean hasNoKeys = call.server().keyspaces().isEmpty();
         applyChange(call, member -> member.replicate(call.text(2), hasNoKeys, call.nowMillis()));
     }
 
     static void failover(Call call) {
         var kind = FailoverKind.NORMAL;
-        if (call.argCount() == 3 && call.is(2, "FORCE")) {
+        if (call.session().isMaster()
+                && call.argCount() == 5
+                && call.is(3, "REPLICAID")
+                && call.version().has(Difference.SHUTDOWN_CAN_FAIL_OVER)) {
+            // SHUTDOWN FAILOVER, which reaches all replicas through the stream.
+            if (!call.text(4).equals(ClusterAccess.of(call).member().myId().hex())) return;
+            kind = FailoverKind.FORCE;
+        } else if (call.argCount() == 3 && call.is(2, "FORCE")) {
             kind = FailoverKind.FORCE;
         } else if (call.argCount() == 3 && call.is(2, "TAKEOVER")) {
             kind = FailoverKind.TAKEOVER;
@@ -119,12 +147,17 @@ final class ClusterChangeCommands {
         var server = call.server();
         var session = call.session();
         boolean isFromMaster = session.isMaster();
+        var migrations = call.components().slotMigrations();
+        var tasks = call.components().importTasks();
+        if (migrations != null && tasks == null && (isFromMaster || membership.member().isMaster()))
+            requireNoAtomicMigration(call, migrations);
         var keysInSlot = keyCounter(server.keyspaces());
         var request =
                 ClusterAccess.translateErrors(() ->
                         membership
                                 .member()
                                 .parseSetSlot(subcommandArgs(call), keysInSlot, isFromMaster));
+        if (tasks != null) requireNoTask(request.slot(), tasks);
         var replicas = call.components().replication().setSlotReplication();
         // A transaction cannot block halfway through.
         boolean appliesImmediately = replicas.mustWait() && session.transaction() != null;
@@ -149,6 +182,22 @@ final class ClusterChangeCommands {
         }
     }
 
+    /// Redis refuses SETSLOT only for the slots that are moving, and Valkey for all.
+    private static void requireNoTask(int slot, ImportTasks tasks) {
+        var active = tasks.activeSpec();
+        if (active == null || !active.slots().contains(slot)) return;
+        throw new CommandError(
+                "ERR Slot %s is currently in an active atomic slot migration. CLUSTER SETSLOT cannot be used at this time. To perform a legacy slot migration instead, first cancel the ongoing task with CLUSTER MIGRATION CANCEL"
+                        .formatted(slot));
+    }
+
+    private static void requireNoAtomicMigration(Call call, SlotMigrations migrations) {
+        if (!call.server().keyspaces().importing().isEmpty())
+            throw new CommandError("ERR Slot import in progress.");
+        if (!migrations.exportingSlots().isEmpty())
+            throw new CommandError("ERR Slot export in progress.");
+    }
+
     private static void applyAndReply(
             Sessions sessions,
             Session session,
@@ -167,7 +216,7 @@ final class ClusterChangeCommands {
     }
 
     private static IntUnaryOperator keyCounter(Keyspaces keyspaces) {
-        return slot -> keyspaces.get(0).slotKeys().count(slot);
+        return keyspaces::countKeysInSlot;
     }
 
     static void saveConfig(Call call) {

@@ -3,9 +3,9 @@ package hearsay.node.command.server;
 import static hearsay.node.dispatch.Command.command;
 import static hearsay.node.dispatch.Command.container;
 
-import hearsay.gossip.version.Difference;
 import hearsay.node.dispatch.Call;
 import hearsay.node.dispatch.Command;
+import hearsay.node.resp.Arguments;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,20 +22,25 @@ public final class ClusterCommands {
                     command("ADDSLOTS",             -3, CHANGE_FLAGS,          "", ClusterChangeCommands::addSlots),
                     command("ADDSLOTSRANGE",        -4, CHANGE_FLAGS,          "", ClusterChangeCommands::addSlotsRange),
                     command("BUMPEPOCH",             2, CHANGE_FLAGS,          "", ClusterChangeCommands::bumpEpoch),
+                    command("CANCELSLOTMIGRATIONS",  2, CHANGE_FLAGS,          "", SlotMigrationCommands::cancelSlotMigrations).since("-", "9.0"),
                     command("COUNT-FAILURE-REPORTS", 3, "ADMIN STALE",   "", ClusterQueries::countFailureReports),
                     command("COUNTKEYSINSLOT",       3, "STALE",         "", ClusterQueries::countKeysInSlot),
                     command("DELSLOTS",             -3, CHANGE_FLAGS,          "", ClusterChangeCommands::delSlots),
                     command("DELSLOTSRANGE",        -4, CHANGE_FLAGS,          "", ClusterChangeCommands::delSlotsRange),
                     command("FAILOVER",             -2, CHANGE_FLAGS,          "", ClusterChangeCommands::failover),
+                    command("FLUSHSLOT",            -3, "WRITE NO_ASYNC_LOADING ADMIN", "", ClusterChangeCommands::flushSlot).acl("KEYSPACE").since("-", "9.0"),
                     command("FLUSHSLOTS",            2, CHANGE_FLAGS,          "", ClusterChangeCommands::flushSlots),
                     command("FORGET",                3, CHANGE_FLAGS,          "", ClusterChangeCommands::forget),
                     command("GETKEYSINSLOT",         4, "STALE",         "", ClusterQueries::getKeysInSlot),
+                    command("GETSLOTMIGRATIONS",     2, CHANGE_FLAGS,          "", SlotMigrationCommands::getSlotMigrations).since("-", "9.0"),
                     command("HELP",                  2, "LOADING STALE", "", ClusterCommands::help),
                     command("INFO",                  2, "STALE",         "", ClusterQueries::info)
                             .flagsSince("LOADING", "-", "8.0"),
                     command("KEYSLOT",               3, "STALE",         "", ClusterQueries::keySlot),
                     command("LINKS",                 2, "STALE",         "", ClusterQueries::links),
                     command("MEET",                 -4, CHANGE_FLAGS,          "", ClusterChangeCommands::meet),
+                    command("MIGRATESLOTS",         -4, CHANGE_FLAGS,          "", SlotMigrationCommands::migrateSlots).since("-", "9.0"),
+                    command("MIGRATION",            -4, CHANGE_FLAGS,          "", ClusterMigrationCommand::migration).since("8.4", "-"),
                     command("MYID",                  2, "STALE",         "", ClusterQueries::myId)
                             .flagsSince("LOADING", "-", "8.0"),
                     command("MYSHARDID",             2, "STALE",         "", ClusterQueries::myShardId)
@@ -43,7 +48,8 @@ public final class ClusterCommands {
                     command("NODES",                 2, "STALE",         "", ClusterQueries::nodes)
                             .flagsSince("LOADING", "-", "8.0"),
                     command("REPLICAS",              3, "ADMIN STALE",   "", ClusterQueries::replicas),
-                    command("REPLICATE",             3, CHANGE_FLAGS,          "", ClusterChangeCommands::replicate),
+                    command("REPLICATE",             3, CHANGE_FLAGS,          "", ClusterChangeCommands::replicate)
+                            .aritySince(-3, "-", "9.0").keywordsSince("NO ONE", "-", "9.0"),
                     command("RESET",                -2, "ADMIN STALE NOSCRIPT", "", ClusterChangeCommands::reset),
                     command("SAVECONFIG",            2, CHANGE_FLAGS,          "", ClusterChangeCommands::saveConfig),
                     command("SET-CONFIG-EPOCH",      3, CHANGE_FLAGS,          "", ClusterChangeCommands::setConfigEpoch),
@@ -51,12 +57,11 @@ public final class ClusterCommands {
                     command("SHARDS",                2, "LOADING STALE", "", ClusterQueries::shards),
                     command("SLAVES",                3, "ADMIN STALE",   "", ClusterQueries::replicas),
                     command("SLOT-STATS",           -4, "LOADING STALE", "", SlotStatsCommand::slotStats).since("8.2", "8.0"),
-                    command("SLOTS",                 2, "LOADING STALE", "", ClusterQueries::slots)));
+                    command("SLOTS",                 2, "LOADING STALE", "", ClusterQueries::slots),
+                    command("SYNCSLOTS",            -3, CHANGE_FLAGS + " MAY_REPLICATE", "", SlotMigrationCommands::syncSlots).since("8.4", "9.0")));
     // spotless:on
 
-    private static final String SLOT_STATS_USAGE =
-            "SLOT-STATS (SLOTSRANGE <first slot> <last slot>|ORDERBY KEY-COUNT [LIMIT <count>] [ASC|DESC])";
-
+    /// A heading, then two lines for each subcommand: its usage and its description.
     private static final List<String> HELP =
             List.of(
                     "CLUSTER <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
@@ -66,6 +71,8 @@ public final class ClusterCommands {
                     "    Assign these ranges of hash slots to this node.",
                     "BUMPEPOCH",
                     "    Give this node a config epoch greater than all others.",
+                    "CANCELSLOTMIGRATIONS",
+                    "    Cancel the atomic slot migrations that leave this node.",
                     "COUNT-FAILURE-REPORTS <node-id>",
                     "    Return the number of failure reports for the node.",
                     "COUNTKEYSINSLOT <slot>",
@@ -76,12 +83,16 @@ public final class ClusterCommands {
                     "    Mark these ranges of hash slots as unassigned.",
                     "FAILOVER [FORCE|TAKEOVER]",
                     "    Promote this replica to master.",
+                    "FLUSHSLOT <slot> [ASYNC|SYNC]",
+                    "    Delete all keys in the slot.",
                     "FLUSHSLOTS",
                     "    Delete all slot assignments of this node.",
                     "FORGET <node-id>",
                     "    Remove a node from this node's table.",
                     "GETKEYSINSLOT <slot> <count>",
                     "    Return key names in the slot.",
+                    "GETSLOTMIGRATIONS",
+                    "    List running and recent atomic slot migrations.",
                     "INFO",
                     "    Return the state of the cluster.",
                     "KEYSLOT <key>",
@@ -90,7 +101,11 @@ public final class ClusterCommands {
                     "    List the links of the cluster bus.",
                     "MEET <ip> <port> [<bus-port>]",
                     "    Connect this node to the node at that address.",
-                    "MYID",
+                    "MIGRATESLOTS SLOTSRANGE <first slot> <last slot> [...] NODE <node-id> [...]",
+                    "    Move these slots and their keys to that node, atomically.",
+                    "MIGRATION (IMPORT <first slot> <last slot> [...]|STATUS (ID <id>|ALL)|CANCEL (ID <id>|ALL))",
+ "    Start, list or cancel atomic slot migrations to this node.",
+ "MYID",
                     "    Return this node's ID.",
                     "MYSHARDID",
                     "    Return the ID of this node's shard.",
@@ -110,7 +125,7 @@ public final class ClusterCommands {
                     "    Set the migration state or the owner of a slot.",
                     "SHARDS",
                     "    List slot ranges with all nodes of each shard.",
-                    SLOT_STATS_USAGE,
+                    "SLOT-STATS (SLOTSRANGE <first slot> <last slot>|ORDERBY KEY-COUNT [LIMIT <count>] [ASC|DESC])",
                     "    Return key counts for the slots of this shard.",
                     "SLOTS",
                     "    List slot ranges with the nodes that serve them.",
@@ -121,10 +136,11 @@ public final class ClusterCommands {
 
     private static void help(Call call) {
         ClusterAccess.of(call);
-        var lines = new ArrayList<>(HELP);
-        int statsIndex = lines.indexOf(SLOT_STATS_USAGE);
-        if (!call.version().has(Difference.SLOT_STATS))
-            lines.subList(statsIndex, statsIndex + 2).clear();
+        var lines = new ArrayList<>(List.of(HELP.getFirst()));
+        for (int i = 1; i < HELP.size(); i += 2) {
+            var name = HELP.get(i).split(" ", -1)[0];
+            if (call.table().lookup(Arguments.of("CLUSTER", name)) != null) lines.addAll(HELP.subList(i, i + 2));
+        }
         call.reply().array(lines.size());
         for (var line : lines) call.reply().status(line);
     }

@@ -27,7 +27,15 @@ final class ClusterQueries {
         ClusterAccess.of(call);
         long slot = call.integer(2);
         if (!Slot.isValid(slot)) throw new CommandError("ERR Invalid slot");
-        call.reply().integer(call.db().slotKeys().count((int) slot));
+        call.reply().integer(countVisibleKeys(call, (int) slot));
+    }
+
+    /// Redis hides the keys of an atomic import here too, and Valkey does not.
+    private static int countVisibleKeys(Call call, int slot) {
+        boolean isHidden =
+                call.components().importTasks() != null
+                        && call.server().keyspaces().importing().slots().contains(slot);
+        return isHidden ? 0 : call.db().slotKeys().count(slot);
     }
 
     static void getKeysInSlot(Call call) {
@@ -39,7 +47,7 @@ final class ClusterQueries {
         }
         int slot = (int) slotArg;
         var keys = call.db().slotKeys();
-        int count = (int) Math.min(maxKeys, keys.count(slot));
+        int count = (int) Math.min(maxKeys, countVisibleKeys(call, slot));
         call.reply().array(count);
         keys.forEach(slot, count, (Entry entry) -> call.reply().bulk(entry.key()));
     }
@@ -57,6 +65,9 @@ final class ClusterQueries {
                         + "total_cluster_links_buffer_limit_exceeded:"
                         + membership.buffers().exceededCount()
                         + "\r\n";
+        var tasks = call.components().importTasks();
+        if (tasks != null)
+            text += "cluster_slot_migration_active_tasks:" + (tasks.activeSpec() == null ? 0 : 1) + "\r\n";
         call.reply().verbatim("txt", text);
     }
 
@@ -161,10 +172,19 @@ final class ClusterQueries {
         reply.bulk("replication-offset");
         reply.integer(node.replicationOffset());
         writeField(reply, "health", node.health());
+        if (!node.zone().isEmpty()) {
+            pairCount++;
+            writeField(reply, "availability-zone", node.zone());
+        }
         reply.finishMap(mark, pairCount);
     }
 
-    private static void writeField(Replies reply, String name, String value) {
+    static void writeField(Replies reply, String name, long value) {
+        reply.bulk(name);
+        reply.integer(value);
+    }
+
+    static void writeField(Replies reply, String name, String value) {
         reply.bulk(name);
         reply.bulk(value);
     }

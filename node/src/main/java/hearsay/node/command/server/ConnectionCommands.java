@@ -126,7 +126,7 @@ public final class ConnectionCommands {
 
     private static void reset(Call call) {
         var session = call.session();
-        if (session.isMaster() || session.isReplica()) {
+        if (session.isReplicated() || session.isReplica()) {
             throw new CommandError("ERR can only reset normal client connections");
         }
         call.server().clearTransaction(session);
@@ -140,7 +140,9 @@ public final class ConnectionCommands {
             throw new CommandError(
                     "ERR value is out of range, value must between -2147483648 and 2147483647");
         }
-        if (call.server().isClusterEnabled() && index != 0) {
+        if (call.server().isClusterEnabled()
+                && index != 0
+                && !call.version().has(Difference.CLUSTER_DATABASES)) {
             throw new CommandError("ERR SELECT is not allowed in cluster mode");
         }
         if (index < 0 || index >= call.server().keyspaces().count()) {

@@ -124,6 +124,7 @@ public final class DebugCommands {
                     runWithArity(call, 3, 3, DebugCommands::setDisableDenyScripts);
             case "SET-SKIP-CHECKSUM-VALIDATION" ->
                     runWithArity(call, 3, 3, DebugCommands::setSkipChecksums);
+            case "SLOTMIGRATION" -> runWithArity(call, 3, 4, SlotMigrationCommands::debug);
             case "SLEEP" -> runWithArity(call, 3, 3, DebugCommands::sleep);
             default -> {
                 if (UNSUPPORTED.contains(subcommand)) throw unsupportedError(subcommand);
@@ -375,6 +376,10 @@ public final class DebugCommands {
                 "SET-SKIP-CHECKSUM-VALIDATION <0|1>",
                 "Set whether RESTORE and RELOAD skip checksum validation.",
                 "SLEEP <seconds>",
-                "Block the server for this many seconds; fractions are allowed.");
+                "Block the server for this many seconds; fractions are allowed.",
+                "SLOTMIGRATION <state|PREVENT-PAUSE|PREVENT-FAILOVER> <0|1>",
+                "Hold (1) or release (0) atomic slot migrations in that state.",
+                "SLOTMIGRATION JOBS",
+                "Return the slots and the state of each atomic slot migration, newest first.");
     }
 }

@@ -200,6 +200,12 @@ public final class ReplicationCommands {
             if (!versionMatcher.matches())
                 throw new CommandError("ERR Unrecognized version format: " + call.text(index + 1));
             replicas.setMajorVersion(session, Integer.parseInt(versionMatcher.group(1)));
+        } else if (call.is(index, "SET-CLUSTER-NODE-ID")
+                && call.version().has(Difference.SHUTDOWN_CAN_FAIL_OVER)) {
+            var id = call.text(index + 1);
+            if (ClusterAccess.findNode(ClusterAccess.of(call).member(), id) == null)
+                throw new CommandError("ERR Unknown node " + id);
+            replicas.setNodeId(session, id);
         } else if (call.is(index, "RDB-ONLY")) {
             long rdbOnly =
                     call.integer(

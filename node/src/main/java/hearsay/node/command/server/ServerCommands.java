@@ -14,6 +14,7 @@ import hearsay.node.server.Shutdown;
 import hearsay.node.version.ServerVersion;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 
 /// Commands that apply to whole databases or to the node itself.
@@ -25,7 +26,7 @@ public final class ServerCommands {
             command("FLUSHALL", -1, "WRITE",                                                       "", ServerCommands::flushall).acl("KEYSPACE DANGEROUS"),
             command("FLUSHDB",  -1, "WRITE",                                                       "", ServerCommands::flushdb).acl("KEYSPACE DANGEROUS"),
             command("LOLWUT",   -1, "READONLY FAST",                                               "", ServerCommands::lolwut),
-            command("SHUTDOWN", -1, "ADMIN NOSCRIPT LOADING STALE NO_MULTI SENTINEL ALLOW_BUSY",   "", ServerCommands::shutdown),
+            command("SHUTDOWN", -1, "ADMIN NOSCRIPT LOADING STALE NO_MULTI SENTINEL ALLOW_BUSY",   "", ServerCommands::shutdown).keywordsSince("FAILOVER SAFE", "-", "9.0"),
             command("SWAPDB",    3, "WRITE FAST",                                                  "", ServerCommands::swapdb).acl("KEYSPACE DANGEROUS"),
             command("TIME",      1, "LOADING STALE FAST",                                          "", ServerCommands::time));
     // spotless:on
@@ -33,7 +34,7 @@ public final class ServerCommands {
     private ServerCommands() {}
 
     private static void dbsize(Call call) {
-        call.reply().integer(call.db().size());
+        call.reply().integer(call.db().visibleSize());
     }
 
     private static void flushdb(Call call) {
@@ -47,6 +48,10 @@ public final class ServerCommands {
 
     private static void flush(Call call, List<Keyspace> databases) {
         boolean lazy = isLazyFlush(call);
+        var tasks = call.components().importTasks();
+        if (tasks != null) tasks.onFlushed();
+        var migrations = call.components().slotMigrations();
+        if (migrations != null) migrations.onFlushed();
         for (var db : databases) {
             int keyCount = db.clear();
             call.server().changes().count(keyCount);
@@ -102,12 +107,17 @@ public final class ServerCommands {
         boolean abort = false;
         for (int i = 1; i < call.argCount(); i++) {
             var option = Shutdown.Option.fromName(call.text(i));
+            boolean isNewer = option == Shutdown.Option.SAFE || option == Shutdown.Option.FAILOVER;
+            if (isNewer && !call.isSupportedKeyword(i, call.text(i).toUpperCase(Locale.ROOT)))
+                throw CommandError.syntax();
             if (option != null) options.add(option);
             else if (call.is(i, "ABORT")) abort = true;
             else throw CommandError.syntax();
         }
         if (options.containsAll(CONFLICTING_OPTIONS)) throw CommandError.syntax();
         if (abort && !options.isEmpty()) throw CommandError.syntax();
+        if (options.contains(Shutdown.Option.FAILOVER) && !call.server().isClusterEnabled())
+            throw new CommandError("ERR SHUTDOWN FAILOVER is only supported in cluster mode.");
         var shutdown = call.components().shutdown();
         if (abort) {
             if (!shutdown.abort()) throw new CommandError("ERR No shutdown in progress.");

@@ -261,7 +261,6 @@ final class RecoveryCommand implements Callable<Integer> {
 
     private static ServerVersion parseVersion(String name) {
         return ServerVersion.fromId(name.strip())
-                .filter(ServerVersion::supportsCluster)
                 .map(ServerVersion::withoutImprovements)
                 .orElseThrow(() ->
                         new CommandFailedException(

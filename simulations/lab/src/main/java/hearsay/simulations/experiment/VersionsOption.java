@@ -45,16 +45,14 @@ final class VersionsOption {
 
     /// Returns the requested versions in command-line order, without duplicates.
     ///
-    /// @param isCluster true if the versions must support cluster mode
     /// @throws ParameterException if a version is unknown or does not support clusters, or if only
     ///   one is given
-    List<ServerVersion> resolve(CommandSpec command, boolean isCluster) {
+    List<ServerVersion> resolve(CommandSpec command) {
         var resolved = new ArrayList<ServerVersion>();
         for (var name : versions.orElse(NO_VALUE).split(",", -1)) {
             var version =
                     ServerVersion.fromId(name.strip())
-                            .filter(known -> known.supportsCluster() || !isCluster)
-                            .orElseThrow(() -> unknown(command, name.strip(), isCluster));
+                            .orElseThrow(() -> unknown(command, name.strip()));
             if (!resolved.contains(version)) resolved.add(version);
         }
         if (resolved.size() > 1) return resolved;
@@ -63,17 +61,10 @@ final class VersionsOption {
                 "--version needs at least two versions, as in --version redis-7.2,valkey-9.0.");
     }
 
-    private static ParameterException unknown(CommandSpec command, String name, boolean isCluster) {
-        var supported = new ArrayList<String>();
-        for (var version : ServerVersion.values()) {
-            if (version.supportsCluster() || !isCluster) supported.add(version.id());
-        }
+    private static ParameterException unknown(CommandSpec command, String name) {
         return new ParameterException(
                 command.commandLine(),
-                "Unknown %s version '%s'; expected one of %s."
-                        .formatted(
-                                isCluster ? "cluster" : "node",
-                                name,
-                                String.join(", ", supported)));
+                "Unknown version '%s'; expected one of %s."
+                        .formatted(name, String.join(", ", ServerVersion.ids())));
     }
 }

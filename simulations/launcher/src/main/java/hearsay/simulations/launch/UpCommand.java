@@ -354,7 +354,7 @@ public final class UpCommand implements Callable<Integer> {
             ClusterPlan plan,
             NodeKind nodeKind,
             PrintWriter out) {
-        Optional<List<String>> directive = version.directive(plan.cluster());
+        Optional<List<String>> directive = version.directive();
         boolean hasRedisServer =
                 nodeKind != NodeKind.HEARSAY || kind.equals(MIXED) || !redisServerPorts.isEmpty();
         if (directive.isEmpty()) {

@@ -19,8 +19,8 @@ final class VersionOption {
             fallbackValue = NO_VALUE,
             paramLabel = "VERSION",
             description =
-                    "The server version to emulate: redis-7.2, redis-7.4, redis-8.4 (not in"
-                            + " clusters), valkey-8.0, valkey-8.1, valkey-9.0, valkey-9.1, or an exact"
+                    "The server version to emulate: redis-7.2, redis-7.4, redis-8.4,"
+                            + " valkey-8.0, valkey-8.1, valkey-9.0, valkey-9.1, or an exact"
                             + " version such as redis-7.2.11 (default: redis-7.2).")
     private Optional<String> version = Optional.empty();
 
@@ -44,25 +44,18 @@ final class VersionOption {
 
     /// Returns the version directive for every node, or empty if no version was requested.
     ///
-    /// @throws CommandFailedException if the version is unknown, or if a cluster is requested and
-    ///   the version does not support one
-    Optional<List<String>> directive(boolean cluster) {
-        return version.map(name -> List.of("hearsay-version", resolve(name, cluster).id()));
+    /// @throws CommandFailedException if the version is unknown
+    Optional<List<String>> directive() {
+        return version.map(name -> List.of("hearsay-version", resolve(name).id()));
     }
 
-    private static ServerVersion resolve(String name, boolean cluster) {
-        var resolved =
-                ServerVersion.fromId(name)
+    private static ServerVersion resolve(String name) {
+        return ServerVersion.fromId(name)
                         .orElseThrow(() ->
                                 CommandFailedException.usage(
                                         "Unknown version '%s'; expected one of %s."
                                                 .formatted(
                                                         name,
                                                         String.join(", ", ServerVersion.ids()))));
-        if (cluster && !resolved.supportsCluster())
-            throw CommandFailedException.usage(
-                    "Cluster mode does not support %s yet: redis-cli would move its slots with CLUSTER MIGRATION, which is not implemented. For a single master, add --cluster no."
-                            .formatted(resolved));
-        return resolved;
     }
 }

@@ -116,7 +116,7 @@ record GroupSpec(
         var spec =
                 new GroupSpec(
                         topology,
-                        parseVersion(fields, topology),
+                        parseVersion(fields),
                         parseConfig(fields),
                         parseLines(fields, "users", "app on >secret ~* +@all"),
                         fields.flag("tls", false),
@@ -165,13 +165,10 @@ record GroupSpec(
         throw Fields.mismatch("masterName", "1 to 100 letters, digits, '.', '-' or '_'", name);
     }
 
-    private static ServerVersion parseVersion(Fields fields, Topology topology) {
+    private static ServerVersion parseVersion(Fields fields) {
         if (fields.text("version").isEmpty()) return ServerVersion.DEFAULT;
         String id = fields.choice("version", ServerVersion.ids());
-        var version = ServerVersion.fromId(id).orElseThrow();
-        if (topology instanceof Cluster && !version.supportsCluster())
-            throw Fields.mismatch("version", "a version whose cluster mode is supported", id);
-        return version;
+        return ServerVersion.fromId(id).orElseThrow();
     }
 
     private static List<String> parseConfig(Fields fields) {

@@ -21,13 +21,4 @@ final class VersionParser {
                             + SpellingSuggester.formatChoices(name, ServerVersion.ids()));
         return version;
     }
-
-    /// @throws IllegalArgumentException if the version is unknown or not supported in a cluster
-    static Optional<ServerVersion> parseForCluster(String name) {
-        var version = parse(name);
-        if (!version.map(ServerVersion::supportsCluster).orElse(false))
-            throw new IllegalArgumentException(
-                    "cluster mode does not support " + name + " yet; expected another version");
-        return version;
-    }
 }

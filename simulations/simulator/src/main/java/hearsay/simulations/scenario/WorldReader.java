@@ -6,7 +6,6 @@ import hearsay.node.config.ConfigFiles;
 import hearsay.node.config.Directives;
 import hearsay.node.config.RedisConf;
 import hearsay.node.proxy.OldConnections;
-import hearsay.node.version.ServerVersion;
 import hearsay.simulations.fault.Latency;
 import hearsay.simulations.world.HeartbeatMode;
 import hearsay.simulations.world.Layout;
@@ -151,14 +150,6 @@ final class WorldReader {
         var managed = readManaged(world, nodeTimeout);
         var layout =
                 world.build(() -> new Layout(machines, zones, betweenZones)).orElse(Layout.NONE);
-        boolean isCluster = sentinelCount == 0 && !world.has("managed");
-        if (isCluster && !version.map(ServerVersion::supportsCluster).orElse(true))
-            world.errors()
-                    .add(
-                            world.originOf("version"),
-                            "cluster mode does not support "
-                                    + directives.get(VERSION_DIRECTIVE)
-                                    + " yet; expected another version, or sentinels");
         if (!observedNodes.isEmpty() && sentinelCount > 0)
             world.errors()
                     .add(

@@ -42,10 +42,7 @@ class InvalidScenarioExceptionTest {
                         + " redis-7.2, redis-7.4, redis-8.4, valkey-8.0, valkey-8.1, valkey-9.0,"
                         + " valkey-9.1, redis-7.2.6, redis-7.2.11, redis-7.4.7, valkey-8.0.1, valkey-8.0.9,"
                         + " valkey-8.1.7, valkey-9.0.3, valkey-9.1.0");
-        assertRejected(
-                "about = \"x\"\nworld { version = redis-8.4 }\n",
-                "bad.conf: 2: cluster mode does not support redis-8.4 yet; expected another version, or sentinels");
-    }
+        }
 
     @Test
     void reports_all_errors_together() {
@@ -232,8 +229,8 @@ class InvalidScenarioExceptionTest {
                 "{ at = 1s, rolling-restart = all, order = random }",
                 "order: unknown word 'random'; expected one of replicas-first, masters-first, by-port");
         assertFaultRejected(
-                "{ at = 1s, rolling-restart = all, version = redis-8.4 }",
-                "version: cluster mode does not support redis-8.4 yet; expected another version");
+                "{ at = 1s, move-slots = 7001, slots = 0, method = auto, hold-in = any, hold-for = 1s }",
+                "hold-in needs method = atomic");
         assertFaultRejected(
                 "{ at = 1s, rolling-restart = all, version = valkey-9 }",
                 "version: unknown version 'valkey-9'; expected 'valkey-9.0', or one of redis-7.2, redis-7.4,"

@@ -40,7 +40,6 @@ public record ServerProgram(String program, String release, ServerVersion emulat
         ServerVersion version =
                 ServerVersion.fromId(release)
                         .or(() -> ServerVersion.fromId(product + matcher.group(3)))
-                        .filter(ServerVersion::supportsCluster)
                         .orElse(ServerVersion.DEFAULT);
         return new ServerProgram(program, release, version.withoutImprovements());
     }
