@@ -1,11 +1,14 @@
 package hearsay.simulations.launch;
 
+import hearsay.gossip.migration.MigrationDialect;
+import hearsay.gossip.migration.MigrationMethod;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.ConfirmationPrompt;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.live.MoveProgress;
+import hearsay.simulations.process.reshard.AtomicSlotMover;
 import hearsay.simulations.process.reshard.ClusterConnections;
 import hearsay.simulations.process.reshard.SlotMover;
 import hearsay.simulations.program.LocalSystem;
@@ -15,6 +18,7 @@ import hearsay.simulations.reshard.SlotMove;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Mixin;
@@ -45,6 +49,16 @@ abstract class SlotMoveCommand implements Callable<Integer> {
                             + " client (default: ${DEFAULT-VALUE}).")
     private int keysPerMigrate;
 
+    @Option(
+            names = "--method",
+            paramLabel = "auto|atomic|key-by-key",
+            defaultValue = "auto",
+            description =
+                    "How slots move: atomic needs Valkey 9 or Redis 8.4 on all nodes, key-by-key"
+                            + " uses MIGRATE, auto is atomic where possible (default: ${DEFAULT-VALUE}).")
+    private String methodName = "auto";
+
+    private MigrationMethod method = MigrationMethod.AUTO;
     private MoveProgress listener = MoveProgress.NONE;
 
     /// Sets a progress listener, which implies that the plan is already confirmed.
@@ -57,6 +71,11 @@ abstract class SlotMoveCommand implements Callable<Integer> {
         if (keysPerMigrate < 1)
             throw CommandFailedException.usage(
                     "--batch must be at least 1, but was " + keysPerMigrate + ".");
+        try {
+            method = MigrationMethod.parse(methodName);
+        } catch (IllegalArgumentException e) {
+            throw CommandFailedException.usage("--method: " + e.getMessage() + ".");
+        }
         try (ClusterConnections connections = addressOptions.connections()) {
             int exitCode = execute(connections);
             JsonReport.put(out(), "complete", exitCode == 0);
@@ -105,15 +124,28 @@ abstract class SlotMoveCommand implements Callable<Integer> {
     /// @return the exit code
     int move(ClusterConnections connections, MergedTopology topology, List<SlotMove> moves)
             throws InterruptedException {
+        Optional<MigrationDialect> dialect =
+                method == MigrationMethod.KEY_BY_KEY
+                        ? Optional.empty()
+                        : AtomicSlotMover.detect(connections, topology);
+        if (method == MigrationMethod.ATOMIC && dialect.isEmpty())
+            throw new CommandFailedException(
+                    "--method atomic needs Valkey 9 on all nodes, or Redis 8.4 on all nodes, and these"
+                            + " must be all real or all Hearsay's. Use --method key-by-key.");
         listener.onPlanned(moves.size());
         try (var bar = new MigrationProgressBar("moving", moves.size(), listener)) {
             var mover = new SlotMover(connections, topology, settings(), bar);
+            var atomicMover = dialect.map(found -> new AtomicSlotMover(connections, topology, found, bar));
             var done = new java.util.concurrent.CountDownLatch(1);
-            var shutdownHook = new Thread(() -> stopAndAwait(mover, done));
+            var shutdownHook =
+                    new Thread(() -> {
+                        atomicMover.ifPresent(AtomicSlotMover::stop);
+                        stopAndAwait(mover, done);
+                    });
             Runtime.getRuntime().addShutdownHook(shutdownHook);
             SlotMover.Outcome outcome;
             try {
-                outcome = mover.move(moves);
+                outcome = moveByEither(atomicMover, mover, moves);
                 bar.close();
                 report(outcome, topology, moves.size(), bar);
             } finally {
@@ -122,6 +154,21 @@ abstract class SlotMoveCommand implements Callable<Integer> {
             }
             return outcome.isComplete() ? 0 : CommandFailedException.FAILED;
         }
+    }
+
+    private SlotMover.Outcome moveByEither(
+            Optional<AtomicSlotMover> atomicMover, SlotMover mover, List<SlotMove> moves)
+            throws InterruptedException {
+        if (atomicMover.isPresent()) {
+            var outcome = atomicMover.get().move(moves);
+            if (method == MigrationMethod.ATOMIC || !AtomicSlotMover.failedToAuthenticate(outcome)) {
+                JsonReport.put(out(), "method", MigrationMethod.ATOMIC.id());
+                return outcome;
+            }
+            out().println("The nodes cannot log in to each other with masterauth, so slots move key by key.");
+        }
+        JsonReport.put(out(), "method", MigrationMethod.KEY_BY_KEY.id());
+        return mover.move(moves);
     }
 
     private void report(

@@ -145,7 +145,7 @@ public record MergedTopology(
     }
 
     /// Returns the slot's owner; empty if no master or several masters claim it.
-    Optional<ClusterNodesLine> owner(int slot) {
+    public Optional<ClusterNodesLine> owner(int slot) {
         assert Slot.isValid(slot);
         List<ClusterNodesLine> claimants = claimants(slot);
         return claimants.size() == 1 ? Optional.of(claimants.getFirst()) : Optional.empty();

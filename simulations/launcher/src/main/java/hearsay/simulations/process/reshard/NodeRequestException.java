@@ -20,6 +20,11 @@ public final class NodeRequestException extends Exception {
         return new NodeRequestException("%s does not answer: %s".formatted(address, reason), false);
     }
 
+    static NodeRequestException unsupported(String address, String reason) {
+        return new NodeRequestException(
+                "No slot was taken from %s: %s.".formatted(address, reason), true);
+    }
+
     /// Returns whether the node replied with an error, which means that it is alive and did not
     /// execute the request.
     public boolean isErrorReply() {

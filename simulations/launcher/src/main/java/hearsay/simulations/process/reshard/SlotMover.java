@@ -120,6 +120,7 @@ public final class SlotMover {
     private void run(Deque<SlotMove> queue) {
         List<SlotMove> inFlight = new ArrayList<>();
         try {
+            requireOneDatabase(queue.getFirst().from());
             Map<Integer, Integer> keyCounts = countKeys(queue);
             List<SlotMove> previous = List.of();
             List<SlotMove> next = nextGroup(queue, keyCounts);
@@ -147,6 +148,16 @@ public final class SlotMover {
             Thread.currentThread().interrupt();
             stopRequested = true;
         }
+    }
+
+    /// MIGRATE moves the keys of database 0 only. The source would delete the others with the slot.
+    private void requireOneDatabase(String id) throws NodeRequestException, InterruptedException {
+        NodeLink source = link(id);
+        String databases = source.await(source.send(NodeLink.encode("INFO", "keyspace"))).text();
+        if (databases.lines().anyMatch(line -> line.matches("db[1-9]\\d*:.*")))
+            throw NodeRequestException.unsupported(
+                    node(id).address(),
+                    "it has keys outside database 0, which only --method atomic moves");
     }
 
     private void recordMoved(List<SlotMove> group) {
