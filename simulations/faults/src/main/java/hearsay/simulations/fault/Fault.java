@@ -1,6 +1,8 @@
 package hearsay.simulations.fault;
 
 import hearsay.gossip.bus.BusMessage;
+import hearsay.gossip.migration.MigrationMethod;
+import hearsay.gossip.migration.MigrationState;
 import hearsay.gossip.model.Slot;
 import hearsay.node.fault.ClientFaultRule;
 import hearsay.node.proxy.OldConnections;
@@ -356,9 +358,26 @@ public sealed interface Fault {
     /// up the slot's owner again after 500 ms and restarts that slot. This continues until all
     /// slots have moved, even past the end of the scenario. Not reverted.
     ///
+    /// An atomic migration moves each source's slots together, and is likewise started again after a
+    /// failure.
+    ///
     /// @param last inclusive
-    record Reshard(int first, int last) implements Fault {
+    /// @param hold where the first atomic migration stops for a while
+    record Reshard(int first, int last, MigrationMethod method, Optional<MigrationHold> hold)
+            implements Fault {
+
+        /// Stops an atomic migration in a state, so that other faults can hit it there.
+        ///
+        /// @param state empty for one that the seed chooses
+        public record MigrationHold(Optional<MigrationState> state, Duration length) {}
+
+        public Reshard(int first, int last) {
+            this(first, last, MigrationMethod.KEY_BY_KEY, Optional.empty());
+        }
+
         public Reshard {
+            if (hold.isPresent() && method != MigrationMethod.ATOMIC)
+                throw new IllegalArgumentException("hold-in needs method = atomic");
             if (first < 0 || last >= Slot.COUNT || first > last)
                 throw new IllegalArgumentException(
                         "slots must be first-last, from 0 to 16383, but was " + first + "-" + last);
@@ -380,6 +399,13 @@ public sealed interface Fault {
 
         public String slots() {
             return first + "-" + last;
+        }
+
+        /// The text seeds the fault's random generator, so that of a key-by-key reshard is fixed.
+        @Override
+        public String toString() {
+            String atomic = method == MigrationMethod.KEY_BY_KEY ? "" : ", method=" + method + ", hold=" + hold;
+            return "Reshard[first=" + first + ", last=" + last + atomic + "]";
         }
     }
 

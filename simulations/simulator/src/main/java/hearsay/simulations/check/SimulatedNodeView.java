@@ -2,6 +2,7 @@ package hearsay.simulations.check;
 
 import hearsay.gossip.member.Member;
 import hearsay.gossip.member.SetSlot;
+import hearsay.gossip.migration.ImportJob;
 import hearsay.gossip.model.NodeId;
 import hearsay.gossip.model.SlotSet;
 import hearsay.node.command.server.DatasetDigest;
@@ -86,7 +87,7 @@ record SimulatedNodeView(Host host) implements InspectedNode {
         var slots = member().mySlots();
         for (var open : member().openSlots())
             if (open.action() == SetSlot.Action.IMPORTING) slots = slots.with(open.slot());
-        return slots;
+        return slots.union(components().server().keyspaces().importing().slots());
     }
 
     @Override
@@ -159,6 +160,9 @@ record SimulatedNodeView(Host host) implements InspectedNode {
         boolean hasImported =
                 restore != null
                         && components.server().commandStatistics().of(restore.number()).calls() > 0;
+        var migrations = components.slotMigrations();
+        if (migrations != null)
+            hasImported |= migrations.statuses().stream().anyMatch(status -> status.job() instanceof ImportJob);
         return hasImported ? Optional.of(data()) : Optional.empty();
     }
 

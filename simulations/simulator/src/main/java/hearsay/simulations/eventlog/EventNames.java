@@ -110,6 +110,7 @@ public final class EventNames {
                         WorldEvent.TRIGGERS,
                         PlatformEvents.TRIGGERS,
                         SentinelMilestoneEvent.TYPES,
+                        MigrationStateEvent.TYPES,
                         NAMES.values(),
                         List.of(STATE_OK, STATE_FAIL))
                 .flatMap(Collection::stream)

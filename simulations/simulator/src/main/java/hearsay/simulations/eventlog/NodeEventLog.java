@@ -20,7 +20,7 @@ final class NodeEventLog implements Log {
 
     @Override
     public void log(Level level, String text) {
-        eventLog.note(node, level, new LogLine(text));
+        eventLog.note(node, level, LogLine.of(text));
     }
 
     @Override

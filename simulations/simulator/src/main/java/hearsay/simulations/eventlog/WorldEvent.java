@@ -38,6 +38,9 @@ public record WorldEvent(String type, String text, List<Detail> details) impleme
     /// Any other action or observation of a managed service.
     public static final String SERVICE = "service";
 
+    /// The operator has started, retried or finished an atomic slot migration.
+    public static final String OPERATOR = "operator";
+
     public static final String FAILED_OPERATION = "failed-operation";
     public static final String LOST_WRITE = "lost-write";
     public static final String BROKEN_INVARIANT = "broken-law";

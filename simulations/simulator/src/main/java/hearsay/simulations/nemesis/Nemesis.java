@@ -320,7 +320,7 @@ public final class Nemesis {
             case Fault.ManagedFailover failover ->
                     runOnce(() -> managedFailover(failover, targets, onEffect));
             case Fault.Reshard reshard ->
-                    runOnce(() -> operator.reshard(reshard, targets.getFirst()));
+                    runOnce(() -> operator.reshard(reshard, targets.getFirst(), rng));
             case Fault.Order(String command) -> runOnce(() -> operator.sendToAll(targets, command));
             case Fault.Random f ->
                     throw new IllegalStateException(

@@ -1,5 +1,6 @@
 package hearsay.simulations.nemesis;
 
+import hearsay.gossip.migration.MigrationMethod;
 import hearsay.node.link.Link;
 import hearsay.node.link.LinkListener;
 import hearsay.simulations.eventlog.WorldEvent;
@@ -9,6 +10,7 @@ import hearsay.simulations.world.Host;
 import hearsay.simulations.world.World;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -29,8 +31,17 @@ final class Operator {
     }
 
     /// Migrates slots, retrying after failures. See [Fault.Reshard].
-    void reshard(Fault.Reshard spec, Host destination) {
-        new Resharding(world, roles, endpoint().links(), spec, destination).begin();
+    void reshard(Fault.Reshard spec, Host destination, RandomGenerator rng) {
+        var links = endpoint().links();
+        var dialect = AtomicResharding.dialectOf(world);
+        if (spec.method() != MigrationMethod.KEY_BY_KEY && dialect.isPresent()) {
+            new AtomicResharding(world, roles, links, spec, destination, dialect.get()).begin(rng);
+        } else if (spec.method() == MigrationMethod.ATOMIC) {
+            var text = "slots " + spec.slots() + " are not moved: not all nodes have atomic migration";
+            world.eventLog().note(destination.name(), WorldEvent.of(WorldEvent.OPERATOR, text));
+        } else {
+            new Resharding(world, roles, links, spec, destination).begin();
+        }
     }
 
     /// Sends a command to several nodes. See [Fault.Order].

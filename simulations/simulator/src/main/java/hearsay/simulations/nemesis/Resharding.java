@@ -1,23 +1,13 @@
 package hearsay.simulations.nemesis;
 
-import hearsay.client.connection.Connection;
-import hearsay.client.connection.ConnectionSettings;
-import hearsay.client.connection.Endpoint;
-import hearsay.client.connection.Ports;
 import hearsay.client.connection.Reply;
 import hearsay.node.link.Links;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.fault.Fault;
-import hearsay.simulations.workload.SimulatedEventLoop;
 import hearsay.simulations.world.Host;
 import hearsay.simulations.world.World;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /// Migrates a range of slots to one master, retrying after failures.
 ///
@@ -30,16 +20,14 @@ import org.jspecify.annotations.Nullable;
 final class Resharding {
 
     private static final long RETRY_DELAY_NANOS = 500_000_000L;
-    private static final int TIMEOUT_MILLIS = 2_000;
     private static final int MAX_ATTEMPTS = 1_000;
     private static final String KEYS_PER_BATCH = "10";
 
     private final World world;
     private final CurrentRoles roles;
-    private final Ports ports;
     private final Fault.Reshard spec;
     private final Host destination;
-    private final Map<Host, Connection> connections = new LinkedHashMap<>();
+    private final OperatorConnections connections;
     private int slot;
     private int attempts;
     private String lastError = "";
@@ -52,7 +40,7 @@ final class Resharding {
         this.roles = roles;
         this.spec = spec;
         this.destination = destination;
-        ports = new Ports(links, new SimulatedEventLoop(world.eventQueue()));
+        connections = new OperatorConnections(world, links, this::retry);
         slot = spec.first();
     }
 
@@ -65,7 +53,7 @@ final class Resharding {
     private void migrateSlot() {
         if (slot > spec.last()) {
             log("slots " + spec.slots() + " have been moved here");
-            connections.values().forEach(Connection::close);
+            connections.close();
             return;
         }
         var to = roles.masterFor(destination);
@@ -89,12 +77,12 @@ final class Resharding {
 
     private void moveKeys(Host from, Host to) {
         var slotArg = Integer.toString(slot);
-        send(
+        connections.send(
                 from,
                 reply -> {
                     var keys = reply.items().stream().map(Reply::text).toList();
                     if (keys.isEmpty()) close(from, to);
-                    else send(from, migrateReply -> moveKeys(from, to), migrateCommand(to, keys));
+                    else connections.send(from, migrateReply -> moveKeys(from, to), migrateCommand(to, keys));
                 },
                 "CLUSTER",
                 "GETKEYSINSLOT",
@@ -105,7 +93,7 @@ final class Resharding {
     private static String[] migrateCommand(Host to, List<String> keys) {
         var args = new ArrayList<String>();
         args.addAll(List.of("MIGRATE", to.address().ip(), Integer.toString(to.port()), "", "0"));
-        args.addAll(List.of(Integer.toString(TIMEOUT_MILLIS / 2), "REPLACE", "KEYS"));
+        args.addAll(List.of(Integer.toString(OperatorConnections.TIMEOUT_MILLIS / 2), "REPLACE", "KEYS"));
         args.addAll(keys);
         return args.toArray(String[]::new);
     }
@@ -133,7 +121,7 @@ final class Resharding {
             return;
         }
         var id = member.myId().hex();
-        send(
+        connections.send(
                 host,
                 ignored -> onSuccess.run(),
                 "CLUSTER",
@@ -141,53 +129,6 @@ final class Resharding {
                 Integer.toString(slot),
                 subcommand,
                 id);
-    }
-
-    /// Sends a command and passes the reply to `onSuccess` if it succeeded.
-    private void send(Host host, Consumer<Reply> onSuccess, String... args) {
-        var connection = connections.get(host);
-        if (connection == null || !connection.isOpen()) {
-            connect(host, onSuccess, args);
-            return;
-        }
-        var unused =
-                connection
-                        .send(args)
-                        .whenComplete((reply, failure) -> onReply(host, reply, failure, onSuccess));
-    }
-
-    private void connect(Host host, Consumer<Reply> onSuccess, String... args) {
-        var settings =
-                ConnectionSettings.DEFAULT
-                        .withProtocol(2)
-                        .withTimeouts(TIMEOUT_MILLIS, TIMEOUT_MILLIS);
-        var connecting = Connection.open(Endpoint.of(host.address()), settings, ports);
-        var unused =
-                connecting.whenComplete((opened, failure) -> {
-                    if (opened == null) {
-                        retry(host + ": " + Objects.requireNonNull(failure).getMessage());
-                        return;
-                    }
-                    connections.put(host, opened);
-                    send(host, onSuccess, args);
-                });
-    }
-
-    private void onReply(
-            Host host,
-            @Nullable Reply reply,
-            @Nullable Throwable failure,
-            Consumer<Reply> onSuccess) {
-        if (reply == null) {
-            // Close the connection so that a late reply is not matched to a later command.
-            var failedConnection = connections.remove(host);
-            if (failedConnection != null) failedConnection.close();
-            retry(host + ": " + Objects.requireNonNull(failure).getMessage());
-        } else if (reply instanceof Reply.Failure error) {
-            retry(host + ": " + error.text());
-        } else {
-            onSuccess.accept(reply);
-        }
     }
 
     private void retry(String reason) {

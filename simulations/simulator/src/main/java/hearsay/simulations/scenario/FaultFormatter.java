@@ -1,6 +1,8 @@
 package hearsay.simulations.scenario;
 
 import com.typesafe.config.ConfigUtil;
+import hearsay.gossip.migration.MigrationMethod;
+import hearsay.gossip.migration.MigrationState;
 import hearsay.simulations.fault.ClientFaultSyntax;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.Fault.Partition;
@@ -132,7 +134,8 @@ public final class FaultFormatter {
             case Fault.Heal heal -> "heal";
             case Fault.ManualFailover failover -> "failover";
             case Fault.ManagedFailover failover -> "failover";
-            case Fault.Reshard reshard -> "reshard";
+            case Fault.Reshard reshard ->
+                    reshard.method() == MigrationMethod.KEY_BY_KEY ? "reshard" : "move-slots";
             case Fault.Order order -> "send";
             case Fault.Random random -> "random";
         };
@@ -180,7 +183,7 @@ public final class FaultFormatter {
             case Fault.UnreadableFile unreadable ->
                     ", file = " + ConfigUtil.quoteString(unreadable.name());
             case Fault.Heal heal -> ", what = " + ScenarioSection.keyword(heal.what());
-            case Fault.Reshard reshard -> ", slots = " + reshard.slots();
+            case Fault.Reshard reshard -> formatReshard(reshard);
             case Fault.Order order -> ", command = " + ConfigUtil.quoteString(order.command());
             case Fault.ManualFailover failover ->
                     ", kind = " + ScenarioSection.keyword(failover.kind());
@@ -226,5 +229,18 @@ public final class FaultFormatter {
 
     private static String formatRange(Duration from, Duration until) {
         return "[" + Quantities.of(from) + ", " + Quantities.of(until) + "]";
+    }
+
+    private static String formatReshard(Fault.Reshard reshard) {
+        String method = reshard.method() == MigrationMethod.ATOMIC ? ", method = atomic" : "";
+        String hold =
+                reshard.hold()
+                        .map(held ->
+                                ", hold-in = %s, hold-for = %s"
+                                        .formatted(
+                                                held.state().map(MigrationState::id).orElse("any"),
+                                                Quantities.of(held.length())))
+                        .orElse("");
+        return ", slots = " + reshard.slots() + method + hold;
     }
 }

@@ -1,6 +1,8 @@
 package hearsay.simulations.scenario;
 
 import hearsay.gossip.bus.BusMessage;
+import hearsay.gossip.migration.MigrationMethod;
+import hearsay.gossip.migration.MigrationState;
 import hearsay.simulations.fault.ClientFaultSyntax;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.Fault.Partition;
@@ -41,6 +43,7 @@ import java.util.function.Function;
 /// heal = all, what = network         disks, clocks, processes, everything
 /// failover = best replica of slot 0, kind = takeover           or normal, force
 /// reshard = master of slot 16383, slots = 0-99                 the target is the destination
+/// move-slots = 7001, slots = 0-99      atomically if the version can; method, hold-in, hold-for
 /// send = 7000, command = "CLUSTER SETSLOT 5 NODE id-of:7001"
 /// ```
 final class FaultKeywords {
@@ -113,7 +116,8 @@ final class FaultKeywords {
                         new Fault.ManualFailover(
                                 s.enumValue("kind", Fault.ManualFailover.Kind.NORMAL)));
         parsers.put(
-                "reshard", s -> s.required("slots", new Fault.Reshard(0, 0), Fault.Reshard::parse));
+                "reshard", s -> parseReshard(s, MigrationMethod.KEY_BY_KEY));
+        parsers.put("move-slots", s -> parseReshard(s, MigrationMethod.AUTO));
         parsers.put(
                 "send", s -> new Fault.Order(s.required("command", "PING", Function.identity())));
         parsers.put("busy", s -> new Fault.Busy(s.enumValue("kind", Fault.Busy.Kind.SCRIPT)));
@@ -152,6 +156,25 @@ final class FaultKeywords {
                 section.read("address", Optional.empty(), Optional::of));
     }
 
+    private static Fault parseReshard(ScenarioSection section, MigrationMethod defaultMethod) {
+        var slots = section.required("slots", new Fault.Reshard(0, 0), Fault.Reshard::parse);
+        Optional<Fault.Reshard.MigrationHold> hold = Optional.empty();
+        if (section.has("hold-in")) {
+            Optional<MigrationState> state =
+                    section.read(
+                            "hold-in",
+                            Optional.empty(),
+                            name ->
+                                    name.equals("any")
+                                            ? Optional.empty()
+                                            : Optional.of(MigrationState.parseHoldable(name)));
+            var length = section.required("hold-for", Duration.ofSeconds(1), Quantities::parseDuration);
+            hold = Optional.of(new Fault.Reshard.MigrationHold(state, length));
+        }
+        var method = section.enumValue("method", hold.isPresent() ? MigrationMethod.ATOMIC : defaultMethod);
+        return new Fault.Reshard(slots.first(), slots.last(), method, hold);
+    }
+
     private static Fault parseRestart(ScenarioSection section) {
         boolean withDisk = section.enumValue("disk", Disk.KEPT) == Disk.KEPT;
         boolean bySigterm = isSigterm(section, Signal.KILL);
@@ -168,7 +191,7 @@ final class FaultKeywords {
                 isSigterm(section, Signal.TERM),
                 section.duration("down", Duration.ofSeconds(1)),
                 section.duration("gap", Duration.ofSeconds(10)),
-                section.read("version", Optional.empty(), VersionParser::parseForCluster));
+                section.read("version", Optional.empty(), VersionParser::parse));
     }
 
     private static boolean isSigterm(ScenarioSection section, Signal defaultValue) {

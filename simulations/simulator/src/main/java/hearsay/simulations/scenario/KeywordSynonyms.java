@@ -51,7 +51,7 @@ final class KeywordSynonyms {
                     synonymsOf("unreadable-file", "unreadable eacces permission hidefile"),
                     synonymsOf("lose-file", "delete deletefile remove corrupt"),
                     synonymsOf("failover", "promote switchover takeover handover"),
-                    synonymsOf("reshard", "migrate move rebalance moveslots"),
+                    synonymsOf("reshard", "migrate move rebalance"),
                     synonymsOf("random", "chaos choose oneof"),
                     // Times and durations.
                     synonymsOf("at", "when start begin time"),

@@ -63,6 +63,9 @@ const KINDS = {
   deleted: { shape: minus, line: true, colour: "ink", says: "pod deleted", means: "A rolling update, a drain or an operator deletes the pod. Its StatefulSet creates another." },
   held: { shape: bars, colour: "muted", says: "held back by Kubernetes", means: "The container waits in CrashLoopBackOff, or a disruption budget refuses the pod's eviction." },
   ready: { shape: tick, line: true, colour: "good", says: "pod ready (yellow line below: not ready)", means: "The readiness probe passes, so rolling updates and disruption budgets count the pod as available." },
+  migrates: { shape: polygon([-1, -0.8], [0.2, -0.8], [1, 0], [0.2, 0.8], [-1, 0.8]), colour: "accent", says: "atomic slot migration", means: "One side of an atomic slot migration enters a state. Point at it to read which." },
+  migrated: { shape: tick, line: true, colour: "good", says: "slots have moved", means: "An atomic migration has succeeded: all its slots have changed owner at once." },
+  unmigrated: { shape: cross, line: true, colour: "doubt", says: "migration failed", means: "An atomic migration has failed or was cancelled; the reason is shown next to it. The source keeps the slots." },
   broken: { shape: star, colour: "bad", says: "violates an invariant", means: "Something happened that must never happen." },
   other: { shape: (draw, x, y, r) => draw.arc(x, y, r * 0.35, 0, 7), colour: "muted", says: "anything else", means: "Point at it to read what happened." },
 };
@@ -77,15 +80,16 @@ const OF_WORDS = {
   elected: "elected", takeover: "elected", "sentinel-elected": "asks", "sentinel-sees-promotion": "elected",
   "probe-failed": "probe", "probe-kill": "probeKill", "grace-period-over": "probeKill", "pod-deleted": "deleted", "back-off": "held", "eviction-refused": "held", "pod-ready": "ready",
   "state-fail": "refuses", "state-ok": "serves", "broken-law": "broken",
+  "migration-success": "migrated", "migration-failed": "unmigrated", "migration-cancelled": "unmigrated",
 };
 
 // What matters most is drawn last, over the rest.
-const ORDER = ["other", "probe", "held", "ready", "serves", "refuses", "suspects", "asks", "votes", "stalls", "denies", "heals", "starts", "joins", "leaves", "failed", "apart", "hit", "paused", "elected", "promoted", "killed", "deleted", "probeKill", "broken"];
+const ORDER = ["other", "migrates", "migrated", "unmigrated", "probe", "held", "ready", "serves", "refuses", "suspects", "asks", "votes", "stalls", "denies", "heals", "starts", "joins", "leaves", "failed", "apart", "hit", "paused", "elected", "promoted", "killed", "deleted", "probeKill", "broken"];
 
-export const kindOf = (word) => OF_WORDS[word] ?? "other";
+export const kindOf = (word) => OF_WORDS[word] ?? (word.startsWith("migration-") ? "migrates" : "other");
 
 // What did not come about says why, where it is drawn.
-export const saysWhy = (word) => ["denies", "stalls"].includes(kindOf(word));
+export const saysWhy = (word) => ["denies", "stalls", "unmigrated"].includes(kindOf(word));
 export const weightOf = (word) => ORDER.indexOf(kindOf(word));
 
 export function drawMark(draw, kind, x, y, r) {

@@ -92,7 +92,7 @@ class ScenarioCatalogueTest {
         assertTrue(
                 e.text()
                         .startsWith(
-                                "kill-mastr: there is neither a scenario nor a file of that name; expected 'kill-master', or one of aof-always-crash, aof-everysec-crash, aof-rewrite-crash, bridge"),
+                                "kill-mastr: there is neither a scenario nor a file of that name; expected 'kill-master', or one of aof-always-crash, aof-everysec-crash, aof-rewrite-crash, atomic-migration"),
                 e.text());
     }
 }

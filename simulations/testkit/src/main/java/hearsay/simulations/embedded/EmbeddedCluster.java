@@ -1,11 +1,13 @@
 package hearsay.simulations.embedded;
 
 import hearsay.gossip.bus.BusMessage;
+import hearsay.gossip.migration.MigrationDialect;
 import hearsay.gossip.model.NodeId;
 import hearsay.gossip.model.SlotSet;
 import hearsay.gossip.routing.HashSlot;
 import hearsay.gossip.topology.ClusterPlan;
 import hearsay.gossip.topology.NodesConfGenerator;
+import hearsay.node.version.ServerVersion;
 import hearsay.simulations.fault.LiveTargetResolver;
 import hearsay.simulations.fault.TargetSelector.Role;
 import hearsay.simulations.hosting.ClusterGroup;
@@ -212,6 +214,29 @@ final class EmbeddedCluster extends Group implements ClusterGroup {
         args.addAll(node(to).kitUser().migrateAuthArgs());
         args.add("KEYS");
         return args;
+    }
+
+    @Override
+    public boolean hasAtomicMigration() {
+        return dialect().isPresent();
+    }
+
+    private Optional<MigrationDialect> dialect() {
+        var node = nodes().stream().filter(EmbeddedNode::isResponsive).findFirst().orElseThrow();
+        var version = operator().callOrThrow(node, "CONFIG", "GET", "hearsay-version").items().getLast();
+        return MigrationDialect.of(ServerVersion.fromId(version.text()).orElseThrow().differences());
+    }
+
+    @Override
+    public AtomicMove prepareAtomicMove(int firstSlot, int lastSlot, int to) {
+        disturb();
+        var dialect =
+                dialect()
+                        .orElseThrow(() ->
+                                new IllegalStateException(
+                                        "this version has no atomic slot migration; use valkey-9.0, valkey-9.1 or redis-8.4"));
+        var slots = SlotSet.range(firstSlot, lastSlot);
+        return new EmbeddedAtomicMove(this, dialect, slots, roles.master(firstSlot), node(to));
     }
 
     @Override

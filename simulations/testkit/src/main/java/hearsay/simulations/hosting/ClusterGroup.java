@@ -16,6 +16,21 @@ public interface ClusterGroup extends NodeGroup {
         void end();
     }
 
+    /// An atomic slot migration, which starts when it is first held or finished.
+    interface AtomicMove {
+
+        /// Lets the migration run until it reaches a state, and holds it there.
+        void holdIn(String state);
+
+        /// Returns the state in which the migration is on a node, or "" if the node knows none.
+        String stateOn(int port);
+
+        /// Lets the migration run to its end, and returns the reason for a failure, or "".
+        String finish();
+
+        void cancel();
+    }
+
     /// Returns the 40-character ID of a node.
     String id(int port);
 
@@ -48,6 +63,12 @@ public interface ClusterGroup extends NodeGroup {
 
     /// Moves keys from one node to another with MIGRATE. Missing keys are ignored.
     void moveKeys(int from, int to, String... keys);
+
+    /// Returns whether the nodes' version has atomic slot migration.
+    boolean hasAtomicMigration();
+
+    /// Prepares the atomic migration of slots that have one owner.
+    AtomicMove prepareAtomicMove(int firstSlot, int lastSlot, int to);
 
     void awaitOwner(int slot, int port);
 

@@ -206,6 +206,38 @@ public final class Cluster extends NodeSet<ClusterNode> {
         return new Migration(group, checkSlot(slot), master(slot), to);
     }
 
+    /// Prepares the atomic migration of slots from their common master to another. Nothing moves
+    /// until a method of the returned [AtomicMigration] is called.
+    ///
+    /// @param lastSlot inclusive
+    /// @throws IllegalStateException if the version has no atomic slot migration
+    public AtomicMigration migrateAtomically(int firstSlot, int lastSlot, ClusterNode to) {
+        checkRange(firstSlot, lastSlot);
+        return new AtomicMigration(group, firstSlot, lastSlot, master(firstSlot), to);
+    }
+
+    /// Moves slots with their keys to a master, from whichever masters have them: atomically if the
+    /// version can, and otherwise key by key. Returns when all nodes know the new owner.
+    ///
+    /// @param lastSlot inclusive
+    public void moveSlots(int firstSlot, int lastSlot, ClusterNode to) {
+        checkRange(firstSlot, lastSlot);
+        boolean isAtomic = group.hasAtomicMigration();
+        for (int first = firstSlot, last; first <= lastSlot; first = last + 1) {
+            ClusterNode from = master(first);
+            last = first;
+            while (isAtomic && last < lastSlot && master(last + 1) == from) last++;
+            if (from == to) continue;
+            if (isAtomic) migrateAtomically(first, last, to).finish();
+            else migrate(first, to).finish();
+        }
+    }
+
+    private static void checkRange(int firstSlot, int lastSlot) {
+        if (checkSlot(firstSlot) > checkSlot(lastSlot))
+            throw new IllegalArgumentException("the first slot " + firstSlot + " is greater than the last, " + lastSlot);
+    }
+
     // ---- Waiting. ----
 
     /// Waits until all running nodes agree on slot ownership, report `cluster_state:ok` and suspect

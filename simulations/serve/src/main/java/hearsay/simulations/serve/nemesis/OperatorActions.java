@@ -1,6 +1,7 @@
 package hearsay.simulations.serve.nemesis;
 
 import hearsay.client.connection.Reply;
+import hearsay.gossip.migration.MigrationMethod;
 import hearsay.gossip.model.SlotSet;
 import hearsay.node.config.ConfigTokenizer;
 import hearsay.simulations.embedded.GroupControl;
@@ -50,19 +51,38 @@ final class OperatorActions {
         cluster.awaitOwner(slots.ranges().getFirst().first(), port);
     }
 
-    /// Moves slots to a master one at a time, and waits until all nodes know.
+    /// Moves slots to a master, and waits until all nodes know.
     ///
     /// Source: Redis Cluster specification, "Cluster live reconfiguration".
     void reshard(Fault.Reshard reshard, int to) {
         var cluster = cluster();
         if (node(to).role() != Role.MASTER)
             throw ApiException.invalid("target", "expected a master, but " + to + " is a replica");
-        for (int slot = reshard.first(); slot <= reshard.last(); slot++) {
+        if (reshard.hold().isPresent())
+            throw ApiException.invalid("hold-in", "is valid only in a scenario; expected no hold");
+        boolean isAtomic = reshard.method() != MigrationMethod.KEY_BY_KEY && cluster.hasAtomicMigration();
+        if (reshard.method() == MigrationMethod.ATOMIC && !isAtomic)
+            throw ApiException.invalid("method", "needs valkey-9.0, valkey-9.1 or redis-8.4; expected auto or key-by-key");
+        if (isAtomic) moveAtomically(cluster, reshard, to);
+        for (int slot = reshard.first(); slot <= reshard.last() && !isAtomic; slot++) {
             int from = cluster.master(slot);
             if (from != to) migrate(cluster, Integer.toString(slot), from, to);
         }
         for (int slot = reshard.first(); slot <= reshard.last(); slot++)
             cluster.awaitOwner(slot, to);
+    }
+
+    private static void moveAtomically(ClusterGroup cluster, Fault.Reshard reshard, int to) {
+        for (int first = reshard.first(), last; first <= reshard.last(); first = last + 1) {
+            int from = cluster.master(first);
+            last = first;
+            while (last < reshard.last() && cluster.master(last + 1) == from) last++;
+            if (from == to) continue;
+            String error = cluster.prepareAtomicMove(first, last, to).finish();
+            if (!error.isEmpty())
+                throw new IllegalStateException("The migration from " + from + " failed: " + error);
+            cluster.awaitOwner(first, to);
+        }
     }
 
     private void migrate(ClusterGroup cluster, String slot, int from, int to) {

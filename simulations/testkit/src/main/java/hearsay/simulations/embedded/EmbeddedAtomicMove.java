@@ -1,0 +1,121 @@
+package hearsay.simulations.embedded;
+
+import hearsay.client.connection.Reply;
+import hearsay.gossip.migration.MigrationDialect;
+import hearsay.gossip.migration.MigrationSpec;
+import hearsay.gossip.migration.MigrationState;
+import hearsay.gossip.model.SlotSet;
+import hearsay.simulations.hosting.ClusterGroup;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// An atomic slot migration in an [EmbeddedCluster], driven by the operator's commands and held with
+/// DEBUG SLOTMIGRATION.
+final class EmbeddedAtomicMove implements ClusterGroup.AtomicMove {
+
+    private final Group group;
+    private final MigrationDialect dialect;
+    private final SlotSet slots;
+    private final EmbeddedNode source;
+    private final EmbeddedNode target;
+    private @Nullable String startReply;
+    private @Nullable MigrationState held;
+
+    EmbeddedAtomicMove(
+            Group group, MigrationDialect dialect, SlotSet slots, EmbeddedNode source, EmbeddedNode target) {
+        this.group = group;
+        this.dialect = dialect;
+        this.slots = slots;
+        this.source = source;
+        this.target = target;
+    }
+
+    @Override
+    public void holdIn(String name) {
+        var state = MigrationState.parseHoldable(name);
+        // Hold the next state before releasing the current one, or the migration would run past it.
+        setHeld(state, true);
+        if (held != state) release();
+        held = state;
+        start();
+        var node = nodeOf(state);
+        group.await(
+                () -> stateOn(node.port()).equals(state.id()) || hasEnded(node),
+                "the migration is " + state.id() + " on " + node);
+        if (hasEnded(node))
+            throw new IllegalStateException(
+                    "the migration ended as '%s' on %s without reaching '%s'"
+                            .formatted(stateOn(node.port()), node, state.id()));
+    }
+
+    private boolean hasEnded(EmbeddedNode node) {
+        var state = stateOn(node.port());
+        return Stream.of(MigrationState.values()).anyMatch(known -> known.isFinal() && known.id().equals(state));
+    }
+
+    @Override
+    public String stateOn(int port) {
+        var node = group.node(port);
+        if (startReply == null || !node.isResponsive()) return "";
+        var jobs = group.operator().callOrThrow(node, "DEBUG", "SLOTMIGRATION", "JOBS").items();
+        var ranges = new MigrationSpec("", slots.ranges()).rangesText();
+        for (var job : jobs)
+            if (job.items().getFirst().text().equals(ranges)) return job.items().getLast().text();
+        return "";
+    }
+
+    @Override
+    public String finish() {
+        release();
+        start();
+        var driver = dialect.driver(source, target);
+        if (!driver.isResponsive()) return driver + " is down or paused";
+        group.await(() -> report().outcome() != MigrationDialect.Outcome.RUNNING, "the migration has ended");
+        var report = report();
+        if (report.outcome() == MigrationDialect.Outcome.SUCCEEDED) return "";
+        if (dialect == MigrationDialect.REDIS) cancel();
+        return report.error().isEmpty() ? report.state() : report.error();
+    }
+
+    @Override
+    public void cancel() {
+        if (startReply == null) return;
+        // Valkey replies with an error if the migration has already ended.
+        group.operator().call(dialect.driver(source, target), dialect.cancelCommand(startReply));
+        if (held != MigrationState.CLEANING_UP) release();
+    }
+
+    private void start() {
+        if (startReply != null) return;
+        startReply =
+                group.operator()
+                        .callOrThrow(dialect.driver(source, target), dialect.startCommand(slots, target.id().hex()))
+                        .text();
+    }
+
+    private MigrationDialect.Report report() {
+        var reply =
+                group.operator()
+                        .callOrThrow(
+                                dialect.driver(source, target),
+                                dialect.statusCommand(Objects.requireNonNull(startReply)));
+        var rows = reply.items().stream().map(row -> row.items().stream().map(Reply::text).toList()).toList();
+        return dialect.parseStatus(rows, slots);
+    }
+
+    private void release() {
+        if (held != null) setHeld(held, false);
+        held = null;
+    }
+
+    private void setHeld(MigrationState state, boolean isHeld) {
+        var node = nodeOf(state);
+        if (node.isResponsive())
+            group.operator().callOrThrow(node, "DEBUG", "SLOTMIGRATION", state.id(), isHeld ? "1" : "0");
+    }
+
+    private EmbeddedNode nodeOf(MigrationState state) {
+        return state.isOfSource() ? source : target;
+    }
+}
