@@ -53,7 +53,7 @@ import picocli.CommandLine.Spec;
         customSynopsis = {
             "${ROOT-COMMAND-NAME} experiment SCENARIO [--on jvms|redis-server|network|virtual,...] [--runs N] [--set NAME=VALUE]... [...]",
             "${ROOT-COMMAND-NAME} experiment SCENARIO --version VERSION,VERSION... [--runs N] [--set NAME=VALUE]... [...]",
-            "${ROOT-COMMAND-NAME} experiment kill-master|lost-writes|reshard|sentinel-failover|recovery|gossip-cost|late-news|compare|histories|measure|review ..."
+            "${ROOT-COMMAND-NAME} experiment kill-master|lost-writes|reshard|migration|sentinel-failover|recovery|gossip-cost|late-news|compare|histories|measure|review ..."
         },
         description = {
             "Runs a scenario several times on real processes, Hearsay's or Redis', and measures it.",
@@ -82,6 +82,7 @@ import picocli.CommandLine.Spec;
             KillMasterCommand.class,
             LostWritesCommand.class,
             ReshardExperimentCommand.class,
+            MigrationExperimentCommand.class,
             SentinelFailoverCommand.class,
             RecoveryCommand.class,
             GossipCostCommand.class,
@@ -286,10 +287,9 @@ public final class ExperimentCommand implements Callable<Integer> {
         if ((hasOnOption && !isVirtualOnly) || tls || login || report.isRequested())
             throw options.usageError(
                     "--version runs in virtual time, and cannot be combined with --on, --tls, --login or --report.");
-        boolean isCluster = loaded.world().watch().isNone();
         return new MultiVersionExperiment(
                         loaded,
-                        versions.resolve(spec, isCluster),
+                        versions.resolve(spec),
                         spec.commandLine().getOut(),
                         spec.commandLine().getErr())
                 .run(options.get(RUNS), options.seed(), Optional.ofNullable(outputDir));
