@@ -61,6 +61,7 @@
     <progressbar.version>0.10.2</progressbar.version>
     <xchart.version>4.0.3</xchart.version>
     <jackson.version>2.23.0</jackson.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
     <uplot.version>1.6.30</uplot.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -307,6 +308,12 @@
         <groupId>hearsay</groupId>
         <artifactId>bouncycastle-unsigned</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <!-- Parses Kubernetes manifests. Like kubectl, it reads YAML 1.1, with anchors and merge keys. -->
+      <dependency>
+        <groupId>org.yaml</groupId>
+        <artifactId>snakeyaml</artifactId>
+        <version>${snakeyaml.version}</version>
       </dependency>
       <!-- Logging, with Redis' own line format. -->
       <dependency>

@@ -28,6 +28,10 @@
       <groupId>redis.clients</groupId>
       <artifactId>jedis</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+    </dependency>
     <!-- Every Netty module is declared explicitly. Otherwise, in a project that depends on this one, Lettuce would pull
          in some modules of an older version. -->
     <dependency>

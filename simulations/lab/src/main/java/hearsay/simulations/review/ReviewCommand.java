@@ -11,6 +11,11 @@ import hearsay.simulations.deployment.input.LiveQuery;
 import hearsay.simulations.deployment.places.PlacesFile;
 import hearsay.simulations.launch.ClusterAddressOptions;
 import hearsay.simulations.page.ReportOption;
+import hearsay.simulations.review.kubernetes.DataProfile;
+import hearsay.simulations.review.kubernetes.KubernetesReviewer;
+import hearsay.simulations.review.kubernetes.ManifestSettings;
+import hearsay.simulations.review.manifest.ManifestReader;
+import hearsay.simulations.review.manifest.Manifests;
 import hearsay.simulations.review.output.ReviewJson;
 import hearsay.simulations.review.output.ReviewPage;
 import hearsay.simulations.review.output.ReviewText;
@@ -25,8 +30,11 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -60,7 +68,9 @@ import picocli.CommandLine.Spec;
             "Examples:",
             "  hearsay review --port 7000",
             "  hearsay review --port 7000 --places pods.txt --ok-to-stop worker-3",
-            "  redis-cli -h 10.2.0.1 cluster nodes | hearsay review -"
+            "  redis-cli -h 10.2.0.1 cluster nodes | hearsay review -",
+            "  helm template shop ./chart | hearsay review - --data 20gb --writes 5mb",
+            "  hearsay review nodes.txt --places pods.txt --manifests redis.yaml --data 20gb --writes 5mb"
         })
 public final class ReviewCommand implements Callable<Integer> {
 
@@ -75,7 +85,8 @@ public final class ReviewCommand implements Callable<Integer> {
             description =
                     "CLUSTER NODES, SHARDS or SLOTS, a nodes.conf, or the output of redis-cli --cluster check; a"
                             + " sentinel.conf, or SENTINEL MASTERS, REPLICAS and SENTINELS. INFO and CONFIG GET may"
-                            + " follow. - is standard input. At most 16 MB and 2000 nodes.")
+                            + " follow. Kubernetes manifests are reviewed without their servers. - is standard input."
+                            + " At most 16 MB and 2000 nodes.")
     private Optional<String> file = Optional.empty();
 
     @Mixin private ClusterAddressOptions addressOptions = new ClusterAddressOptions();
@@ -98,15 +109,17 @@ public final class ReviewCommand implements Callable<Integer> {
     @Option(
             names = "--ok-to-stop",
             paramLabel = "NAME",
-            description = "Answers whether this machine, zone or node may be stopped now.")
+            description = "Answers whether this machine, zone, pod or node may be stopped now.")
     private Optional<String> stopTarget = Optional.empty();
 
     @Option(
             names = "--plan",
             paramLabel = "restart",
             description =
-                    "Prints the order in which to restart all machines, and the failovers before each.")
+                    "Prints the order in which to restart all machines, the failovers before each, and those that spread the masters evenly again.")
     private Optional<Plan> plan = Optional.empty();
+
+    @Mixin private ManifestOptions manifestOptions = new ManifestOptions();
 
     @Mixin private ReportOption report = new ReportOption();
 
@@ -154,12 +167,7 @@ public final class ReviewCommand implements Callable<Integer> {
                 isSurvey || report.isRequested() || savedReview.isPresent()
                         ? ReviewEffort.FULL
                         : ReviewEffort.RULES_ONLY;
-        Review review =
-                Reviewer.review(
-                        loadInventory(savedReview),
-                        query,
-                        effort,
-                        failure -> showProgress("Simulating: " + failure + " fails"));
+        Review review = answer(query, effort, savedReview);
         showProgress("");
         PrintWriter out = spec.commandLine().getOut();
         out.print(json ? ReviewJson.of(review) : ReviewText.of(review, isSurvey));
@@ -170,6 +178,39 @@ public final class ReviewCommand implements Callable<Integer> {
             report.write(PAGE_TITLE, ReviewPage.of(review, commandLine()), messages);
         messages.flush();
         return review.verdict();
+    }
+
+    private Review answer(
+            ReviewQuery query, ReviewEffort effort, Optional<ReviewDirectory> savedReview)
+            throws IOException, InterruptedException {
+        Optional<String> text = file.map(InventoryReader::readText);
+        Map<String, String> manifestTexts = manifestOptions.readFiles();
+        boolean isManifest = text.filter(ManifestReader::looksLikeManifest).isPresent();
+        if (isManifest)
+            manifestTexts.put(InventoryReader.sourceName(file.orElseThrow()), text.orElseThrow());
+        Consumer<String> progress = failure -> showProgress("Simulating: " + failure + " fails");
+        if (manifestTexts.isEmpty()) {
+            manifestOptions.requireUnused();
+            return Reviewer.review(loadInventory(text, savedReview), query, effort, progress);
+        }
+        if (!(query instanceof ReviewQuery.SingleFailures))
+            throw CommandFailedException.usage(
+                    "--ok-to-stop and --plan take the servers and --places, but no manifests.");
+        DataProfile data = manifestOptions.data();
+        Manifests manifests = ManifestReader.read(manifestTexts, manifestOptions.assumptions());
+        // Without FILE, only an explicit address asks for a live review.
+        boolean hasServers = text.isPresent() ? !isManifest : addressOptions.hasPort();
+        if (!hasServers && (placesPath.isPresent() || nodeTimeout.isPresent()))
+            throw CommandFailedException.usage(
+                    "--places and --node-timeout need the servers: name their output as FILE or give --port, and the manifests with --manifests.");
+        Inventory inventory =
+                hasServers
+                        ? loadInventory(text, savedReview)
+                                .mapDeployments(
+                                        deployment -> ManifestSettings.apply(deployment, manifests))
+                        : new Inventory(List.of(), Set.of(), List.of(), List.of());
+        return Reviewer.review(inventory, query, effort, progress)
+                .with(KubernetesReviewer.review(manifests, inventory.deployments(), data));
     }
 
     private void checkOptions() {
@@ -183,7 +224,12 @@ public final class ReviewCommand implements Callable<Integer> {
             throw CommandFailedException.usage("Use either --ok-to-stop or --plan.");
         if (!report.validationError().isEmpty())
             throw CommandFailedException.usage(report.validationError());
-        for (Path input : Stream.concat(file.map(Path::of).stream(), placesPath.stream()).toList())
+        List<Path> inputs = new ArrayList<>(placesPath.stream().toList());
+        Stream.concat(file.stream(), manifestOptions.files().stream())
+                .forEach(name -> inputs.add(Path.of(name)));
+        if (inputs.stream().filter(Path.of("-")::equals).count() > 1)
+            throw CommandFailedException.usage("Only one input can be standard input (-).");
+        for (Path input : inputs)
             if (report.path(PAGE_TITLE)
                     .filter(page -> OutputPath.isSameFile(page, input))
                     .isPresent())
@@ -198,13 +244,15 @@ public final class ReviewCommand implements Callable<Integer> {
         return plan.isPresent() ? new ReviewQuery.Restart() : new ReviewQuery.SingleFailures();
     }
 
-    private Inventory loadInventory(Optional<ReviewDirectory> savedReview)
+    /// @param text the content of FILE; empty to ask the running servers
+    private Inventory loadInventory(Optional<String> text, Optional<ReviewDirectory> savedReview)
             throws IOException, InterruptedException {
         Inventory inventory;
-        if (file.isPresent()) {
-            inventory = InventoryReader.readFile(file.get(), placesPath);
+        Optional<PlacesFile> placesFile = placesPath.map(PlacesFile::read);
+        if (text.isPresent()) {
+            String source = InventoryReader.sourceName(file.orElseThrow());
+            inventory = InventoryReader.read(text.get(), source, placesFile);
         } else {
-            Optional<PlacesFile> placesFile = placesPath.map(PlacesFile::read);
             showProgress("Asking the servers");
             try (var connector = addressOptions.clusterOrSentinelConnections()) {
                 String transcript = LiveQuery.transcript(connector);

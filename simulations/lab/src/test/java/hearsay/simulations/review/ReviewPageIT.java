@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.helpers.Browser;
 import hearsay.simulations.launch.CommandLines;
+import hearsay.tiers.Eventually;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.junit.jupiter.api.DisplayName;
@@ -37,6 +39,31 @@ class ReviewPageIT {
             browser.click(".machine.fatal .place");
             browser.switchToNewWindow();
             assertThat(browser.text("#answer .sentences")).contains("does not recover");
+        }
+    }
+
+    @Test
+    void each_shard_has_a_colour_and_a_line_to_its_replica(@TempDir Path directory) throws Exception {
+        Path page = directory.resolve("review.html");
+        Path nodes = Files.writeString(directory.resolve("nodes"), ManifestReviewTest.read("nodes.txt"));
+        Path pods = Files.writeString(directory.resolve("pods"), ManifestReviewTest.read("pods.txt"));
+        CommandLines.of(new ReviewCommand())
+                .setOut(new PrintWriter(new StringWriter()))
+                .execute(nodes.toString(), "--places=" + pods, "--node-timeout=1000", "--report", page.toString());
+
+        try (Browser browser = Browser.start()) {
+            browser.open(page.toUri());
+            String podsByColour =
+                    """
+                    const shards = Object.groupBy(document.querySelectorAll("button.node"), node => node.style.getPropertyValue("--shard"));
+                    return Object.values(shards).map(nodes => nodes.map(node => node.firstChild.textContent).sort().join("+")).sort().join(" ");
+                    """;
+            String drawnLinks =
+                    "return '' + [...document.querySelectorAll('svg.links path')].filter(path => path.getTotalLength() > 50).length";
+
+            assertThat(browser.executeScript(podsByColour)).isEqualTo("redis-0+redis-3 redis-1+redis-4 redis-2+redis-5");
+            assertThat(browser.texts("button.replica")).anyMatch(text -> text.contains("replica of redis-0"));
+            Eventually.holds(() -> assertThat(browser.executeScript(drawnLinks)).isEqualTo("3"));
         }
     }
 }

@@ -20,6 +20,7 @@ public record Member(
         Place place) {
 
     private static final int MAX_NAMES = 4;
+    private static final int DEFAULT_PORT = 6379;
 
     public enum Role {
         MASTER,
@@ -56,7 +57,22 @@ public record Member(
                 : "%s and %s more".formatted(shown, names.size() - MAX_NAMES);
     }
 
+    /// Returns the pod's name if it is known, with the port unless that is the default. Otherwise
+    /// returns [#addressName].
     public String name() {
+        return place.pod()
+                .map(pod -> address.port() == DEFAULT_PORT ? pod : pod + ":" + address.port())
+                .orElseGet(this::addressName);
+    }
+
+    /// Returns the pod in the places file, or else the first label of a host name such as
+    /// `redis-0.redis.shop.svc`. Empty if there is neither.
+    public String podName() {
+        String host = address.isIp() ? address.hostname() : address.host();
+        return place.pod().orElse(host.split("\\.", 2)[0]);
+    }
+
+    public String addressName() {
         if (!address.host().isEmpty()) return address.toString();
         if (isSentinel()) return "the queried Sentinel";
         return address.port() > 0

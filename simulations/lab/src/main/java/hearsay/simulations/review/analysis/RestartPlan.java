@@ -9,13 +9,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /// An order in which to restart all machines. Those without masters come first, and masters fail
-/// over before their machine stops.
+/// over before their machine stops. At the end, further failovers spread the masters evenly.
 ///
-/// @param after the deployment with the roles that it has after the last step
+/// @param rebalancing the failovers after the last step
+/// @param after the deployment with the roles that it has at the end
 /// @param unprotectedMasters masters that have no replica on another machine
 /// @param clientImpact the first reason why clients would notice a step
 public record RestartPlan(
         List<Step> steps,
+        List<OperatorCommand> rebalancing,
         Deployment after,
         List<Member> unprotectedMasters,
         Optional<FailureCause> clientImpact) {
@@ -66,7 +68,13 @@ public record RestartPlan(
                             .toList();
             steps.add(new Step(machine.name(), members, stopFirst, failovers));
         }
-        return new RestartPlan(steps, current, unprotectedMasters, causes.stream().findFirst());
+        List<OperatorCommand> rebalancing = new ArrayList<>();
+        for (Member replica : MasterBalancer.promotions(current)) {
+            rebalancing.add(OperatorCommand.failover(current, replica, Set.of()));
+            current = current.afterFailover(replica);
+        }
+        return new RestartPlan(
+                steps, rebalancing, current, unprotectedMasters, causes.stream().findFirst());
     }
 
     public boolean isHarmless() {

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 /// The second condition makes a rolling drain wait until the previous machine has caught up.
 public record StopCheck(boolean isSafe, List<String> sentences) {
 
-    /// Finds the members of a machine, a zone, a host, an address or a port.
+    /// Finds the members of a machine, a zone, a pod, a host, an address or a port.
     ///
     /// @throws CommandFailedException if the name is a port that several members have
     public static Optional<Failure> target(Deployment deployment, String name) {
@@ -36,6 +36,7 @@ public record StopCheck(boolean isSafe, List<String> sentences) {
         List<Member> matches =
                 deployment.members(member ->
                         member.address().hasName(name)
+                                || isPod(member, name)
                                 || Address.parse(name)
                                         .filter(member.address()::matches)
                                         .isPresent());
@@ -51,6 +52,13 @@ public record StopCheck(boolean isSafe, List<String> sentences) {
         return matches.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Failure.of(Failure.Kind.PROCESS, name, matches));
+    }
+
+    /// Accepts a pod as kubectl names it, with or without `pod/`, and as the review prints it.
+    private static boolean isPod(Member member, String name) {
+        String pod = name.replaceFirst("^pods?/", "");
+        return !pod.isEmpty()
+                && (member.podName().equalsIgnoreCase(pod) || member.name().equalsIgnoreCase(pod));
     }
 
     public static boolean affectsClients(Deployment deployment, Set<String> stoppedIds) {

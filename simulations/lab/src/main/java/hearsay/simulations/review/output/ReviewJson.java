@@ -7,6 +7,7 @@ import hearsay.simulations.deployment.Member;
 import hearsay.simulations.deployment.MonitorSettings;
 import hearsay.simulations.deployment.Notice;
 import hearsay.simulations.deployment.Setting;
+import hearsay.simulations.review.analysis.Failure;
 import hearsay.simulations.review.analysis.OperatorCommand;
 import hearsay.simulations.review.analysis.Remedy;
 import hearsay.simulations.review.verdict.Finding;
@@ -39,7 +40,10 @@ public final class ReviewJson {
             }
             // Existing monitoring scripts read only "stops", so it is false only if the result is
             // safe beyond doubt.
-            boolean isUnsafe = !answer.isSafe() || !review.doubts().isEmpty();
+            boolean isUnsafe =
+                    !answer.isSafe()
+                            || !review.doubts().isEmpty()
+                            || review.kubernetes().filter(result -> !result.isSafe()).isPresent();
             Map<String, Object> entry = new LinkedHashMap<>();
             entry.put("master", monitor.get().name());
             entry.put(
@@ -66,13 +70,21 @@ public final class ReviewJson {
         json.put("warnings", review.noticeTexts(Notice.Kind.WARNING));
         json.put("not_known", review.noticeTexts(Notice.Kind.ASSUMPTION));
         json.put("ignored", review.ignoredLines().stream().map(IgnoredLine::toString).toList());
+        if (review.kubernetes().isPresent()) {
+            json.put("kubernetes", review.kubernetesOutcomes());
+            json.put("not_modelled", review.unmodelled());
+        }
         return json;
     }
 
     private static Map<String, Object> surveyToJson(Survey survey) {
         Deployment deployment = survey.deployment();
         Map<String, Object> json = new LinkedHashMap<>();
-        json.put("failures", survey.findings().stream().map(ReviewJson::findingToJson).toList());
+        json.put(
+                "failures",
+                survey.findings().stream()
+                        .map(finding -> findingToJson(deployment, finding))
+                        .toList());
         json.put("pairs_of_machines", survey.doubleFailures().pairs());
         json.put("pairs_that_stop", survey.doubleFailures().fatalPairCount());
         json.put("interruptions", SurveyAnswer.describeSideEffects(survey));
@@ -102,10 +114,16 @@ public final class ReviewJson {
         return json;
     }
 
-    static Map<String, Object> findingToJson(Finding finding) {
+    /// A process is named by its address, like its entry in `members`.
+    static Map<String, Object> findingToJson(Deployment deployment, Finding finding) {
+        Failure failure = finding.failure();
         Map<String, Object> entry = new LinkedHashMap<>();
-        entry.put("kind", finding.failure().kind().label());
-        entry.put("name", finding.failure().name());
+        entry.put("kind", failure.kind().label());
+        entry.put(
+                "name",
+                failure.kind() == Failure.Kind.PROCESS
+                        ? deployment.member(failure.memberIds().iterator().next()).addressName()
+                        : failure.name());
         entry.put("stops", finding.isFatal());
         if (finding.isFatal()) entry.put("why", finding.reason());
         finding.outageMillis().ifPresent(millis -> entry.put("outage_ms", millis));
@@ -114,7 +132,8 @@ public final class ReviewJson {
 
     static Map<String, Object> memberToJson(Deployment deployment, Member member) {
         Map<String, Object> entry = new LinkedHashMap<>();
-        entry.put("name", member.name());
+        entry.put("name", member.addressName());
+        member.place().pod().ifPresent(pod -> entry.put("pod", pod));
         entry.put("role", lowerCase(member.role()));
         entry.put("state", lowerCase(member.health().state()));
         entry.put("machine", member.place().machine());
@@ -123,7 +142,7 @@ public final class ReviewJson {
         if (member.isReplica()) {
             deployment
                     .find(member.masterId())
-                    .ifPresent(master -> entry.put("master", master.name()));
+                    .ifPresent(master -> entry.put("master", master.addressName()));
             entry.put("link", lowerCase(member.health().link()));
             entry.put("promotable", member.isPromotable());
         }

@@ -56,7 +56,7 @@ public final class ReviewPage {
         Deployment deployment = survey.deployment();
         List<Object> failures = new ArrayList<>();
         for (Finding finding : survey.findings()) {
-            Map<String, Object> failure = ReviewJson.findingToJson(finding);
+            Map<String, Object> failure = ReviewJson.findingToJson(deployment, finding);
             failure.put("outage", ReviewText.formatOutage(finding));
             if (finding.trials().isPresent()
                     && deployment.members().size() <= MAX_MEMBERS_FOR_REPLAY)

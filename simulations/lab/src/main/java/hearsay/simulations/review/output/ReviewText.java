@@ -26,8 +26,14 @@ public final class ReviewText {
     public static String of(Review review, boolean withTable) {
         var text = new StringBuilder();
         review.sentences().forEach(sentence -> text.append(sentence).append('\n'));
+        if (!review.kubernetesOutcomes().isEmpty()) {
+            var outcomes = new Table("Kubernetes", "answer");
+            review.kubernetesOutcomes().forEach(outcomes::addRow);
+            text.append('\n').append(outcomes);
+        }
         if (withTable && review.verdict() != ReviewVerdict.CANNOT_TELL)
             for (ReviewAnswer answer : review.answers()) appendSurvey(answer.survey(), text);
+        appendList("Not modelled", review.unmodelled(), text);
         appendList("Not known", review.noticeTexts(Notice.Kind.ASSUMPTION), text);
         List<String> ignored =
                 new ArrayList<>(

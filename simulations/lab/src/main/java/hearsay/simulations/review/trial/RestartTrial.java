@@ -30,7 +30,11 @@ public record RestartTrial(
     /// the Sentinels' next INFO.
     private static final Duration CATCH_UP_TIME = Duration.ofSeconds(15);
 
-    public static RestartTrial run(ScenarioWriter writer, List<RestartPlan.Step> steps) {
+    /// @param rebalancing the failovers after the last step
+    public static RestartTrial run(
+            ScenarioWriter writer,
+            List<RestartPlan.Step> steps,
+            List<OperatorCommand> rebalancing) {
         List<String> faults = new ArrayList<>();
         Duration at = writer.warmUp();
         Duration perFailover =
@@ -58,6 +62,11 @@ public record RestartTrial(
             faults.addAll(writer.fault(at, "crash", others, ", for = " + Quantities.of(DOWNTIME)));
             at = at.plus(DOWNTIME).plus(CATCH_UP_TIME);
         }
+        for (OperatorCommand failover : rebalancing) {
+            faults.addAll(writer.commandFaults(at, failover));
+            at = at.plus(perFailover);
+        }
+        if (!rebalancing.isEmpty()) at = at.plus(CATCH_UP_TIME);
         long durationMillis = at.toMillis();
         TrialScenario scenario = writer.scenario("rolling restart", faults, at, 1);
         return scenario.observe(world -> {

@@ -15,6 +15,7 @@ import hearsay.simulations.world.SentinelPlan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,9 +51,16 @@ public final class ScenarioWriter {
 
     /// @param deployment a deployment whose slots all have a running master
     public ScenarioWriter(Deployment deployment) {
+        this(deployment, Comparator.comparing(Member::role), "");
+    }
+
+    /// @param order the order in which servers get their ports; with Sentinels, masters come first
+    /// @param worldLines further content of `world {}`
+    public ScenarioWriter(Deployment deployment, Comparator<Member> order, String worldLines) {
         this.deployment = deployment;
         servers =
-                deployment.mastersFirst().stream()
+                deployment.members().stream()
+                        .sorted(order)
                         .filter(member -> member.isUp() && !member.isSentinel())
                         .filter(member ->
                                 member.isMaster() || deployment.masterOf(member).isPresent())
@@ -66,6 +74,7 @@ public final class ScenarioWriter {
                         + "world {\n"
                         + (deployment.isCluster() ? formatClusterWorld() : formatSentinelWorld())
                         + formatSettings()
+                        + worldLines
                         + "}\n";
     }
 

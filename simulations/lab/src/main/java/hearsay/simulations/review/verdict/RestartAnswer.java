@@ -4,6 +4,7 @@ import hearsay.simulations.deployment.Deployment;
 import hearsay.simulations.deployment.Member;
 import hearsay.simulations.deployment.Notices;
 import hearsay.simulations.review.analysis.HealthCheck;
+import hearsay.simulations.review.analysis.OperatorCommand;
 import hearsay.simulations.review.analysis.Remedy;
 import hearsay.simulations.review.analysis.RestartPlan;
 import hearsay.simulations.review.trial.RestartTrial;
@@ -11,6 +12,7 @@ import hearsay.simulations.review.trial.ScenarioWriter;
 import hearsay.simulations.story.BadStory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 
 /// Answers `--plan restart`: makes the plan, tries it, and lists its steps.
 final class RestartAnswer {
@@ -38,7 +40,10 @@ final class RestartAnswer {
             trial =
                     RestartTrial.run(
                             new ScenarioWriter(deployment),
-                            plan.steps().subList(0, simulatedStepCount));
+                            plan.steps().subList(0, simulatedStepCount),
+                            simulatedStepCount == plan.steps().size()
+                                    ? plan.rebalancing()
+                                    : List.of());
         } catch (BadStory e) {
             notices.opaque("There is too little memory to simulate the restart. %s", e.text());
             return new ReviewAnswer(survey, false, List.of(), List.of(), List.of());
@@ -81,24 +86,56 @@ final class RestartAnswer {
         return sentences;
     }
 
+    private static String formatCommand(OperatorCommand command) {
+        return "   " + command + command.target().place().pod().map("   # "::concat).orElse("");
+    }
+
+    private static String describeSpread(Deployment after) {
+        LongSummaryStatistics masterCounts =
+                after.machines().values().stream()
+                        .mapToLong(members -> members.stream().filter(Member::hasSlots).count())
+                        .summaryStatistics();
+        return masterCounts.getMax() - masterCounts.getMin() <= 1
+                ? "Afterwards the masters are spread evenly: at most %s on a machine."
+                        .formatted(masterCounts.getMax())
+                : "Afterwards a machine has %s to %s masters. The replicas' places allow no better spread."
+                        .formatted(masterCounts.getMin(), masterCounts.getMax());
+    }
+
     private static List<String> formatSteps(Deployment deployment, RestartPlan plan) {
         List<String> lines = new ArrayList<>(List.of(""));
         int number = 1;
         for (RestartPlan.Step step : plan.steps()) {
-            lines.add("%s. %s".formatted(number++, step.machine()));
+            List<String> pods =
+                    step.members().stream()
+                            .flatMap(member -> member.place().pod().stream())
+                            .distinct()
+                            .toList();
+            lines.add(
+                    "%s. %s%s"
+                            .formatted(
+                                    number++,
+                                    step.machine(),
+                                    pods.isEmpty() ? "" : ", with " + String.join(", ", pods)));
             if (!step.stopFirst().isEmpty())
                 lines.add(
                         "   Stop %s first, so that the Sentinels choose another replica."
                                 .formatted(Member.names(step.stopFirst())));
-            step.failovers().forEach(command -> lines.add("   " + command));
+            step.failovers().forEach(command -> lines.add(formatCommand(command)));
             lines.add(
                     step.failovers().isEmpty()
                             ? "   Restart it."
                             : "   When no server on this machine reports role:master, restart it.");
         }
+        if (!plan.rebalancing().isEmpty())
+            lines.add("%s. Spread the masters evenly, one failover at a time:".formatted(number));
+        plan.rebalancing().forEach(command -> lines.add(formatCommand(command)));
         lines.add("");
+        if (deployment.isCluster()) lines.add(describeSpread(plan.after()));
         lines.add(
                 "Before each step, wait until every replica reports master_link_status:up. --ok-to-stop checks that.");
+        if (deployment.members().stream().anyMatch(member -> member.place().pod().isPresent()))
+            lines.add("A replaced pod has a new address. Send each command to the pod that its comment names.");
         if (!deployment.isCluster())
             lines.add(
                     "SENTINEL FAILOVER does not stop the old master's writes, so those of its last seconds are lost.");

@@ -53,7 +53,8 @@ public final class Reviewer {
                 ReviewVerdict.of(answers.stream().allMatch(ReviewAnswer::isSafe), notices),
                 answers,
                 notices,
-                inventory.ignoredLines());
+                inventory.ignoredLines(),
+                Optional.empty());
     }
 
     private Optional<ReviewAnswer> answer(Deployment deployment) throws InterruptedException {

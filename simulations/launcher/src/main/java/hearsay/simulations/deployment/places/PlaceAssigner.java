@@ -39,6 +39,7 @@ public final class PlaceAssigner {
         List<Deployment> placed =
                 deployments.stream()
                         .map(deployment -> deployment.mapMembers(this::assignPlace))
+                        .map(PlaceAssigner::withoutAmbiguousPods)
                         .toList();
         List<Member> members =
                 placed.stream().flatMap(deployment -> deployment.members().stream()).toList();
@@ -97,8 +98,22 @@ public final class PlaceAssigner {
                 rule.zone().isEmpty()
                         ? file.get().machineZones().getOrDefault(machine, "")
                         : rule.zone();
+        // Pods on the host's network share an address, which then identifies none of them.
+        List<String> pods =
+                rules.stream().map(match -> match.pod().split("\\.", 2)[0]).distinct().toList();
         return member.with(
-                new Place(machine, zone.isEmpty() ? defaultPlace.zone() : Optional.of(zone), true));
+                new Place(
+                        machine,
+                        zone.isEmpty() ? defaultPlace.zone() : Optional.of(zone),
+                        true,
+                        Optional.of(pods.getFirst()).filter(pod -> pods.size() == 1 && !pod.isEmpty())));
+    }
+
+    /// Falls back to addresses if pod names would not tell the members apart.
+    private static Deployment withoutAmbiguousPods(Deployment deployment) {
+        List<Member> inPods = deployment.members(member -> member.place().pod().isPresent());
+        if (inPods.stream().map(Member::name).distinct().count() == inPods.size()) return deployment;
+        return deployment.mapMembers(member -> member.with(member.place().inPod(Optional.empty())));
     }
 
     private List<PlaceRule> bestRules(PlacesFile places, Address address) {

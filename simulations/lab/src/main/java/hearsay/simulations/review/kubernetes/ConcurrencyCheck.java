@@ -1,0 +1,79 @@
+package hearsay.simulations.review.kubernetes;
+
+import hearsay.simulations.deployment.Deployment;
+import hearsay.simulations.deployment.Member;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Checks the worst set of pods that may be stopped at the same time. The order of a rolling update
+/// is not relied on, because each failover changes which pods are masters.
+///
+/// @param shardLoss the consequence of stopping all members of a shard
+record ConcurrencyCheck(ConcurrencyLimits limits, Outcome shardLoss, Findings findings) {
+
+    /// Checks what is certain without knowing the shards.
+    void run(List<String> serverPods) {
+        if (limits.maxStopped(serverPods) < serverPods.size()) return;
+        add(shardLoss, serverPods.size() == 1 ? "the only server" : "all servers at once");
+    }
+
+    void run(Deployment deployment) {
+        for (Member master : deployment.masters()) if (!checkShard(deployment, master)) return;
+        deployment
+                .monitor()
+                .ifPresent(monitor -> {
+                    int count = deployment.sentinels().size();
+                    long stopped = maxStopped(deployment.sentinels());
+                    if (count - stopped < monitor.sentinelsNeeded(count))
+                        add(
+                                Outcome.LOSES_AVAILABILITY,
+                                "%s of %s Sentinels at once, which leaves too few to replace a master"
+                                        .formatted(stopped, count));
+                });
+        int masterCount = deployment.masters().size();
+        long stopped = maxStopped(deployment.masters());
+        if (stopped < 2) return;
+        if (masterCount - stopped <= masterCount / 2)
+            add(
+                    Outcome.LOSES_AVAILABILITY,
+                    "%s of %s masters at once, which leaves no majority to elect replacements"
+                            .formatted(stopped, masterCount));
+        else
+            add(
+                    Outcome.UNKNOWN,
+                    "%s masters at once, and their failovers compete for the same votes".formatted(stopped));
+    }
+
+    private boolean checkShard(Deployment deployment, Member master) {
+        List<Member> shard = new ArrayList<>(List.of(master));
+        shard.addAll(deployment.replicasOf(master).stream().filter(Member::isReplicating).toList());
+        long stopped = maxStopped(shard);
+        int minReplicas = shard.stream().mapToInt(Member::minReplicas).max().orElse(0);
+        if (stopped == shard.size())
+            add(
+                    shardLoss,
+                    stopped == 1
+                            ? master.name() + ", which has no replica"
+                            : "a whole shard at once (%s)".formatted(Member.names(shard)));
+        else if (shard.size() - stopped - 1 < minReplicas)
+            add(
+                    Outcome.LOSES_AVAILABILITY,
+                    "%s of the %s pods of a shard, which leaves too few replicas for min-replicas-to-write %s"
+                            .formatted(stopped, shard.size(), minReplicas));
+        else if (stopped > 1)
+            add(Outcome.UNKNOWN, "a master together with the replica that it hands over to");
+        else return true;
+        return false;
+    }
+
+    private long maxStopped(List<Member> members) {
+        return limits.maxStopped(members.stream().map(Member::podName).toList());
+    }
+
+    private void add(Outcome outcome, String victims) {
+        findings.add(
+                limits.topic(),
+                outcome,
+                "%s can stop %s. %s".formatted(limits.subject(), victims, limits.remedy()));
+    }
+}

@@ -1,0 +1,163 @@
+package hearsay.simulations.review.kubernetes;
+
+import hearsay.simulations.deployment.Deployment;
+import hearsay.simulations.deployment.Member;
+import hearsay.simulations.deployment.Notices;
+import hearsay.simulations.deployment.Setting;
+import hearsay.simulations.review.analysis.HealthCheck;
+import hearsay.simulations.review.manifest.Manifests;
+import hearsay.simulations.review.manifest.ServerConfig;
+import hearsay.simulations.review.manifest.ServerSpec;
+import hearsay.simulations.review.manifest.StatefulSet;
+import hearsay.simulations.review.trial.TrialScenario;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Reviews manifests, with or without the deployment that runs in their pods. Without it, the
+/// answer can name problems but is never safe.
+public final class KubernetesReviewer {
+
+    private final Manifests manifests;
+    private final List<Deployment> deployments;
+    private final DataProfile data;
+    private final Findings findings = new Findings();
+    private final Notices notices = new Notices();
+    private final List<String> unmodelled;
+    private final List<TrialScenario> scenarios = new ArrayList<>();
+
+    private KubernetesReviewer(Manifests manifests, List<Deployment> deployments, DataProfile data) {
+        this.manifests = manifests;
+        this.deployments = deployments;
+        this.data = data;
+        unmodelled = new ArrayList<>(manifests.unmodelled());
+    }
+
+    public static KubernetesAnswer review(Manifests manifests, List<Deployment> deployments, DataProfile data) {
+        var reviewer = new KubernetesReviewer(manifests, deployments, data);
+        reviewer.notices.addAll(manifests.notices());
+        if (!manifests.serverSets().isEmpty()) reviewer.check();
+        return new KubernetesAnswer(
+                reviewer.findings, reviewer.unmodelled, reviewer.notices.toList(), reviewer.scenarios);
+    }
+
+    private void check() {
+        boolean isMatched = !deployments.isEmpty() && PodLayout.check(deployments, manifests, notices);
+        manifests.serverSets().forEach(this::checkServers);
+        checkConcurrency(ConcurrencyLimits.ofRollingUpdate(manifests), isMatched);
+        checkConcurrency(ConcurrencyLimits.ofDrain(manifests), isMatched);
+        deployments.forEach(this::checkHealth);
+        for (Deployment deployment : deployments)
+            if (isMatched && HealthCheck.unhealthyMembers(deployment).isEmpty() && deployment.unassignedSlots().isEmpty())
+                scenarios.addAll(new RolloutSimulation(manifests, deployment, data, findings, notices).run());
+        if (deployments.isEmpty())
+            for (Topic topic : List.of(Topic.ROLLING_UPDATE, Topic.DRAIN, Topic.CONTAINER_RESTART))
+                findings.add(
+                        topic,
+                        Outcome.UNKNOWN,
+                        "the manifests do not show which pods are masters and replicas. Provide the servers too: review --port PORT --manifests FILE --places PODS, where PODS is the output of kubectl get pods -o wide.");
+        findings.sentences(outcome -> outcome == Outcome.UNKNOWN).forEach(text -> notices.doubt("%s", text));
+        checkScripts();
+        if (data.size().isPresent())
+            notices.assumption(
+                    "Times are predicted from %s, and may be %s times as long. An AOF may load more slowly.",
+                    data.isCalibrated() ? "--rates" : "default rates (hearsay experiment calibrate measures yours)",
+                    data.isCalibrated() ? data.margin() : "2");
+    }
+
+    private boolean isCluster(ServerSpec server) {
+        return deployments.isEmpty()
+                ? server.config().is("cluster-enabled", "yes")
+                : deployments.getFirst().isCluster();
+    }
+
+    private void checkServers(StatefulSet set) {
+        ServerSpec server = set.server().orElseThrow();
+        RecoveryCosts costs = RecoveryCosts.of(server, data.rates());
+        boolean isCluster = isCluster(server);
+        boolean hasSentinels = manifests.statefulSets().stream().anyMatch(StatefulSet::hasSentinel);
+        if (set.updatesAtOnce() == 0)
+            findings.add(
+                    Topic.ROLLING_UPDATE,
+                    Outcome.UNKNOWN,
+                    "the updateStrategy of %s is OnDelete, so an operator or a person decides when pods are replaced. review --plan restart prints a safe order."
+                            .formatted(set.name()));
+        else
+            new ReplacementCheck(Topic.ROLLING_UPDATE, set.name(), server, set.minReadySeconds(), costs, data, findings)
+                    .run(isCluster, hasSentinels);
+        new ReplacementCheck(Topic.DRAIN, set.name(), server, 0, costs, data, findings).run(isCluster, hasSentinels);
+        checkPersistence(set.name(), server);
+        new ProbeCheck(set.name(), server, costs, data, findings).run();
+        new BufferCheck(set.name(), server, costs, data, findings).run();
+        for (Setting setting : Setting.values())
+            if (server.config().has(setting.directive())
+                    && server.config().get(setting.directive(), "").isEmpty())
+                notices.doubt(
+                        "The input does not show the value of %s in %s. State it with --assume %1$s=VALUE.",
+                        setting.directive(), set.name());
+        if (!isCluster && server.config().inexactReason().isEmpty())
+            unmodelled.add("how a restarted pod of %s finds the current master".formatted(set.name()));
+    }
+
+    /// The kubelet restarts a crashed container at once, usually before any failover.
+    private void checkPersistence(String setName, ServerSpec server) {
+        ServerConfig config = server.config();
+        if (config.is("appendonly", "yes")) return;
+        boolean isCertain =
+                config.get("appendonly", "no").isPresent()
+                        && (config.inexactReason().isEmpty() || manifests.trustsScripts());
+        findings.add(
+                Topic.CONTAINER_RESTART,
+                isCertain ? Outcome.LOSES_DATA : Outcome.UNKNOWN,
+                "%s %s no AOF. The kubelet can restart a crashed master before a replica is promoted, and the replicas then copy its %s. %s"
+                        .formatted(
+                                isCertain ? setName : "the StatefulSet " + setName,
+                                isCertain ? "has" : "seems to have",
+                                server.mayPersist() ? "last snapshot" : "empty data set",
+                                isCertain
+                                        ? "Set appendonly yes."
+                                        : "If a script enables the AOF, add --assume appendonly=yes."));
+    }
+
+    private void checkConcurrency(ConcurrencyLimits limits, boolean isMatched) {
+        boolean returnsEmpty =
+                manifests.serverSets().stream().anyMatch(set -> set.server().orElseThrow().returnsEmpty());
+        var check =
+                new ConcurrencyCheck(limits, returnsEmpty ? Outcome.LOSES_DATA : Outcome.LOSES_AVAILABILITY, findings);
+        List<String> serverPods = manifests.serverSets().stream().flatMap(set -> set.pods().stream()).toList();
+        if (isMatched) deployments.forEach(check::run);
+        else if (!serverPods.isEmpty()) check.run(serverPods);
+        if (limits.topic() != Topic.DRAIN) return;
+        List<String> blocked =
+                manifests.statefulSets().stream()
+                        .flatMap(set -> set.pods().stream())
+                        .filter(limits::isBlocked)
+                        .toList();
+        if (!blocked.isEmpty())
+            findings.add(
+                    Topic.DRAIN,
+                    Outcome.UNSUITABLE,
+                    "a drain never finishes: the budget of %s allows no eviction, or several budgets overlap. Use one budget with maxUnavailable: 1."
+                            .formatted(Member.abbreviate(blocked)));
+    }
+
+    /// Kubernetes may count a pod as ready although its replica has no link.
+    private void checkHealth(Deployment deployment) {
+        List<Member> unhealthy = HealthCheck.unhealthyMembers(deployment);
+        if (unhealthy.isEmpty()) return;
+        for (Topic topic : List.of(Topic.ROLLING_UPDATE, Topic.DRAIN))
+            findings.add(
+                    topic,
+                    Outcome.UNSUITABLE,
+                    "not all members are healthy. Repair %s before an update or a drain."
+                            .formatted(Member.names(unhealthy)));
+    }
+
+    private void checkScripts() {
+        if (unmodelled.isEmpty()) return;
+        if (manifests.trustsScripts())
+            notices.assumption("--assume says that what is listed under \"Not modelled\" is harmless.");
+        else
+            notices.doubt(
+                    "What is listed under \"Not modelled\" may change the outcome. If each pod keeps its settings and its node ID, and returns as a replica of the current master, add --assume scripts=harmless.");
+    }
+}

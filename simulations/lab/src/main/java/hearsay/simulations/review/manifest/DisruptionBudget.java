@@ -1,0 +1,64 @@
+package hearsay.simulations.review.manifest;
+
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// A PodDisruptionBudget.
+///
+/// @param pods the names of the pods that it selects
+/// @param allowedDisruptions the number of them that may be evicted while all are ready
+public record DisruptionBudget(String name, Set<String> pods, int allowedDisruptions) {
+
+    /// Pods of other workloads count toward the budget if its selector matches them.
+    static DisruptionBudget read(Resource budget, List<Resource> resources) {
+        Set<String> pods = new LinkedHashSet<>();
+        for (Resource workload : resources) {
+            if (!workload.kind().matches("StatefulSet|Deployment") || !workload.isInNamespaceOf(budget))
+                continue;
+            Map<String, String> labels =
+                    new HashMap<>(
+                            workload.root().get("spec", "template", "metadata", "labels").textsByKey());
+            for (String pod : StatefulSetReader.podNames(workload)) {
+                labels.put("statefulset.kubernetes.io/pod-name", pod);
+                labels.put("apps.kubernetes.io/pod-index", pod.substring(pod.lastIndexOf('-') + 1));
+                if (selects(budget, labels))
+                    pods.add(workload.kind().equals("Deployment") ? "deployment/" + pod : pod);
+            }
+        }
+        Field spec = budget.root().get("spec");
+        if (spec.get("minAvailable").isPresent() && spec.get("maxUnavailable").isPresent())
+            throw spec.invalid("has both minAvailable and maxUnavailable. Remove one of them");
+        int total = pods.size();
+        int allowed =
+                spec.get("maxUnavailable")
+                        .podCount(total)
+                        .orElseGet(() -> total - spec.get("minAvailable").podCount(total).orElse(0));
+        return new DisruptionBudget(budget.name(), pods, Math.clamp(allowed, 0, total));
+    }
+
+    /// An empty selector selects all pods in `policy/v1`, and none in `policy/v1beta1`.
+    private static boolean selects(Resource budget, Map<String, String> labels) {
+        Field selector = budget.root().get("spec", "selector");
+        Map<String, String> required = selector.get("matchLabels").textsByKey();
+        List<Field> expressions = selector.get("matchExpressions").items();
+        if (required.isEmpty() && expressions.isEmpty())
+            return selector.isPresent() && budget.root().get("apiVersion").text("").equals("policy/v1");
+        return labels.entrySet().containsAll(required.entrySet())
+                && expressions.stream().allMatch(expression -> holds(expression, labels));
+    }
+
+    private static boolean holds(Field expression, Map<String, String> labels) {
+        String value = labels.get(expression.get("key").text());
+        boolean isListed = value != null && expression.get("values").texts().contains(value);
+        return switch (expression.get("operator").text()) {
+            case "In" -> isListed;
+            case "NotIn" -> !isListed;
+            case "Exists" -> value != null;
+            case "DoesNotExist" -> value == null;
+            default -> throw expression.get("operator").mustBe("In, NotIn, Exists or DoesNotExist");
+        };
+    }
+}

@@ -1,0 +1,258 @@
+package hearsay.simulations.review.manifest;
+
+import hearsay.simulations.deployment.Notices;
+import hearsay.simulations.review.manifest.ServerState.Phase;
+import hearsay.simulations.review.shell.ProgramResult;
+import hearsay.simulations.review.shell.UnknownText;
+import hearsay.simulations.review.shell.UnsupportedScriptException;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Finds out what the probes and the preStop hook of a server's container do, by interpreting their
+/// commands against a model of the server.
+final class LifecycleReader {
+
+    /// The time that the model gives a failover. A Sentinel starts one at its next timer tick, and
+    /// sees the promotion in the next INFO, a second later.
+    private static final long FAILOVER_MILLIS = 2000;
+
+    private final Container container;
+    private final ServerConfig config;
+    private final Assumptions assumptions;
+    private final Notices notices;
+    private final Set<String> ports = new HashSet<>();
+    private boolean hasUnknownProbe;
+
+    LifecycleReader(
+            Container container, ServerConfig config, Assumptions assumptions, Notices notices) {
+        this.container = container;
+        this.config = config;
+        this.assumptions = assumptions;
+        this.notices = notices;
+        config.get("port", "6379").ifPresent(ports::add);
+        config.get("tls-port", "6379").filter(port -> config.has("tls-port")).ifPresent(ports::add);
+        List<Field> declaredPorts = container.spec().get("ports").items();
+        if (config.inexactReason().isPresent() && !declaredPorts.isEmpty())
+            ports.add(declaredPorts.getFirst().get("containerPort").text());
+    }
+
+    /// True if [#probe] has left out a probe because it cannot be interpreted.
+    boolean hasUnknownProbe() {
+        return hasUnknownProbe;
+    }
+
+    Optional<Probe> probe(String name) {
+        Field field = container.spec().get(name);
+        if (!field.isPresent()) return Optional.empty();
+        Set<Phase> mayPass = EnumSet.allOf(Phase.class);
+        Set<Phase> mayFail = EnumSet.noneOf(Phase.class);
+        boolean needsReply;
+        try {
+            needsReply = interpretProbe(field, mayPass, mayFail);
+        } catch (UnsupportedScriptException e) {
+            Optional<String> check = assumptions.get(name);
+            if (check.isEmpty()) {
+                hasUnknownProbe = true;
+                notices.doubt(
+                        "%s cannot be interpreted, because %s. Provide what is missing, or state when it passes: --assume %s=tcp (once the port is open), responds (on any reply), ping (once the data is loaded) or synced (once a replica's link is up too).",
+                        field, e.reason(), name);
+                return Optional.empty();
+            }
+            notices.assumption("--assume says that the %s is of the kind '%s'.", name, check.get());
+            mayFail = Probe.failingPhases(check.get());
+            mayPass = EnumSet.allOf(Phase.class);
+            mayPass.removeAll(mayFail);
+            needsReply = !check.get().equals("tcp");
+        }
+        return Optional.of(
+                new Probe(
+                        name,
+                        needsReply,
+                        mayPass,
+                        mayFail,
+                        field.get("initialDelaySeconds").number(0),
+                        positive(field.get("periodSeconds"), 10),
+                        positive(field.get("timeoutSeconds"), 1),
+                        positive(field.get("failureThreshold"), 3),
+                        positive(field.get("successThreshold"), 1)));
+    }
+
+    /// Kubernetes replaces 0 by the default.
+    private static int positive(Field field, int defaultValue) {
+        return field.number(0) == 0 ? defaultValue : field.number(0);
+    }
+
+    /// A script may remember an earlier success in a file. So each state is tried in a new
+    /// container, in one that has passed through the states before it, and in one that has served.
+    ///
+    /// @return whether the probe needs a reply
+    private boolean interpretProbe(Field probe, Set<Phase> mayPass, Set<Phase> mayFail) {
+        if (probe.get("tcpSocket").isPresent()) {
+            requireServerPort(portNumber(probe.get("tcpSocket", "port").text()));
+            return false;
+        }
+        if (!probe.get("exec").isPresent())
+            throw new UnsupportedScriptException("it asks another program than Redis");
+        List<String> command = container.expand(probe.get("exec", "command"));
+        mayPass.clear();
+        var restarted = new ProbedServer();
+        var served = new ProbedServer();
+        served.passes(command, ServerState.MASTER);
+        for (ServerState state : ServerState.values()) {
+            (new ProbedServer().passes(command, state) ? mayPass : mayFail).add(state.phase());
+            (restarted.passes(command, state) ? mayPass : mayFail).add(state.phase());
+            if (!served.passes(command, state)) mayFail.add(state.phase());
+        }
+        if (mayFail.contains(Phase.SERVING))
+            throw new UnsupportedScriptException("it would fail on a healthy server");
+        return served.wasAsked;
+    }
+
+    private String portNumber(String nameOrNumber) {
+        return container.spec().get("ports").items().stream()
+                .filter(port -> port.get("name").text("").equals(nameOrNumber))
+                .map(port -> port.get("containerPort").text())
+                .findFirst()
+                .orElse(nameOrNumber);
+    }
+
+    private void requireServerPort(String port) {
+        if (!ports.contains(UnknownText.requireKnown(port)))
+            throw new UnsupportedScriptException(
+                    "it asks port %s, which is not the server's".formatted(UnknownText.excerpt(port)));
+    }
+
+    PreStop preStop(int gracePeriodSeconds) {
+        Field hook = container.spec().get("lifecycle", "preStop");
+        try {
+            PreStop effect = interpretPreStop(hook, gracePeriodSeconds * 1000L);
+            // Valkey 9 hands a cluster master's slots over by itself.
+            boolean failsOverOnSigterm =
+                    config.is("cluster-enabled", "yes")
+                            && config.get("shutdown-on-sigterm", "").orElse("").matches("(.* )?failover( .*)?");
+            return effect == PreStop.NO_FAILOVER && failsOverOnSigterm ? PreStop.FAILOVER : effect;
+        } catch (UnsupportedScriptException e) {
+            Optional<String> assumed = assumptions.get("preStop");
+            if (assumed.isEmpty()) {
+                notices.doubt(
+                        "%s cannot be interpreted, because %s. Provide what is missing, or state what it does: --assume preStop=failover (a master hands over without losing writes, and waits for that) or preStop=none.",
+                        hook, e.reason());
+                return PreStop.UNKNOWN;
+            }
+            notices.assumption("--assume says that preStop is '%s'.", assumed.get());
+            return assumed.get().equals("failover") ? PreStop.FAILOVER : PreStop.NO_FAILOVER;
+        }
+    }
+
+    private PreStop interpretPreStop(Field hook, long graceMillis) {
+        if (!hook.isPresent() || hook.get("sleep").isPresent()) return PreStop.NO_FAILOVER;
+        if (!hook.get("exec").isPresent())
+            throw new UnsupportedScriptException("it asks another program than Redis");
+        var master = new StoppingMaster();
+        master.execute(container.expand(hook.get("exec", "command")));
+        if (master.completesAtMillis > graceMillis) return PreStop.NO_FAILOVER;
+        if (master.losesWrites) return PreStop.LOSSY_FAILOVER;
+        return master.hasHandedOver() ? PreStop.FAILOVER : PreStop.UNAWAITED_FAILOVER;
+    }
+
+    private CliCall parseCall(List<String> arguments, Map<String, String> environment) {
+        if (!CliCall.isCli(arguments.getFirst()))
+            throw UnsupportedScriptException.uses(arguments.getFirst());
+        CliCall call = CliCall.parse(arguments, environment);
+        if (config.renames(call.command().getFirst()))
+            throw UnsupportedScriptException.uses("the renamed command " + call.command().getFirst());
+        if (config.is("tls-port", call.port()) && !call.usesTls())
+            throw new UnsupportedScriptException("it asks the TLS port without --tls");
+        return call;
+    }
+
+    private boolean isRefused(CliCall call) {
+        boolean requiresPassword =
+                (config.has("requirepass") && !config.is("requirepass", ""))
+                        || config.has("aclfile")
+                        || config.has("user")
+                        || (config.inexactReason().isPresent()
+                                && container.environment().keySet().stream()
+                                        .anyMatch(name -> name.matches("(REDIS|VALKEY)_PASSWORD.*")));
+        return requiresPassword && !call.hasPassword();
+    }
+
+    private ProgramResult askLocalServer(CliCall call, ServerState state) {
+        if (!call.isLocal()) throw new UnsupportedScriptException("it asks another server");
+        requireServerPort(call.port());
+        if (isRefused(call)) return call.print("-NOAUTH Authentication required.");
+        return call.print(
+                ServerReplies.of(call.command(), state, !config.is("replica-serve-stale-data", "no")));
+    }
+
+    private final class ProbedServer extends ContainerHost {
+
+        private ServerState state = ServerState.MASTER;
+        private boolean wasAsked;
+
+        ProbedServer() {
+            super(container);
+        }
+
+        boolean passes(List<String> command, ServerState newState) {
+            state = newState;
+            int status = execute(command);
+            if (elapsedMillis() > 0) throw UnsupportedScriptException.uses("sleep");
+            return status == 0;
+        }
+
+        @Override
+        ProgramResult runOther(List<String> arguments, Map<String, String> environment) {
+            wasAsked = true;
+            return askLocalServer(parseCall(arguments, environment), state);
+        }
+    }
+
+    /// A master with one replica, which becomes a replica itself when a failover completes.
+    private final class StoppingMaster extends ContainerHost {
+
+        private long completesAtMillis = Long.MAX_VALUE;
+        private long pausedUntilMillis;
+        private boolean losesWrites;
+
+        StoppingMaster() {
+            super(container);
+        }
+
+        boolean hasHandedOver() {
+            return elapsedMillis() >= completesAtMillis;
+        }
+
+        @Override
+        ProgramResult runOther(List<String> arguments, Map<String, String> environment) {
+            CliCall call = parseCall(arguments, environment);
+            String command = String.join(" ", call.command());
+            if (command.startsWith("sentinel failover ") && !ports.contains(call.port()))
+                return startFailover(call, pausedUntilMillis < elapsedMillis() + FAILOVER_MILLIS);
+            if (isRefused(call)) return call.print("-NOAUTH Authentication required.");
+            if (command.matches("cluster failover( force| takeover)?")) {
+                if (call.isLocal())
+                    return call.print("-ERR You should send CLUSTER FAILOVER to a replica");
+                requireServerPort(call.port());
+                if (!call.host().equals(ServerReplies.PEER_ADDRESS))
+                    throw new UnsupportedScriptException("it may not ask a replica of this master");
+                return startFailover(call, call.command().size() > 2);
+            }
+            if (call.isLocal() && command.matches("client pause \\d{1,9}( write| all)?")) {
+                pausedUntilMillis = elapsedMillis() + Long.parseLong(call.command().get(2));
+                return call.print("OK");
+            }
+            return askLocalServer(call, hasHandedOver() ? ServerState.REPLICATING : ServerState.MASTER);
+        }
+
+        private ProgramResult startFailover(CliCall call, boolean isLossy) {
+            completesAtMillis = Math.min(completesAtMillis, elapsedMillis() + FAILOVER_MILLIS);
+            losesWrites |= isLossy;
+            return call.print("OK");
+        }
+    }
+}

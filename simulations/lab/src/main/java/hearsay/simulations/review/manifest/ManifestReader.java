@@ -1,0 +1,108 @@
+package hearsay.simulations.review.manifest;
+
+import hearsay.simulations.deployment.Notices;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/// Reads manifests in YAML or JSON. Manifests that cannot be reviewed give a notice, not an
+/// exception, so that the verdict is "cannot tell".
+public final class ManifestReader {
+
+    private static final int MAX_RESOURCES = 5000;
+
+    private static final Pattern API_VERSION =
+            Pattern.compile("(?m)^[- ]*+apiVersion: |\"apiVersion\"\\s*+:");
+
+    private ManifestReader() {}
+
+    public static boolean looksLikeManifest(String text) {
+        return API_VERSION.matcher(text).find();
+    }
+
+    /// @param textsBySource the content of each file, by its name in messages
+    public static Manifests read(Map<String, String> textsBySource, Assumptions assumptions) {
+        var notices = new Notices();
+        try {
+            List<Resource> resources = new ArrayList<>();
+            textsBySource.forEach((source, text) -> resources.addAll(Resource.parseAll(text, source)));
+            if (resources.size() > MAX_RESOURCES)
+                throw new ManifestException(
+                        "The manifests have more than %s objects. Provide those of one installation."
+                                .formatted(MAX_RESOURCES));
+            return read(resources, assumptions, notices);
+        } catch (ManifestException e) {
+            var problem = new Notices();
+            problem.doubt("%s", String.valueOf(e.getMessage()));
+            return new Manifests(List.of(), List.of(), List.of(), false, problem.toList());
+        }
+    }
+
+    private static Manifests read(List<Resource> resources, Assumptions assumptions, Notices notices) {
+        List<StatefulSet> sets = new ArrayList<>();
+        List<DisruptionBudget> budgets = new ArrayList<>();
+        List<String> unmodelled = new ArrayList<>();
+        Set<String> names = new HashSet<>();
+        for (Resource resource : resources) {
+            switch (resource.kind()) {
+                case "StatefulSet" -> {
+                    if (!StatefulSetReader.runsRedis(resource)) continue;
+                    if (!names.add(resource.name()))
+                        throw resource.root()
+                                .get("metadata", "name")
+                                .invalid("repeats a StatefulSet. Provide one installation, once");
+                    var reader = new StatefulSetReader(resource, resources, assumptions, notices);
+                    sets.add(reader.read());
+                    unmodelled.addAll(reader.unmodelled());
+                }
+                case "PodDisruptionBudget" -> budgets.add(DisruptionBudget.read(resource, resources));
+                case "Deployment", "DaemonSet" -> {
+                    if (StatefulSetReader.runsRedis(resource))
+                        notices.doubt(
+                                "The %s %s seems to run Redis or a Sentinel, and only StatefulSets are reviewed. If it is not part of this installation, remove it from the input.",
+                                resource.kind(), resource.name());
+                }
+                case "Job" -> {
+                    if (StatefulSetReader.runsRedis(resource))
+                        unmodelled.add("the Job %s may change the servers".formatted(resource.name()));
+                }
+                default -> {}
+            }
+        }
+        if (sets.stream().noneMatch(set -> set.server().isPresent())) throw noServer(resources);
+        assumptions
+                .directives()
+                .keySet()
+                .forEach(name -> notices.assumption("--assume gives the value of %s.", name));
+        return new Manifests(sets, budgets, unmodelled, assumptions.trustsScripts(), notices.toList());
+    }
+
+    private static ManifestException noServer(List<Resource> resources) {
+        String advice = "Provide the output of: kubectl get statefulset,pdb,configmap -o yaml";
+        for (Resource resource : resources) {
+            if (resource.kind().matches("(Redis|Valkey).*"))
+                return resource.root()
+                        .get("kind")
+                        .invalid(
+                                "is %s, from which an operator creates the StatefulSets. %s"
+                                        .formatted(resource.kind(), advice));
+            if (resource.kind().matches("Deployment|DaemonSet") && StatefulSetReader.runsRedis(resource))
+                return resource.root()
+                        .get("kind")
+                        .invalid("is %s, and only StatefulSets are reviewed".formatted(resource.kind()));
+        }
+        for (Resource resource : resources)
+            if (resource.kind().equals("StatefulSet"))
+                return resource.root()
+                        .get("spec", "template", "spec", "containers")
+                        .invalid(
+                                "has no Redis or Valkey server: no image has that name, and no command is redis-server. Provide the StatefulSet that runs the servers");
+        List<String> kinds = resources.stream().map(Resource::kind).distinct().limit(5).toList();
+        return new ManifestException(
+                "The manifests have no object with kind: StatefulSet%s. %s"
+                        .formatted(kinds.isEmpty() ? "" : ", only " + String.join(", ", kinds), advice));
+    }
+}

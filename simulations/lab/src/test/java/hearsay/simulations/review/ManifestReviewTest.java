@@ -1,0 +1,290 @@
+package hearsay.simulations.review;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.simulations.console.IndentedJson;
+import hearsay.simulations.deployment.Deployment;
+import hearsay.simulations.deployment.input.InventoryReader;
+import hearsay.simulations.deployment.places.PlacesFile;
+import hearsay.simulations.launch.CommandLines;
+import hearsay.simulations.review.kubernetes.DataProfile;
+import hearsay.simulations.review.kubernetes.KubernetesAnswer;
+import hearsay.simulations.review.kubernetes.KubernetesReviewer;
+import hearsay.simulations.review.kubernetes.ManifestSettings;
+import hearsay.simulations.review.kubernetes.Outcome;
+import hearsay.simulations.review.kubernetes.Topic;
+import hearsay.simulations.review.manifest.Assumptions;
+import hearsay.simulations.review.manifest.ManifestReader;
+import hearsay.simulations.review.manifest.Manifests;
+import hearsay.simulations.world.DataRates;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.yaml.snakeyaml.Yaml;
+
+/// Reviews `manifests/redis.yaml`, which is safe, with one change at a time. In the tables, `~`
+/// stands for a line break.
+class ManifestReviewTest {
+
+    private static final String RATES = "--rates=snapshot=100mb,transfer=100mb,load=100mb,free=1gb";
+
+    @TempDir private Path directory;
+
+    private record CommandResult(int exitCode, String text) {}
+
+    @Test
+    void sound_manifests_are_safe_with_their_servers() throws IOException {
+        CommandResult result = reviewWithServers(read("redis.yaml"), "--data=100mb", "--writes=1mb");
+
+        assertThat(result.text())
+                .startsWith("Neither a rolling update nor a drain loses")
+                .contains("In a simulation, the update took", "process redis-0")
+                .doesNotContain("cannot tell");
+        assertThat(result.exitCode()).isZero();
+    }
+
+    @Test
+    void manifests_alone_are_never_safe() throws IOException {
+        CommandResult result = review(read("redis.yaml"), "--data=1gb", "--writes=1mb");
+
+        assertThat(result.exitCode()).isEqualTo(4);
+        assertThat(result.text()).startsWith("Cannot tell: The manifests do not show which pods");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '¦',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    [sh, /etc/redis/ready.sh]        ¦ [redis-cli, ping]              ¦ A rolling update or a drain loses availability: a pod of redis counts as ready while it still loads
+                    [sh, /etc/redis/ready.sh]        ¦ [redis-cli, -e, ping]          ¦ counts as ready while it still syncs
+                    readinessProbe                   ¦ otherProbe                     ¦ counts as ready while it still loads
+                    link_status:up'                  ¦ link_status:up' || true        ¦ counts as ready while it still syncs
+                    PONG ] || exit 1                 ¦ PONG ]                         ¦ counts as ready while it still loads
+                    dir /data                        ¦ dir /data~    requirepass x    ¦ stops a master without a failover
+                    preStop                          ¦ postStart                      ¦ loses availability: redis stops a master without a failover
+                    cluster failover                 ¦ cluster failover takeover      ¦ can lose data: the preStop hook of redis fails over while
+                    -h "$(redis-cli role | sed -n 3p)" cluster failover~    until [ "$(role)" = slave ]; do sleep 1; done ¦ cluster failover ¦ without a failover
+                    role() {                         ¦ sleep 30; role() {             ¦ without a failover
+                    dir /data                        ¦ dir /var/redis                 ¦ can lose data: the nodes.conf of redis is not on a PersistentVolumeClaim
+                    /etc/redis/redis.conf]           ¦ /etc/redis/redis.conf, --appendonly, "no", --save, ""] ¦ A container restart can lose data
+                    appendonly yes                   ¦ appendonly no                  ¦ the replicas then copy its last snapshot
+                    [redis-cli, ping]                ¦ [redis-cli, -e, ping]          ¦ kills a server that loads for more than 10 s at its start, and with 2.0 GB that takes 43 s
+                    [redis-cli, ping]                ¦ [sh, -c, "redis-cli info | grep -q role:master || redis-cli info | grep -q status:up"] ¦ kills a server that syncs
+                    [redis-cli, ping]                ¦ [sh, -c, "! redis-cli cluster info | grep -q state:fail"] ¦ fails on every pod while one shard is down
+                    replica 1gb 0 0                  ¦ slave 32mb 0 0                 ¦ every sync starts again. Set client-output-buffer-limit replica 54mb 0 0
+                    replica 1gb 0 0                  ¦ replica 1gb 16mb 10            ¦ every sync starts again
+                    8Gi                              ¦ 2G                             ¦ do not fit
+                    maxUnavailable: 1                ¦ maxUnavailable: 100%           ¦ can stop all servers at once
+                    maxUnavailable: 1                ¦ minAvailable: 6                ¦ A drain never finishes
+                    matchLabels: {app: redis}        ¦ matchLabels: {app: cache}      ¦ no PodDisruptionBudget in the input selects these pods
+                    """)
+    void one_flaw_makes_manifests_unsafe(String original, String flaw, String sentence) throws IOException {
+        CommandResult result = review(change(original, flaw), "--data=2gb", "--writes=1mb", RATES);
+
+        assertThat(result.text()).contains(sentence);
+        assertThat(result.exitCode()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '¦',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    replicas: 6               ¦ replicas: {{ .Values.nodes }}   ¦ not been rendered: line 28 (replicas) has {{ }}. Provide the output of helm template
+                    replicas: 6               ¦ replicas: {{ nodes }}           ¦ line 28) has a template expression
+                    replicas: 6               ¦ replicas: ${NODES}              ¦ line 28) must be a whole number
+                    replicas: 6               ¦ replicas: 6~  replicas: 3       ¦ is given twice
+                    replicas: 6               ¦ replicas: [6                    ¦ is not valid YAML or JSON
+                    redis:7.2.11~          command: [redis-server, ¦ postgres:17~          command: [postgres, ¦ has no Redis or Valkey server
+                    kind: StatefulSet         ¦ kind: Deployment                ¦ is Deployment, and only StatefulSets are reviewed
+                    kind: StatefulSet         ¦ kind: RedisCluster              ¦ from which an operator creates the StatefulSets
+                    [sh, /etc/redis/ready.sh] ¦ [python3, /check.py]            ¦ readinessProbe (
+                    [sh, /etc/redis/ready.sh] ¦ [/check.sh]                     ¦ /check.sh is not in a ConfigMap. Provide what is missing, or state when it passes: --assume readinessProbe=
+                    [redis-cli, ping]         ¦ [redis-cli, -h, other, ping]    ¦ it asks another server
+                    exec:~              command: [redis-cli, ping] ¦ httpGet: {port: 9121} ¦ it asks another program than Redis
+                    link_status:up'           ¦ link_status:up$'                ¦ it would fail on a healthy server
+                    configMap: {name: redis}  ¦ configMap: {name: scripts}      ¦ in the ConfigMap scripts, which is not in the input
+                    ; do sleep 1; done        ¦ ; do break; done                ¦ the server may stop before it completes
+                    serviceName: redis        ¦ updateStrategy: {type: OnDelete} ¦ is OnDelete
+                    dir /data                 ¦ rename-command CLUSTER ""       ¦ it uses the renamed command cluster
+                    8Gi                       ¦ 3Gi                             ¦ fit only if a fork copies few pages
+                    replica 1gb 0 0           ¦ replica 48mb 0 0                ¦ too close to call
+                    [redis-server, /etc/redis/redis.conf] ¦ [sh, -c, "rm /data/nodes.conf; exec redis-server /etc/redis/redis.conf"] ¦ runs a script, which edits nodes.conf, deletes files
+                    """)
+    void unclear_manifests_name_the_field_and_what_to_provide(String original, String change, String sentence)
+            throws IOException {
+        CommandResult result = review(change(original, change), "--data=2gb", "--writes=1mb", RATES);
+
+        assertThat(result.text()).contains(sentence);
+        assertThat(result.exitCode()).isEqualTo(4);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '¦',
+            textBlock =
+                    """
+                    maxUnavailable: 1  ¦ minAvailable: 51%    ¦ DRAIN          ¦ a whole shard at once (redis-0, redis-3)
+                    serviceName: redis ¦ updateStrategy: {rollingUpdate: {maxUnavailable: 2}} ¦ ROLLING_UPDATE ¦ a whole shard at once
+                    dir /data          ¦ min-replicas-to-write 1 ¦ DRAIN       ¦ too few replicas for min-replicas-to-write 1
+                    """)
+    void concurrency_is_checked_against_the_shards(String original, String flaw, Topic topic, String sentence)
+            throws IOException {
+        KubernetesAnswer answer = answer(change(original, flaw), Assumptions.NONE, OptionalLong.empty());
+
+        assertThat(answer.findings().outcomeOf(topic)).isEqualTo(Outcome.LOSES_AVAILABILITY);
+        assertThat(answer.problems()).anyMatch(problem -> problem.contains(sentence));
+    }
+
+    @Test
+    void min_ready_seconds_protects_an_update_but_not_a_drain() throws IOException {
+        String manifests =
+                change("[sh, /etc/redis/ready.sh]", "[redis-cli, ping]").replace("serviceName: redis", "minReadySeconds: 60");
+
+        CommandResult result = review(manifests, "--data=1gb", "--writes=1mb", RATES);
+
+        assertThat(result.text()).startsWith("A drain loses availability").doesNotContain("A rolling update");
+    }
+
+    @Test
+    void startup_probe_does_not_protect_a_later_full_sync() throws IOException {
+        String manifests =
+                change(
+                        "livenessProbe:~            exec:~              command: [redis-cli, ping]",
+                        "startupProbe: {exec: {command: [redis-cli, -e, ping]}, failureThreshold: 99}~"
+                                + "          livenessProbe:~            exec: {command: [redis-cli, -e, ping]}");
+
+        assertThat(review(manifests, "--data=2gb", "--writes=1mb", RATES).text())
+                .contains("kills a server that loads for more than 10 s in a later full sync");
+    }
+
+    @Test
+    void simulation_measures_the_outage_without_a_failover() throws IOException {
+        KubernetesAnswer answer =
+                answer(change("preStop", "other"), Assumptions.NONE, OptionalLong.of(100 << 20));
+
+        assertThat(answer.problems()).anyMatch(problem -> problem.contains("of the update, some slots refused writes for"));
+    }
+
+    @Test
+    void assumptions_replace_only_what_cannot_be_interpreted() throws IOException {
+        var synced = new Assumptions(Map.of("readinessProbe", "synced"));
+        String original = "[sh, /etc/redis/ready.sh]";
+
+        KubernetesAnswer opaque = answer(change(original, "[/check]"), synced, OptionalLong.empty());
+        KubernetesAnswer wrong = answer(change(original, "[redis-cli, ping]"), synced, OptionalLong.empty());
+
+        assertThat(opaque.notices()).noneMatch(notice -> notice.text().contains("cannot be interpreted"));
+        assertThat(opaque.isSafe()).isTrue();
+        assertThat(wrong.isSafe()).isFalse();
+    }
+
+    @Test
+    void members_outside_the_statefulset_prevent_safe() throws IOException {
+        KubernetesAnswer answer = answer(change("replicas: 6", "replicas: 5"), Assumptions.NONE, OptionalLong.empty());
+
+        assertThat(answer.notices()).anyMatch(notice -> notice.text().contains("is known to run redis-5"));
+    }
+
+    @Test
+    void json_list_gives_the_same_answer_as_yaml() throws IOException {
+        String yaml = change("preStop", "other");
+        List<Object> items = new ArrayList<>();
+        new Yaml().loadAll(yaml).forEach(items::add);
+        String json = IndentedJson.of(Map.of("apiVersion", "v1", "kind", "List", "items", items));
+
+        assertThat(review(json.replaceAll("(?m)^ +", "\t"), "--data=1gb", "--json"))
+                .isEqualTo(review(yaml, "--data=1gb", "--json"));
+    }
+
+    @Test
+    void pod_names_are_accepted_and_printed() throws IOException {
+        String[] servers = {write("nodes", read("nodes.txt")), "--places", write("pods", read("pods.txt"))};
+
+        assertThat(execute(List.of(servers), "--ok-to-stop=redis-3").text()).startsWith("Yes:");
+        assertThat(execute(List.of(servers), "--ok-to-stop=pod/redis-0").text()).startsWith("No: redis-0 is a master");
+        assertThat(execute(List.of(servers), "--ok-to-stop=redis-3", "--json").text())
+                .contains("\"name\": \"10.4.0.13:6379\"", "\"pod\": \"redis-3\"", "\"master\": \"10.4.0.10:6379\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--data=20, must be a size with a unit",
+        "--rates=disk=1gb, was given disk",
+        "--assume=preStop=yes, must be failover or none",
+        "--assume=readyness=ping, is not startupProbe",
+        "--plan=restart, but no manifests"
+    })
+    void wrong_options_are_usage_errors(String option, String message) throws IOException {
+        CommandResult result = review(read("redis.yaml"), option);
+
+        assertThat(result.exitCode()).isEqualTo(2);
+        assertThat(result.text()).contains(message);
+    }
+
+    private static KubernetesAnswer answer(String yaml, Assumptions assumptions, OptionalLong size) throws IOException {
+        Manifests manifests = ManifestReader.read(Map.of("redis.yaml", yaml), assumptions);
+        List<Deployment> deployments =
+                InventoryReader.read(read("nodes.txt"), "nodes", Optional.of(PlacesFile.parse(read("pods.txt"), "pods")))
+                        .mapDeployments(deployment -> ManifestSettings.apply(deployment, manifests))
+                        .deployments();
+        return KubernetesReviewer.review(
+                manifests, deployments, new DataProfile(size, OptionalLong.of(0), DataRates.DEFAULT, false));
+    }
+
+    private static String change(String original, String replacement) throws IOException {
+        String yaml = read("redis.yaml");
+        assertThat(yaml).contains(original.replace('~', '\n'));
+        return yaml.replace(original.replace('~', '\n'), replacement.replace('~', '\n'));
+    }
+
+    static String read(String name) throws IOException {
+        try (var in = ManifestReviewTest.class.getResourceAsStream("/manifests/" + name)) {
+            return new String(in.readAllBytes(), UTF_8);
+        }
+    }
+
+    private String write(String name, String text) throws IOException {
+        return Files.writeString(directory.resolve(name), text).toString();
+    }
+
+    private CommandResult review(String manifests, String... options) throws IOException {
+        return execute(List.of(write("redis.yaml", manifests)), options);
+    }
+
+    private CommandResult reviewWithServers(String manifests, String... options) throws IOException {
+        return execute(
+                List.of(
+                        write("nodes", read("nodes.txt")),
+                        "--places=" + write("pods", read("pods.txt")),
+                        "--manifests=" + write("redis.yaml", manifests)),
+                options);
+    }
+
+    private static CommandResult execute(List<String> inputs, String... options) {
+        List<String> arguments = new ArrayList<>(inputs);
+        arguments.addAll(List.of(options));
+        var text = new StringWriter();
+        int exitCode =
+                CommandLines.of(new ReviewCommand())
+                        .setOut(new PrintWriter(text))
+                        .setErr(new PrintWriter(text, true))
+                        .execute(arguments.toArray(String[]::new));
+        return new CommandResult(exitCode, text.toString());
+    }
+}
