@@ -14,6 +14,8 @@ import hearsay.simulations.console.OutputPath;
 import hearsay.simulations.deployment.ReportedVersion;
 import hearsay.simulations.experiment.like.ReviewExperimentCommand;
 import hearsay.simulations.experiment.option.ExperimentOptions;
+import hearsay.simulations.experiment.pods.CalibrateCommand;
+import hearsay.simulations.experiment.pods.KubernetesCommand;
 import hearsay.simulations.experiment.twins.HistoriesCommand;
 import hearsay.simulations.experiment.worlds.CompareCommand;
 import hearsay.simulations.experiment.worlds.PortRangeAllocator;
@@ -53,7 +55,7 @@ import picocli.CommandLine.Spec;
         customSynopsis = {
             "${ROOT-COMMAND-NAME} experiment SCENARIO [--on jvms|redis-server|network|virtual,...] [--runs N] [--set NAME=VALUE]... [...]",
             "${ROOT-COMMAND-NAME} experiment SCENARIO --version VERSION,VERSION... [--runs N] [--set NAME=VALUE]... [...]",
-            "${ROOT-COMMAND-NAME} experiment kill-master|lost-writes|reshard|migration|sentinel-failover|recovery|gossip-cost|late-news|compare|histories|measure|review ..."
+            "${ROOT-COMMAND-NAME} experiment kill-master|lost-writes|reshard|migration|sentinel-failover|recovery|gossip-cost|late-news|compare|histories|measure|review|calibrate|kubernetes ..."
         },
         description = {
             "Runs a scenario several times on real processes, Hearsay's or Redis', and measures it.",
@@ -90,7 +92,9 @@ import picocli.CommandLine.Spec;
             CompareCommand.class,
             HistoriesCommand.class,
             MeasureCommand.class,
-            ReviewExperimentCommand.class
+            ReviewExperimentCommand.class,
+            CalibrateCommand.class,
+            KubernetesCommand.class
         })
 public final class ExperimentCommand implements Callable<Integer> {
 

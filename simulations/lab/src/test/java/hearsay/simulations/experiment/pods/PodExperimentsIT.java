@@ -1,0 +1,47 @@
+package hearsay.simulations.experiment.pods;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.simulations.launch.CommandLines;
+import hearsay.simulations.packets.NetworkPrivileges;
+import hearsay.tiers.ExternalTools;
+import hearsay.node.host.FreePorts;
+import hearsay.tiers.Soak;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+class PodExperimentsIT {
+
+    private final StringWriter output = new StringWriter();
+
+    @BeforeAll
+    static void requireServer() {
+        ExternalTools.require("redis-server");
+    }
+
+    @Test
+    void calibration_prints_a_rate_for_each_step() {
+        int exitCode = execute(new CalibrateCommand(), "--size=10mb", "--runs=1", "--port=" + FreePorts.reserve());
+
+        assertThat(output.toString())
+                .containsPattern("--rates fork=\\d+mb,snapshot=\\d+mb,transfer=\\d+mb,load=\\d+mb,free=\\d+mb");
+        assertThat(exitCode).isZero();
+    }
+
+    @Test
+    @Soak
+    void real_and_simulated_failure_modes_agree() {
+        Optional<String> missing = NetworkPrivileges.missingPrerequisite();
+        if (missing.isPresent()) throw ExternalTools.skipOrFail(missing.get());
+
+        assertThat(execute(new KubernetesCommand())).as(output::toString).isZero();
+    }
+
+    private int execute(Object command, String... arguments) {
+        var writer = new PrintWriter(output, true);
+        return CommandLines.of(command).setOut(writer).setErr(writer).execute(arguments);
+    }
+}
