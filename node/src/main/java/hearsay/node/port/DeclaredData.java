@@ -42,7 +42,9 @@ public interface DeclaredData {
     default void fork() {}
 
     /// Stalls the node for as long as Redis takes to free the data.
-    default void free() {}
+    ///
+    /// @param keepAlive runs once a second meanwhile, and what it sends leaves at once
+    default void free(Runnable keepAlive) {}
 
     /// Stalls the node for as long as a synchronous save takes. Call before replacing the file.
     default void save(String path) {}

@@ -40,6 +40,7 @@ final class IncomingSnapshot {
     private final String id;
     private final long offset;
     private final SnapshotFiles.Listener listener;
+    private final Runnable keepAlive;
     private final SnapshotPreamble preamble = new SnapshotPreamble();
     private final byte[] tail = new byte[SnapshotPreamble.EOF_MARK_LENGTH];
     private SnapshotFiles.@Nullable IncomingFile file;
@@ -58,6 +59,7 @@ final class IncomingSnapshot {
 
     /// @param id the master's replication ID
     /// @param offset the replication offset of the snapshot
+    /// @param keepAlive tells the master that this node is still working on the snapshot
     IncomingSnapshot(
             DatasetReplacement replacement,
             Conditions conditions,
@@ -66,7 +68,9 @@ final class IncomingSnapshot {
             Log log,
             String id,
             long offset,
-            SnapshotFiles.Listener listener) {
+            SnapshotFiles.Listener listener,
+            Runnable keepAlive) {
+        this.keepAlive = keepAlive;
         this.replacement = replacement;
         this.conditions = conditions;
         this.clock = clock;
@@ -186,7 +190,7 @@ final class IncomingSnapshot {
     private void flushOldData() {
         conditions.set(Condition.LOADING, true);
         log.notice("MASTER <-> REPLICA sync: Flushing old data");
-        if (!settings.getBoolean("replica-lazy-flush")) replacement.declaredData().free();
+        if (!settings.getBoolean("replica-lazy-flush")) replacement.declaredData().free(keepAlive);
         replacement.flushOldData();
     }
 

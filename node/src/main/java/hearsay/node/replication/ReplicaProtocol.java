@@ -213,7 +213,8 @@ final class ReplicaProtocol {
                         server.log(),
                         id,
                         offset,
-                        new SnapshotLoadListener());
+                        new SnapshotLoadListener(),
+                        () -> send(new byte[] {'\n'}));
         phase = new Phase.Receiving(snapshot);
     }
 

@@ -1,5 +1,6 @@
 package hearsay.simulations.answer;
 
+import hearsay.simulations.check.MetricId;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.eventlog.WorldEvent;
@@ -30,6 +31,12 @@ final class AlarmDetector {
                                                 outage.slot(),
                                                 Durations.formatNanos(outage.nanos()),
                                                 describeNewIdentity(result))));
+        int emptied = (int) MetricId.EMPTIED_SHARDS.find(result.metrics()).orElse(0);
+        if (emptied > 0)
+            alarms.add(
+                    emptied == 1
+                            ? "One shard has lost all its declared data."
+                            : emptied + " shards have lost all their declared data.");
         return alarms;
     }
 

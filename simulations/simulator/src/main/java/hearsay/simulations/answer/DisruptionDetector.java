@@ -4,6 +4,7 @@ import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.eventlog.PlatformEvents.Cause;
 import hearsay.simulations.kubernetes.KubernetesPlan;
+import hearsay.simulations.kubernetes.Probe;
 import hearsay.simulations.scenario.Rollout;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.text.Durations;
@@ -52,11 +53,21 @@ final class DisruptionDetector implements MechanismDetector {
     private void checkReadiness(NodeStatuses.Status master, @Nullable Cause cause) {
         var ready = nodes.peersOf(master).stream().filter(peer -> peer.isReady).toList();
         if (ready.isEmpty() || ready.stream().anyMatch(peer -> peer.hasSynced)) return;
+        var probe = world.platform().kubernetes().orElseThrow().probes().get(Probe.Kind.READINESS);
+        boolean checksSync = probe != null && probe.check() == Probe.Check.SYNCED;
         add(
                 Mechanism.Kind.READY_TOO_EARLY,
-                "The %s deleted master %s before %s had its data, because a replica counts as ready before it has synced."
-                        .formatted(cause, master.name, names(ready)),
-                "a readiness probe that requires master_link_status:up");
+                "The %s deleted master %s before %s had its data, because %s."
+                        .formatted(
+                                cause,
+                                master.name,
+                                names(ready),
+                                checksSync
+                                        ? "the readiness probe had not yet noticed the lost link"
+                                        : "a replica counts as ready before it has synced"),
+                checksSync
+                        ? "a readiness probe that fails sooner"
+                        : "a readiness probe that requires master_link_status:up");
     }
 
     private void checkShard(NodeStatuses.Status node) {

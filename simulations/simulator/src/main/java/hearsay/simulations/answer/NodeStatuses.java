@@ -45,7 +45,9 @@ final class NodeStatuses {
         /// One of [PlatformEvents#SERVING], `SYNCING` and `LOADING`.
         String activity = PlatformEvents.SERVING;
 
-        /// The reason why the process does not answer.
+        boolean isPaused;
+
+        /// The work that keeps a paused process from answering; null if a fault has paused it.
         @Nullable Cause stall;
 
         /// The reason why the pod is being replaced, until its successor has started.
@@ -134,6 +136,7 @@ final class NodeStatuses {
                     .ifPresent(master -> node.shard = master.shard);
         if (isExit(entry)) {
             node.isUp = false;
+            node.isPaused = false;
             node.stall = null;
             node.activity = PlatformEvents.SERVING;
         }
@@ -147,8 +150,10 @@ final class NodeStatuses {
             }
             case WorldEvent.BECOMES_MASTER -> node.isMaster = true;
             case WorldEvent.BECOMES_REPLICA -> node.isMaster = false;
-            case WorldEvent.PAUSE -> node.stall = causeOf(entry);
-            case WorldEvent.RESUME -> node.stall = null;
+            case WorldEvent.PAUSE, WorldEvent.RESUME -> {
+                node.isPaused = entry.is(WorldEvent.PAUSE);
+                node.stall = causeOf(entry);
+            }
             case PlatformEvents.POD_READY -> node.isReady = true;
             case PlatformEvents.POD_UNREADY -> node.isReady = false;
             case PlatformEvents.POD_DELETED -> node.deletion = causeOf(entry);

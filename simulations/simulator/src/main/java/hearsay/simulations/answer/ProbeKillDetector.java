@@ -24,7 +24,9 @@ final class ProbeKillDetector implements MechanismDetector {
         LOADING_FROM_DISK,
         LOADING_FROM_MASTER,
         SYNCING,
+        FREEING,
         STALLED,
+        PAUSED,
         OTHER
     }
 
@@ -60,7 +62,8 @@ final class ProbeKillDetector implements MechanismDetector {
     }
 
     private static Situation situationOf(NodeStatuses.Status node, @Nullable Cause stall) {
-        if (stall != null) return Situation.STALLED;
+        if (stall != null) return stall == Cause.FREE ? Situation.FREEING : Situation.STALLED;
+        if (node.isPaused) return Situation.PAUSED;
         if (node.isLoading())
             return node.hasRequestedSnapshot
                     ? Situation.LOADING_FROM_MASTER
@@ -109,6 +112,8 @@ final class ProbeKillDetector implements MechanismDetector {
                     case LOADING_FROM_MASTER -> "loading its master's snapshot";
                     case SYNCING -> "receiving its master's snapshot";
                     case STALLED -> "blocked by a " + reason.stall;
+                    case FREEING -> "freeing the old data for a full sync";
+                    case PAUSED -> "paused";
                     case OTHER -> "";
                 };
         String sentence = "The %s probe killed %s".formatted(reason.probe.keyword(), victims);
@@ -143,6 +148,8 @@ final class ProbeKillDetector implements MechanismDetector {
             case LOADING_FROM_MASTER -> probe + "accepts -LOADING";
             case SYNCING -> probe + "does not depend on the link to the master";
             case STALLED -> probe + "outlasts the longest " + reason.stall;
+            case FREEING -> "replica-lazy-flush yes";
+            case PAUSED -> probe + "outlasts the longest pause";
             case OTHER -> probe + "tests only whether the process answers";
         };
     }

@@ -273,6 +273,11 @@ public final class Host {
         stalled.resume();
     }
 
+    /// Lets a stalled node send something, without letting it receive anything.
+    void sendWhileStalled(Runnable send) {
+        if (!paused && process instanceof SimulatedNode node) node.sendWhileStalled(send);
+    }
+
     /// Logs the start of a [#stall], whose end is then logged too.
     void logStall(long nanos, Cause cause, String purpose) {
         isStallLogged = true;

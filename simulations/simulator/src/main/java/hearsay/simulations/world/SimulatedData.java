@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// The declared data of one process.
 final class SimulatedData implements DeclaredData {
 
+    private static final long KEEP_ALIVE_NANOS = 1_000_000_000;
+
     private final DataPlan plan;
     private final Host host;
     private final long bandwidth;
@@ -58,12 +60,22 @@ final class SimulatedData implements DeclaredData {
 
     @Override
     public void fork() {
-        stall(Cause.FORK, plan.rates().fork(), () -> {});
+        if (takesTime()) host.stall(logStall(Cause.FORK, plan.rates().fork()), () -> {});
     }
 
     @Override
-    public void free() {
-        stall(Cause.FREE, plan.rates().free(), () -> {});
+    public void free(Runnable keepAlive) {
+        if (takesTime()) stallInSteps(logStall(Cause.FREE, plan.rates().free()), keepAlive);
+    }
+
+    private void stallInSteps(long nanos, Runnable keepAlive) {
+        host.stall(
+                Math.min(nanos, KEEP_ALIVE_NANOS),
+                () -> {
+                    if (nanos <= KEEP_ALIVE_NANOS) return;
+                    host.sendWhileStalled(keepAlive);
+                    stallInSteps(nanos - KEEP_ALIVE_NANOS, keepAlive);
+                });
     }
 
     /// The node writes the file at once, and the time passes afterwards. So a process that is
@@ -78,7 +90,7 @@ final class SimulatedData implements DeclaredData {
         } catch (IOException unreadable) {
             undoSave = () -> disk.deleteDurably(path);
         }
-        stall(Cause.SAVE, plan.rates().snapshot(), () -> undoSave = null);
+        host.stall(logStall(Cause.SAVE, plan.rates().snapshot()), () -> undoSave = null);
     }
 
     void onKilled() {
@@ -89,10 +101,10 @@ final class SimulatedData implements DeclaredData {
         return bytes > 0 && isTimed.getAsBoolean();
     }
 
-    private void stall(Cause cause, long bytesPerSecond, Runnable onEnd) {
-        if (!takesTime()) return;
+    /// @return the length of the stall in nanoseconds
+    private long logStall(Cause cause, long bytesPerSecond) {
         long nanos = DataPlan.time(bytes, bytesPerSecond).toNanos();
         host.logStall(nanos, cause, "to %s %s".formatted(cause, ByteSizes.format(bytes)));
-        host.stall(nanos, onEnd);
+        return nanos;
     }
 }

@@ -226,6 +226,12 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
         actor.tell(NodeActor.Signal.CRON); // Any message makes the killed actor stop.
     }
 
+    void sendWhileStalled(Runnable send) {
+        endpoint.resume();
+        send.run();
+        endpoint.pause();
+    }
+
     /// See [Host#setBusy].
     void setBusy(boolean isBusy) {
         if (parts == null || sender == null) return;

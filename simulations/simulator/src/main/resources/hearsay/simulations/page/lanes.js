@@ -358,7 +358,9 @@ export class Lanes {
     }
     const marks = [...places.values()].sort((a, b) => weightOf(a.word) - weightOf(b.word));
     const size = this.#row < 20 ? 4 : 5.5;
-    for (const event of marks) drawMark(draw, kindOf(event.word), this.#x(event.time), y, size);
+    // Failed probes repeat, so they sit at the lane's lower edge, where they hide no label.
+    const below = (event) => (event.word === "probe-failed" ? this.#row / 2 - 4 : 0);
+    for (const event of marks) drawMark(draw, kindOf(event.word), this.#x(event.time), y + below(event), size);
     if (this.#row >= 20 && !row.members) this.#sayWhy(draw, row.node, marks);
   }
 

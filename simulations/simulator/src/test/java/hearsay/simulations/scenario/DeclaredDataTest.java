@@ -25,7 +25,7 @@ class DeclaredDataTest {
                 lasts = 30s, settles = 1s
                 faults = [%s]
                 """
-                        .formatted(data, directives, faults));
+                        .formatted(data.contains("free") ? data : "free = 1000gb, " + data, directives, faults));
     }
 
     private static void assertMillis(MetricId id, RunResult result, double expected) {
@@ -65,7 +65,19 @@ class DeclaredDataTest {
     void a_master_without_persistence_returns_empty_and_empties_its_replica() {
         var result = run("", "", "{ at = 1s, crash = 7000, for = 1s }");
         assertThat(ScenarioFixture.metric(MetricId.EMPTIED_SHARDS, result)).isEqualTo(1);
-        assertThat(count(result, "to free 1000 MB")).isEqualTo(1);
+        assertThat(ScenarioFixture.answer(result)).contains("One shard has lost all its declared data.");
+    }
+
+    @Test
+    void a_replica_that_frees_its_old_data_does_not_time_out() {
+        var result =
+                run(
+                        "free = 125mb",
+                        "repl-timeout = 3, repl-ping-replica-period = 1, appendonly = yes",
+                        "{ at = 1s, restart = 7000 }");
+        assertThat(count(result, "stalls for 8.0 s to free 1000 MB")).isEqualTo(1);
+        assertThat(count(result, "timedout replica")).isZero();
+        assertMillis(MetricId.LONGEST_FULL_SYNC, result, 4000 + 8000 + 5000);
     }
 
     @Test

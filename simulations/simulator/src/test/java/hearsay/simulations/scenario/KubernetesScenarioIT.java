@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class KubernetesScenarioTest {
+class KubernetesScenarioIT {
 
     private static List<Mechanism.Kind> kinds(RunResult result) {
         return Mechanisms.of(result).stream().map(Mechanism::kind).toList();
@@ -64,6 +64,26 @@ class KubernetesScenarioTest {
         assertThat(ScenarioFixture.answer(result).contains("while saving, which takes 5.0 s"))
                 .isEqualTo(isKilled);
         assertThat(ScenarioFixture.metric(MetricId.EMPTIED_SHARDS, result)).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"no, 1", "yes, 0"})
+    void a_probe_that_accepts_loading_still_kills_a_replica_that_frees_its_data(String lazy, int kills) {
+        var result =
+                ScenarioFixture.run(
+                        """
+                        world {
+                          masters = 1, node-timeout = 60s
+                          redis-conf { appendonly = yes, repl-diskless-sync-delay = 0, replica-lazy-flush = %s }
+                          data { size = 1gb, snapshot = 1gb, transfer = 1gb, load = 1gb, free = 100mb }
+                          kubernetes.liveness { check = ping-or-loading, period = 1s }
+                        }
+                        lasts = 10s, settles = 0s
+                        faults = [{ at = 1s, crash = 7000 }]
+                        """
+                                .formatted(lazy));
+        assertThat(ScenarioFixture.metric(MetricId.PROBE_KILLS, result)).isEqualTo(kills);
+        assertThat(ScenarioFixture.answer(result).contains("replica-lazy-flush yes")).isEqualTo(kills > 0);
     }
 
     @Test
