@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.console.IndentedJson;
 import hearsay.simulations.deployment.Deployment;
+import hearsay.simulations.deployment.Notice;
 import hearsay.simulations.deployment.input.InventoryReader;
 import hearsay.simulations.deployment.places.PlacesFile;
 import hearsay.simulations.launch.CommandLines;
@@ -87,6 +88,8 @@ class ManifestReviewTest {
                     [redis-cli, ping]                ¦ [sh, -c, "! redis-cli cluster info | grep -q state:fail"] ¦ fails on every pod while one shard is down
                     replica 1gb 0 0                  ¦ slave 32mb 0 0                 ¦ every sync starts again. Set client-output-buffer-limit replica 54mb 0 0
                     replica 1gb 0 0                  ¦ replica 1gb 16mb 10            ¦ every sync starts again
+                    dir /data                        ¦ dir /var/redis                 ¦ A container restart can lose data: redis has no volume at the server's dir
+                    dir /data                        ¦ repl-backlog-size 7gb          ¦ do not fit
                     8Gi                              ¦ 2G                             ¦ do not fit
                     maxUnavailable: 1                ¦ maxUnavailable: 100%           ¦ can stop all servers at once
                     maxUnavailable: 1                ¦ minAvailable: 6                ¦ A drain never finishes
@@ -122,6 +125,8 @@ class ManifestReviewTest {
                     ; do sleep 1; done        ¦ ; do break; done                ¦ the server may stop before it completes
                     serviceName: redis        ¦ updateStrategy: {type: OnDelete} ¦ is OnDelete
                     dir /data                 ¦ rename-command CLUSTER ""       ¦ it uses the renamed command cluster
+                    name: redis~spec:~  maxU  ¦ name: redis~  namespace: x~spec:~  maxU ¦ so the budget may not apply
+                    redis:7.2.11              ¦ redis:6.2                       ¦ A full sync of 2.0 GB takes 63 s
                     8Gi                       ¦ 3Gi                             ¦ fit only if a fork copies few pages
                     replica 1gb 0 0           ¦ replica 48mb 0 0                ¦ too close to call
                     [redis-server, /etc/redis/redis.conf] ¦ [sh, -c, "rm /data/nodes.conf; exec redis-server /etc/redis/redis.conf"] ¦ runs a script, which edits nodes.conf, deletes files
@@ -149,6 +154,72 @@ class ManifestReviewTest {
 
         assertThat(answer.findings().outcomeOf(topic)).isEqualTo(Outcome.LOSES_AVAILABILITY);
         assertThat(answer.problems()).anyMatch(problem -> problem.contains(sentence));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "30000, shop, 10, OK",
+        "3000,  shop, 10, LOSES_DATA",
+        "30000, shp,  10, LOSES_AVAILABILITY",
+        "30000, shop, 0,  UNKNOWN"
+    })
+    void sentinel_failover_needs_a_lasting_pause_the_right_name_and_a_running_sentinel(
+            int pauseMillis, String name, int sentinelSleep, Outcome outcome) throws IOException {
+        String yaml =
+                change("cluster-enabled yes", "")
+                        .replace("replicas: 6", "replicas: 3")
+                        .replace("[sh, /etc/redis/handover.sh]", sentinelHook(pauseMillis, name))
+                        .replace(
+                                "      volumes:",
+                                """
+                                        - name: sentinel
+                                          command: [redis-sentinel, /sentinel.conf]
+                                          lifecycle: {preStop: {sleep: {seconds: %s}}}
+                                      volumes:\
+                                """
+                                        .formatted(sentinelSleep));
+        String servers =
+                """
+                sentinel monitor shop 10.4.0.10 6379 2
+                sentinel announce-ip 10.4.0.10
+                sentinel known-replica shop 10.4.0.11 6379
+                sentinel known-replica shop 10.4.0.12 6379
+                sentinel known-sentinel shop 10.4.0.11 26379 1
+                sentinel known-sentinel shop 10.4.0.12 26379 2
+                """;
+
+        KubernetesAnswer answer =
+                answer(yaml, servers, new Assumptions(Map.of("scripts", "harmless")), OptionalLong.of(1 << 20));
+
+        if (outcome == Outcome.UNKNOWN)
+            assertThat(answer.notices()).anyMatch(notice -> notice.text().contains("stops during the failover"));
+        else assertThat(answer.findings().outcomeOf(Topic.ROLLING_UPDATE)).isEqualTo(outcome);
+        assertThat(answer.notices().stream().anyMatch(notice -> notice.kind() == Notice.Kind.DOUBT))
+                .isEqualTo(outcome == Outcome.UNKNOWN);
+    }
+
+    @Test
+    void sentinel_failover_does_not_help_a_cluster() throws IOException {
+        String yaml = change("[sh, /etc/redis/handover.sh]", sentinelHook(30_000, "shop").replace("-p", "-h other -p"));
+
+        assertThat(answer(yaml, Assumptions.NONE, OptionalLong.empty()).problems())
+                .anyMatch(problem -> problem.contains("These servers need CLUSTER FAILOVER"));
+    }
+
+    @Test
+    void failover_on_sigterm_needs_a_grace_period() throws IOException {
+        String yaml = change("preStop", "other").replace("dir /data", "shutdown-on-sigterm failover");
+        String hurried = yaml.replace("      containers:", "      terminationGracePeriodSeconds: 0\n      containers:");
+
+        assertThat(answer(yaml, Assumptions.NONE, OptionalLong.empty()).findings().outcomeOf(Topic.DRAIN))
+                .isEqualTo(Outcome.OK);
+        assertThat(answer(hurried, Assumptions.NONE, OptionalLong.empty()).findings().outcomeOf(Topic.DRAIN))
+                .isEqualTo(Outcome.UNKNOWN);
+    }
+
+    @Test
+    void unlimited_buffer_without_a_write_rate_leaves_memory_open() throws IOException {
+        assertThat(review(change("1gb 0 0", "0 0 0"), "--data=1gb").text()).containsPattern("memory +cannot tell");
     }
 
     @Test
@@ -237,10 +308,20 @@ class ManifestReviewTest {
         assertThat(result.text()).contains(message);
     }
 
+    private static String sentinelHook(int pauseMillis, String name) {
+        return "[sh, -c, 'redis-cli client pause %s write; redis-cli -p 26379 sentinel failover %s; sleep 10']"
+                .formatted(pauseMillis, name);
+    }
+
     private static KubernetesAnswer answer(String yaml, Assumptions assumptions, OptionalLong size) throws IOException {
+        return answer(yaml, read("nodes.txt"), assumptions, size);
+    }
+
+    private static KubernetesAnswer answer(String yaml, String servers, Assumptions assumptions, OptionalLong size)
+            throws IOException {
         Manifests manifests = ManifestReader.read(Map.of("redis.yaml", yaml), assumptions);
         List<Deployment> deployments =
-                InventoryReader.read(read("nodes.txt"), "nodes", Optional.of(PlacesFile.parse(read("pods.txt"), "pods")))
+                InventoryReader.read(servers, "nodes", Optional.of(PlacesFile.parse(read("pods.txt"), "pods")))
                         .mapDeployments(deployment -> ManifestSettings.apply(deployment, manifests))
                         .deployments();
         return KubernetesReviewer.review(

@@ -98,14 +98,25 @@ record BufferCheck(
     /// Besides the buffer, a fork copies each page that is written to: at most all of the data.
     private void checkMemory(long limit, double seconds) {
         long size = data.size().orElse(0);
-        double buffer = data.writes().orElse(0) * seconds;
+        OptionalLong backlog =
+                ConfigNumbers.parseMemory(server.config().get("repl-backlog-size", "1mb").orElse("?"));
+        if (data.writes().isEmpty() || backlog.orElse(-1) < 0)
+            findings.add(
+                    Topic.MEMORY,
+                    Outcome.UNKNOWN,
+                    "the memory of %s must also hold its replication buffers. Provide %s."
+                            .formatted(
+                                    setName,
+                                    data.writes().isEmpty() ? "--writes" : "--assume repl-backlog-size=SIZE"));
+        // Before Redis 7 the backlog and the output buffers share no memory.
+        double buffer = data.writes().orElse(0) * seconds + Math.max(0, backlog.orElse(0));
         String facts =
                 "the memory limit of %s is %s, and %s of data%s"
                         .formatted(
                                 setName,
                                 ByteSizes.format(limit),
                                 data.describeSize(),
-                                buffer == 0 ? "" : " with %s of buffered writes".formatted(ByteSizes.format(buffer)));
+                                buffer == 0 ? "" : " with %s of replication buffers".formatted(ByteSizes.format(buffer)));
         double worst = 2.0 * size + buffer * data.margin();
         String remedy = " Raise resources.limits.memory to %sMi.".formatted((long) Math.ceil(worst / (1 << 20)));
         if (size + buffer > limit)

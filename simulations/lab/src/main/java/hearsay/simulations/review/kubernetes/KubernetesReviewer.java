@@ -2,16 +2,20 @@ package hearsay.simulations.review.kubernetes;
 
 import hearsay.simulations.deployment.Deployment;
 import hearsay.simulations.deployment.Member;
+import hearsay.simulations.deployment.MonitorSettings;
 import hearsay.simulations.deployment.Notices;
 import hearsay.simulations.deployment.Setting;
 import hearsay.simulations.review.analysis.HealthCheck;
+import hearsay.simulations.review.manifest.FailoverRequest;
 import hearsay.simulations.review.manifest.Manifests;
 import hearsay.simulations.review.manifest.ServerConfig;
 import hearsay.simulations.review.manifest.ServerSpec;
+import hearsay.simulations.review.manifest.ServerSpec.Volume;
 import hearsay.simulations.review.manifest.StatefulSet;
 import hearsay.simulations.review.trial.TrialScenario;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Reviews manifests, with or without the deployment that runs in their pods. Without it, the
 /// answer can name problems but is never safe.
@@ -86,6 +90,7 @@ public final class KubernetesReviewer {
                     .run(isCluster, hasSentinels);
         new ReplacementCheck(Topic.DRAIN, set.name(), server, 0, costs, data, findings).run(isCluster, hasSentinels);
         checkPersistence(set.name(), server);
+        server.failoverRequest().ifPresent(request -> checkFailoverRequest(set, request));
         new ProbeCheck(set.name(), server, costs, data, findings).run();
         new BufferCheck(set.name(), server, costs, data, findings).run();
         for (Setting setting : Setting.values())
@@ -98,13 +103,44 @@ public final class KubernetesReviewer {
             unmodelled.add("how a restarted pod of %s finds the current master".formatted(set.name()));
     }
 
+    /// A failover of the other kind, or of a master that the Sentinels do not know, is refused.
+    private void checkFailoverRequest(StatefulSet set, FailoverRequest request) {
+        for (Deployment deployment : deployments) {
+            if (deployment.members(member -> !member.isSentinel() && set.pods().contains(member.podName())).isEmpty())
+                continue;
+            Optional<String> name = deployment.monitor().map(MonitorSettings::name);
+            FailoverRequest needed =
+                    name.isPresent() ? new FailoverRequest.ToSentinel(name.get()) : new FailoverRequest.ToReplica();
+            if (request.equals(needed)) continue;
+            for (Topic topic : List.of(Topic.ROLLING_UPDATE, Topic.DRAIN))
+                findings.add(
+                        topic,
+                        Outcome.LOSES_AVAILABILITY,
+                        "the failover in the preStop hook of %s is refused. These servers need %s."
+                                .formatted(set.name(), name.map("SENTINEL FAILOVER "::concat).orElse("CLUSTER FAILOVER")));
+        }
+        if (request instanceof FailoverRequest.ToSentinel)
+            unmodelled.add("whether the preStop hook of %s reaches a Sentinel and may log in".formatted(set.name()));
+    }
+
     /// The kubelet restarts a crashed container at once, usually before any failover.
     private void checkPersistence(String setName, ServerSpec server) {
         ServerConfig config = server.config();
+        boolean isExact = config.inexactReason().isEmpty() || manifests.trustsScripts();
+        if (server.dataAfterCrash() == Volume.LOST && isExact)
+            findings.add(
+                    Topic.CONTAINER_RESTART,
+                    Outcome.LOSES_DATA,
+                    "%s has no volume at the server's dir, so a crashed master returns empty, and its replicas copy that. Mount a volumeClaimTemplate there."
+                            .formatted(setName));
+        else if (server.dataAfterCrash() != Volume.KEPT)
+            findings.add(
+                    Topic.CONTAINER_RESTART,
+                    Outcome.UNKNOWN,
+                    "the input does not show that the data of %s is on a volume of its own. State the directory, as in --assume dir=/data."
+                            .formatted(setName));
         if (config.is("appendonly", "yes")) return;
-        boolean isCertain =
-                config.get("appendonly", "no").isPresent()
-                        && (config.inexactReason().isEmpty() || manifests.trustsScripts());
+        boolean isCertain = isExact && config.get("appendonly", "no").isPresent();
         findings.add(
                 Topic.CONTAINER_RESTART,
                 isCertain ? Outcome.LOSES_DATA : Outcome.UNKNOWN,

@@ -29,7 +29,7 @@ record ReplacementCheck(
         String remedy =
                 isCluster
                         ? "Add a preStop hook that sends CLUSTER FAILOVER to a replica, and waits until ROLE says slave."
-                        : "Add %sa preStop hook that sends CLIENT PAUSE and SENTINEL FAILOVER, and waits until ROLE says slave."
+                        : "Add %sa preStop hook that sends CLIENT PAUSE WRITE for the whole grace period, then SENTINEL FAILOVER, and sleeps for 10 s."
                                 .formatted(hasSentinels ? "" : "Sentinels, and ");
         switch (server.preStop()) {
             case FAILOVER, UNKNOWN -> {}
@@ -46,7 +46,7 @@ record ReplacementCheck(
             case UNAWAITED_FAILOVER ->
                     add(
                             Outcome.UNKNOWN,
-                            "the preStop hook of %s starts a failover, but the server may stop before it completes. Make the hook wait until ROLE says slave."
+                            "a master of %s starts a failover, but the server may stop before it completes. Make the preStop hook wait for it, within terminationGracePeriodSeconds."
                                     .formatted(setName));
             case LOSSY_FAILOVER ->
                     add(
@@ -56,7 +56,7 @@ record ReplacementCheck(
                                             setName,
                                             isCluster
                                                     ? "Send CLUSTER FAILOVER without FORCE or TAKEOVER."
-                                                    : "Send CLIENT PAUSE 30000 WRITE before SENTINEL FAILOVER."));
+                                                    : "Before SENTINEL FAILOVER, send CLIENT PAUSE WRITE for the whole grace period."));
         }
     }
 

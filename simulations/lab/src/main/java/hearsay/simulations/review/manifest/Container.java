@@ -22,8 +22,10 @@ final class Container {
     enum VolumeKind {
         /// A PersistentVolumeClaim, which follows the pod to any node.
         PERSISTENT,
-        /// An emptyDir, a hostPath, or the container's own file system.
+        /// An emptyDir or a hostPath, which outlives a container but does not follow the pod.
         EPHEMERAL,
+        /// The container's own file system.
+        NONE,
         SECRET,
         CONFIG_MAP,
         /// A volume whose lifetime and content the manifests do not show.
@@ -118,7 +120,7 @@ final class Container {
     }
 
     VolumeKind volumeOf(String path) {
-        return mountOf(path).map(Mount::kind).orElse(VolumeKind.EPHEMERAL);
+        return mountOf(path).map(Mount::kind).orElse(VolumeKind.NONE);
     }
 
     boolean mayKeepFiles() {

@@ -56,21 +56,25 @@ abstract class ContainerHost implements ScriptHost {
     @Override
     public final boolean fileExists(String path) {
         if (touchedFiles.contains(path)) return true;
-        if (path.startsWith("/tmp/") && container.volumeOf(path) == Container.VolumeKind.EPHEMERAL)
-            return false;
+        if (isTemporary(path)) return false;
         container.readFile(path);
         return true;
     }
 
     @Override
     public final void touch(String path) {
-        if (!path.startsWith("/tmp/") || container.volumeOf(path) != Container.VolumeKind.EPHEMERAL)
-            throw UnsupportedScriptException.uses("touch " + path);
+        if (!isTemporary(path)) throw UnsupportedScriptException.uses("touch " + path);
         touchedFiles.add(path);
     }
 
     @Override
     public final void sleep(long millis) {
         elapsedMillis += millis;
+    }
+
+    private boolean isTemporary(String path) {
+        Container.VolumeKind volume = container.volumeOf(path);
+        return path.startsWith("/tmp/")
+                && (volume == Container.VolumeKind.EPHEMERAL || volume == Container.VolumeKind.NONE);
     }
 }

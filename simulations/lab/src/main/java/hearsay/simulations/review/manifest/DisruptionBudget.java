@@ -1,5 +1,6 @@
 package hearsay.simulations.review.manifest;
 
+import hearsay.simulations.deployment.Notices;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.Set;
 public record DisruptionBudget(String name, Set<String> pods, int allowedDisruptions) {
 
     /// Pods of other workloads count toward the budget if its selector matches them.
-    static DisruptionBudget read(Resource budget, List<Resource> resources) {
+    static DisruptionBudget read(Resource budget, List<Resource> resources, Notices notices) {
         Set<String> pods = new LinkedHashSet<>();
         for (Resource workload : resources) {
             if (!workload.kind().matches("StatefulSet|Deployment") || !workload.isInNamespaceOf(budget))
@@ -24,8 +25,12 @@ public record DisruptionBudget(String name, Set<String> pods, int allowedDisrupt
             for (String pod : StatefulSetReader.podNames(workload)) {
                 labels.put("statefulset.kubernetes.io/pod-name", pod);
                 labels.put("apps.kubernetes.io/pod-index", pod.substring(pod.lastIndexOf('-') + 1));
-                if (selects(budget, labels))
-                    pods.add(workload.kind().equals("Deployment") ? "deployment/" + pod : pod);
+                if (!selects(budget, labels)) continue;
+                pods.add(workload.kind().equals("Deployment") ? "deployment/" + pod : pod);
+                if (!workload.namespace().equals(budget.namespace()))
+                    notices.doubt(
+                            "Only one of the PodDisruptionBudget %s and the %s %s has metadata.namespace, so the budget may not apply. Give both a namespace, or provide the output of kubectl get.",
+                            budget.name(), workload.kind(), workload.name());
             }
         }
         Field spec = budget.root().get("spec");

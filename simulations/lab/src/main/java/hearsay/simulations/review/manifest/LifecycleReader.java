@@ -16,9 +16,16 @@ import java.util.Set;
 /// commands against a model of the server.
 final class LifecycleReader {
 
-    /// The time that the model gives a failover. A Sentinel starts one at its next timer tick, and
-    /// sees the promotion in the next INFO, a second later.
-    private static final long FAILOVER_MILLIS = 2000;
+    /// The time that the model gives Sentinels to promote a replica. They usually need two seconds.
+    static final long SENTINEL_PROMOTION_MILLIS = 5000;
+
+    /// Sentinels reconfigure the old master at its next INFO, and no sooner than after 8 s.
+    private static final long SENTINEL_DEMOTION_MILLIS = 20_000;
+
+    private static final long CLUSTER_FAILOVER_MILLIS = 2000;
+
+    /// The default `shutdown-timeout`, for which a stopping master waits for a replica to catch up.
+    private static final long SHUTDOWN_MILLIS = 10_000;
 
     private final Container container;
     private final ServerConfig config;
@@ -26,6 +33,7 @@ final class LifecycleReader {
     private final Notices notices;
     private final Set<String> ports = new HashSet<>();
     private boolean hasUnknownProbe;
+    private Optional<FailoverRequest> failoverRequest = Optional.empty();
 
     LifecycleReader(
             Container container, ServerConfig config, Assumptions assumptions, Notices notices) {
@@ -126,15 +134,16 @@ final class LifecycleReader {
                     "it asks port %s, which is not the server's".formatted(UnknownText.excerpt(port)));
     }
 
-    PreStop preStop(int gracePeriodSeconds) {
+    /// Returns the command that [#preStop] has found in the hook.
+    Optional<FailoverRequest> failoverRequest() {
+        return failoverRequest;
+    }
+
+    /// @param hasLingeringSentinel whether a Sentinel in this pod keeps running during the hook
+    PreStop preStop(int gracePeriodSeconds, boolean hasLingeringSentinel) {
         Field hook = container.spec().get("lifecycle", "preStop");
         try {
-            PreStop effect = interpretPreStop(hook, gracePeriodSeconds * 1000L);
-            // Valkey 9 hands a cluster master's slots over by itself.
-            boolean failsOverOnSigterm =
-                    config.is("cluster-enabled", "yes")
-                            && config.get("shutdown-on-sigterm", "").orElse("").matches("(.* )?failover( .*)?");
-            return effect == PreStop.NO_FAILOVER && failsOverOnSigterm ? PreStop.FAILOVER : effect;
+            return interpretPreStop(hook, gracePeriodSeconds * 1000L, hasLingeringSentinel);
         } catch (UnsupportedScriptException e) {
             Optional<String> assumed = assumptions.get("preStop");
             if (assumed.isEmpty()) {
@@ -148,15 +157,35 @@ final class LifecycleReader {
         }
     }
 
-    private PreStop interpretPreStop(Field hook, long graceMillis) {
-        if (!hook.isPresent() || hook.get("sleep").isPresent()) return PreStop.NO_FAILOVER;
+    private PreStop interpretPreStop(Field hook, long graceMillis, boolean hasLingeringSentinel) {
+        if (!hook.isPresent() || hook.get("sleep").isPresent())
+            return onSigterm(graceMillis - 1000L * hook.get("sleep", "seconds").number(0));
         if (!hook.get("exec").isPresent())
             throw new UnsupportedScriptException("it asks another program than Redis");
         var master = new StoppingMaster();
         master.execute(container.expand(hook.get("exec", "command")));
-        if (master.completesAtMillis > graceMillis) return PreStop.NO_FAILOVER;
-        if (master.losesWrites) return PreStop.LOSSY_FAILOVER;
-        return master.hasHandedOver() ? PreStop.FAILOVER : PreStop.UNAWAITED_FAILOVER;
+        long endMillis = Math.min(graceMillis, master.elapsedMillis());
+        if (master.promotedAtMillis > graceMillis) return onSigterm(graceMillis - endMillis);
+        failoverRequest = master.request;
+        // Writes that a pause has held back run on the old master as soon as the pause ends.
+        boolean isViaSentinel = failoverRequest.orElseThrow() instanceof FailoverRequest.ToSentinel;
+        if (master.losesWrites || (isViaSentinel && master.pausedUntilMillis < endMillis))
+            return PreStop.LOSSY_FAILOVER;
+        if (master.asksOwnSentinel && !hasLingeringSentinel)
+            throw new UnsupportedScriptException(
+                    "the Sentinel that it asks has no preStop hook, and so stops during the failover");
+        return endMillis >= master.promotedAtMillis ? PreStop.FAILOVER : PreStop.UNAWAITED_FAILOVER;
+    }
+
+    /// Valkey 9 can hand a cluster master's slots over by itself.
+    private PreStop onSigterm(long remainingMillis) {
+        boolean failsOver =
+                config.is("cluster-enabled", "yes")
+                        && config.get("shutdown-on-sigterm", "").orElse("").matches("(.* )?failover( .*)?");
+        if (!failsOver) return PreStop.NO_FAILOVER;
+        return remainingMillis >= SHUTDOWN_MILLIS + CLUSTER_FAILOVER_MILLIS
+                ? PreStop.FAILOVER
+                : PreStop.UNAWAITED_FAILOVER;
     }
 
     private CliCall parseCall(List<String> arguments, Map<String, String> environment) {
@@ -215,24 +244,31 @@ final class LifecycleReader {
     /// A master with one replica, which becomes a replica itself when a failover completes.
     private final class StoppingMaster extends ContainerHost {
 
-        private long completesAtMillis = Long.MAX_VALUE;
+        private Optional<FailoverRequest> request = Optional.empty();
+        private long promotedAtMillis = Long.MAX_VALUE;
+        private long demotedAtMillis = Long.MAX_VALUE;
         private long pausedUntilMillis;
         private boolean losesWrites;
+        private boolean asksOwnSentinel;
 
         StoppingMaster() {
             super(container);
-        }
-
-        boolean hasHandedOver() {
-            return elapsedMillis() >= completesAtMillis;
         }
 
         @Override
         ProgramResult runOther(List<String> arguments, Map<String, String> environment) {
             CliCall call = parseCall(arguments, environment);
             String command = String.join(" ", call.command());
-            if (command.startsWith("sentinel failover ") && !ports.contains(call.port()))
-                return startFailover(call, pausedUntilMillis < elapsedMillis() + FAILOVER_MILLIS);
+            if (command.matches("sentinel failover \\S+") && !ports.contains(call.port())) {
+                asksOwnSentinel |= call.isLocal();
+                losesWrites |= pausedUntilMillis <= elapsedMillis();
+                // A pause also holds back the Sentinels' commands.
+                start(
+                        new FailoverRequest.ToSentinel(arguments.getLast()),
+                        SENTINEL_PROMOTION_MILLIS,
+                        Math.max(SENTINEL_DEMOTION_MILLIS, pausedUntilMillis - elapsedMillis() + 1));
+                return call.print("OK");
+            }
             if (isRefused(call)) return call.print("-NOAUTH Authentication required.");
             if (command.matches("cluster failover( force| takeover)?")) {
                 if (call.isLocal())
@@ -240,19 +276,23 @@ final class LifecycleReader {
                 requireServerPort(call.port());
                 if (!call.host().equals(ServerReplies.PEER_ADDRESS))
                     throw new UnsupportedScriptException("it may not ask a replica of this master");
-                return startFailover(call, call.command().size() > 2);
+                losesWrites |= call.command().size() > 2;
+                start(new FailoverRequest.ToReplica(), CLUSTER_FAILOVER_MILLIS, CLUSTER_FAILOVER_MILLIS);
+                return call.print("OK");
             }
             if (call.isLocal() && command.matches("client pause \\d{1,9}( write| all)?")) {
                 pausedUntilMillis = elapsedMillis() + Long.parseLong(call.command().get(2));
                 return call.print("OK");
             }
-            return askLocalServer(call, hasHandedOver() ? ServerState.REPLICATING : ServerState.MASTER);
+            return askLocalServer(
+                    call, elapsedMillis() >= demotedAtMillis ? ServerState.REPLICATING : ServerState.MASTER);
         }
 
-        private ProgramResult startFailover(CliCall call, boolean isLossy) {
-            completesAtMillis = Math.min(completesAtMillis, elapsedMillis() + FAILOVER_MILLIS);
-            losesWrites |= isLossy;
-            return call.print("OK");
+        private void start(FailoverRequest newRequest, long promotionMillis, long demotionMillis) {
+            if (request.isPresent()) return;
+            request = Optional.of(newRequest);
+            promotedAtMillis = elapsedMillis() + promotionMillis;
+            demotedAtMillis = elapsedMillis() + demotionMillis;
         }
     }
 }

@@ -58,7 +58,7 @@ public final class ManifestReader {
                     sets.add(reader.read());
                     unmodelled.addAll(reader.unmodelled());
                 }
-                case "PodDisruptionBudget" -> budgets.add(DisruptionBudget.read(resource, resources));
+                case "PodDisruptionBudget" -> budgets.add(DisruptionBudget.read(resource, resources, notices));
                 case "Deployment", "DaemonSet" -> {
                     if (StatefulSetReader.runsRedis(resource))
                         notices.doubt(

@@ -46,6 +46,7 @@ public final class ServerConfig {
         config.readOptions(commandLine);
         assumptions.directives().forEach((name, value) -> config.directives.remove(name));
         assumptions.directives().forEach((name, value) -> config.add(name + " " + value));
+        config.directives.putIfAbsent("repl-diskless-sync", disklessSyncDefault(server));
         String workingDirectory =
                 server.spec()
                         .get("workingDir")
@@ -90,6 +91,13 @@ public final class ServerConfig {
         if (path.contains("..")) return UnknownText.VALUE;
         if (path.startsWith("/")) return path;
         return directory + "/" + path.replaceFirst("^\\.(/|$)", "");
+    }
+
+    /// Redis 7 changed this default, so it is unknown if the image's tag has no version.
+    private static String disklessSyncDefault(Container container) {
+        if (container.imageName().startsWith("valkey")) return "yes";
+        if (container.image().matches(".*redis[^/:]*:v?[2-6]\\b[^/]*")) return "no";
+        return container.image().matches(".*redis[^/:]*:v?[7-9]\\b[^/]*") ? "yes" : UnknownText.VALUE;
     }
 
     private static boolean isOfficial(Container container) {

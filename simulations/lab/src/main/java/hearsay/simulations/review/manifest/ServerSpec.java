@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 /// @param hasUnknownProbe true if a probe is absent here because it cannot be interpreted
 /// @param dataVolume the fate of the directory with the RDB and AOF files when a pod is replaced
 /// @param nodesConfVolume the same for the cluster's nodes.conf
+/// @param dataAfterCrash the fate of the data directory when only the container restarts
 /// @param memoryLimit in bytes
 public record ServerSpec(
         String image,
@@ -17,9 +18,11 @@ public record ServerSpec(
         Optional<Probe> readiness,
         boolean hasUnknownProbe,
         PreStop preStop,
+        Optional<FailoverRequest> failoverRequest,
         int gracePeriodSeconds,
         Volume dataVolume,
         Volume nodesConfVolume,
+        Volume dataAfterCrash,
         OptionalLong memoryLimit) {
 
     public enum Volume {

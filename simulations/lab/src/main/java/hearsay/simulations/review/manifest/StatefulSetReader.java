@@ -147,7 +147,7 @@ final class StatefulSetReader {
         Optional<Probe> startup = lifecycle.probe("startupProbe");
         Optional<Probe> liveness = lifecycle.probe("livenessProbe");
         Optional<Probe> readiness = lifecycle.probe("readinessProbe");
-        PreStop preStop = lifecycle.preStop(gracePeriod);
+        PreStop preStop = lifecycle.preStop(gracePeriod, hasLingeringSentinel());
         if (preStop == PreStop.UNKNOWN) describeHook(container, "preStop");
         describeHook(container, "postStart");
         return new ServerSpec(
@@ -158,9 +158,11 @@ final class StatefulSetReader {
                 readiness,
                 lifecycle.hasUnknownProbe(),
                 preStop,
+                lifecycle.failoverRequest(),
                 gracePeriod,
                 volumeOf(config.path("dbfilename", "dump.rdb"), container),
                 volumeOf(config.path("cluster-config-file", "nodes.conf"), container),
+                volumeAfterCrash(config.path("dbfilename", "dump.rdb"), container),
                 bytes(container.spec().get("resources", "limits", "memory")));
     }
 
@@ -168,9 +170,29 @@ final class StatefulSetReader {
         if (!container.mayKeepFiles()) return Volume.LOST;
         return switch (path.map(container::volumeOf).orElse(Container.VolumeKind.OTHER)) {
             case PERSISTENT -> Volume.KEPT;
-            case EPHEMERAL -> Volume.LOST;
+            case EPHEMERAL, NONE -> Volume.LOST;
             case SECRET, CONFIG_MAP, OTHER -> Volume.UNKNOWN;
         };
+    }
+
+    private static Volume volumeAfterCrash(Optional<String> path, Container container) {
+        return switch (path.map(container::volumeOf).orElse(Container.VolumeKind.OTHER)) {
+            case PERSISTENT, EPHEMERAL -> Volume.KEPT;
+            case NONE -> Volume.LOST;
+            case SECRET, CONFIG_MAP, OTHER -> Volume.UNKNOWN;
+        };
+    }
+
+    /// All containers of a pod are stopped at once, so a Sentinel outlasts the server's hook only
+    /// by a hook of its own. A script there is listed as not modelled.
+    private boolean hasLingeringSentinel() {
+        return containers.stream()
+                .filter(StatefulSetReader::isSentinel)
+                .map(sentinel -> sentinel.spec().get("lifecycle", "preStop"))
+                .anyMatch(hook ->
+                        hook.get("exec").isPresent()
+                                || 1000L * hook.get("sleep", "seconds").number(0)
+                                        >= LifecycleReader.SENTINEL_PROMOTION_MILLIS);
     }
 
     private static OptionalLong bytes(Field quantity) {
