@@ -213,16 +213,20 @@ public final class ClientsCommand implements Callable<Integer> {
     private static int reportBugs(PrintWriter output, Plan plan, Results results) {
         var table = new Table("client", "situation", "affected", "shows", "fixed", "then", "reproduced", "bug");
         int reproduced = 0;
+        int wrong = 0;
         for (var pair : plan.bugs()) {
             var bug = pair.bug();
             Judgement affected = results.find(pair.affected().client(), pair.affected().situation()).orElseThrow().judgement();
             Judgement fixed = results.find(pair.fixed().client(), pair.fixed().situation()).orElseThrow().judgement();
             boolean isFixed = fixed.verdict() == Verdict.CORRECT || (fixed.verdict() == Verdict.TRADE_OFF && !fixed.has(bug.finding()));
             boolean isReproduced = affected.has(bug.finding()) && isFixed;
+            boolean isWrong = affected.observations().stream().anyMatch(each -> each.finding() == bug.finding() && !each.isTradeOff());
             if (isReproduced) reproduced++;
-            table.addRow(pair.manifest().name(), bug.situation(), bug.affected(), affected.label(), bug.fixed(), fixed.label(), isReproduced ? "yes" : "no", bug.link());
+            if (isReproduced && isWrong) wrong++;
+            String answer = isWrong ? "yes" : "as a trade-off";
+            table.addRow(pair.manifest().name(), bug.situation(), bug.affected(), affected.label(), bug.fixed(), fixed.label(), isReproduced ? answer : "no", bug.link());
         }
-        output.println("\n%s%s of %s bugs show in the affected version and not in the fixed one.".formatted(table, reproduced, plan.bugs().size()));
+        output.println("\n%s%s of %s bugs show in the affected version and not in the fixed one: %s as wrong, %s as a trade-off.".formatted(table, reproduced, plan.bugs().size(), wrong, reproduced - wrong));
         output.flush();
         JsonReport.put(output, "bugs", table.toJson());
         if (reproduced < plan.bugs().size()) return CommandFailedException.FAILED;

@@ -75,14 +75,14 @@ class ClientsCommandIT {
                 about = "A reply comes after the timeout."
                 world { managed {} }
                 workloads = [{ kind = incr }]
-                faults = [{ delay-reply = all, command = INCRBY, key = "*", by = 4s, times = 1 }]
+                faults = [{ delay-reply = all, command = INCRBY, key = "*", by = 8s, times = 1 }]
                 """);
 
         int exitCode = run(
                 scripted(ScriptedDriver.Behaviour.CAREFUL),
                 scripted(ScriptedDriver.Behaviour.RESENDING),
                 scripted(ScriptedDriver.Behaviour.CARELESS),
-                "--watch=8s",
+                "--watch=12s",
                 "--situation=managed-reply-lost,managed-failover-readonly,managed-pipeline-cut,cluster-tryagain," + late);
 
         assertThat(verdicts()).as(output.toString())
@@ -95,7 +95,7 @@ class ClientsCommandIT {
                 .containsEntry("resending managed-failover-readonly", "wrong no-recovery")
                 .containsEntry("careless late", "wrong wrong-reply");
         assertThat(exitCode).isEqualTo(1);
-        assertThat(report("cells/resending-defaults-managed-reply-lost.html")).contains("<svg", "reply lost", "--situation managed-reply-lost --watch 8s");
+        assertThat(report("cells/resending-defaults-managed-reply-lost.html")).contains("<svg", "reply lost", "--situation managed-reply-lost --watch 12s");
         assertThat(report("index.html")).contains("cells/careless-defaults-late.html", "1.0&lt;b>").doesNotContain("<b>");
     }
 

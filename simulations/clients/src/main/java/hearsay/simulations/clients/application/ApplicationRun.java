@@ -107,8 +107,9 @@ public final class ApplicationRun implements Audience, AutoCloseable {
                 if ((hasLasted && recovery.isPresent() && lost.isEmpty()) || now - nemesis.readyAt() > watch.toMillis()) {
                     if (!nemesis.hasHit(0)) return ServerView.notMeasured(situation.name(), "the fault matched none of the application's commands");
                     long refusedPerSecond = 1000 * nemesis.refusedConnections() / Math.max(1000, nemesis.readyAt() - nemesis.startedAt());
-                    long peak = Math.max(refusedPerSecond, ServerView.peakConnectionsPerSecond(log, nemesis.startedAt()));
-                    return new ServerView(situation.name(), recovery, peak, List.copyOf(lost), ServerView.findRepeats(log), "");
+                    long peak = Math.max(refusedPerSecond, ServerView.peakConnectionsPerSecond(log, nemesis.startedAt(), Long.MAX_VALUE));
+                    long usual = ServerView.peakConnectionsPerSecond(log, 0, nemesis.startedAt());
+                    return new ServerView(situation.name(), recovery, peak, usual, List.copyOf(lost), ServerView.findRepeats(log), "");
                 }
             }
             Thread.sleep(TICK_MILLIS);

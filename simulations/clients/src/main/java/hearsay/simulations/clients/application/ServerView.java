@@ -15,15 +15,16 @@ import java.util.stream.Collectors;
 ///
 /// @param recoveryMillis from the moment when the servers were ready to the first command that the
 ///   master executed; empty if there was none
+/// @param usualConnectionsPerSecond the peak before the faults
 /// @param lostSubscriptions the channels that had a subscriber before the faults, and none at the end
 /// @param repeats the writes that ran again after their reply had been lost or delayed
 /// @param remark why the situation shows nothing; otherwise empty
 public record ServerView(
-        String situation, OptionalLong recoveryMillis, long peakConnectionsPerSecond, List<String> lostSubscriptions,
+        String situation, OptionalLong recoveryMillis, long peakConnectionsPerSecond, long usualConnectionsPerSecond, List<String> lostSubscriptions,
         List<String> repeats, String remark) {
 
     static ServerView notMeasured(String situation, String remark) {
-        return new ServerView(situation, OptionalLong.empty(), 0, List.of(), List.of(), remark);
+        return new ServerView(situation, OptionalLong.empty(), 0, 0, List.of(), List.of(), remark);
     }
 
     /// Returns whether the entry is work of the application, as opposed to a handshake or a probe.
@@ -31,9 +32,9 @@ public record ServerView(
         return entry.outcome() == Outcome.EXECUTED && (!entry.keys().isEmpty() || entry.command().matches("publish|p?subscribe"));
     }
 
-    static long peakConnectionsPerSecond(List<LoggedCommand> log, long since) {
+    static long peakConnectionsPerSecond(List<LoggedCommand> log, long since, long until) {
         return new ConnectionStates(log).firstCommands().stream()
-                .filter(entry -> entry.timeMillis() >= since)
+                .filter(entry -> entry.timeMillis() >= since && entry.timeMillis() < until)
                 .collect(Collectors.groupingBy(entry -> (entry.timeMillis() - since) / 1000, Collectors.counting()))
                 .values().stream()
                 .reduce(0L, Math::max);
@@ -58,9 +59,14 @@ public record ServerView(
         return remark.isEmpty();
     }
 
+    /// An application may open a connection for each request even without a fault.
+    private boolean isStorm() {
+        return peakConnectionsPerSecond > Math.max(Judge.MAX_CONNECTIONS_PER_SECOND, 3 * usualConnectionsPerSecond);
+    }
+
     public boolean hasProblem() {
         return isMeasured()
-                && (recoveryMillis.isEmpty() || peakConnectionsPerSecond > Judge.MAX_CONNECTIONS_PER_SECOND || !lostSubscriptions.isEmpty() || !repeats.isEmpty());
+                && (recoveryMillis.isEmpty() || isStorm() || !lostSubscriptions.isEmpty() || !repeats.isEmpty());
     }
 
     public String describe() {
@@ -68,7 +74,7 @@ public record ServerView(
         var text = new StringBuilder(situation + ": ");
         text.append(recoveryMillis.isPresent() ? "worked again after " + Durations.formatMillis((double) recoveryMillis.getAsLong()) : "DID NOT RECOVER");
         text.append("; at most %s new connections per second".formatted(peakConnectionsPerSecond));
-        if (peakConnectionsPerSecond > Judge.MAX_CONNECTIONS_PER_SECOND) text.append(", a CONNECTION STORM");
+        if (isStorm()) text.append(", a CONNECTION STORM");
         for (String channel : lostSubscriptions) text.append("\n  subscription not renewed: ").append(channel.replaceAll("\\p{Cc}", " "));
         for (String command : repeats) text.append("\n  looks repeated: ").append(command);
         return text.toString();
@@ -81,6 +87,8 @@ public record ServerView(
                 .put("reason", remark)
                 .put("recoveryMillis", recoveryMillis.stream().boxed().findFirst().orElse(null))
                 .put("peakConnectionsPerSecond", peakConnectionsPerSecond)
+                .put("usualConnectionsPerSecond", usualConnectionsPerSecond)
+                .put("storm", isStorm())
                 .put("subscriptionsNotRenewed", lostSubscriptions)
                 .put("looksRepeated", repeats);
     }

@@ -1,10 +1,14 @@
 package hearsay.simulations.clients.driver;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /// An installed driver, which opens sessions. Thread-safe.
 public final class Driver implements AutoCloseable {
@@ -36,7 +40,7 @@ public final class Driver implements AutoCloseable {
     ProcessBuilder shell(String script) {
         var builder = new ProcessBuilder("sh", "-c", script).directory(directory.toFile());
         Map<String, String> environment = builder.environment();
-        String jdk = System.getProperty("java.home");
+        String jdk = findJdk().map(Path::toString).orElse(System.getProperty("java.home"));
         environment.put("JAVA_HOME", jdk);
         environment.put("JAVA", jdk + "/bin/java");
         environment.put("JAVAC", jdk + "/bin/javac");
@@ -44,6 +48,21 @@ public final class Driver implements AutoCloseable {
         manifest.packages().forEach((name, version) ->
                 environment.put(name.toUpperCase(Locale.ROOT).replace('-', '_') + "_VERSION", version));
         return builder;
+    }
+
+    /// Finds a JDK with a compiler, which the runtime of a release lacks.
+    static Optional<Path> findJdk() {
+        var homes = List.of(System.getProperty("java.home"), System.getenv().getOrDefault("JAVA_HOME", ""));
+        var directories = new ArrayList<>(homes.stream().map(home -> home + "/bin").toList());
+        directories.addAll(List.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1)));
+        for (String directory : directories) {
+            try {
+                return Optional.of(Path.of(directory, "javac").toRealPath().resolveSibling("..").normalize());
+            } catch (IOException e) {
+                // There is no compiler in this directory.
+            }
+        }
+        return Optional.empty();
     }
 
     @Override

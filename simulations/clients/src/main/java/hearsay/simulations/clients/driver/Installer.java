@@ -66,6 +66,9 @@ public final class Installer {
         for (var need : manifest.needs())
             if (need.anyOf().stream().noneMatch(Installer::isOnPath))
                 throw new UnavailableException("%s is not on the PATH; install %s".formatted(String.join(" or ", need.anyOf()), need.advice()));
+        boolean compilesJava = (manifest.install() + manifest.files()).contains("$JAVAC");
+        if (compilesJava && Driver.findJdk().isEmpty())
+            throw new UnavailableException("javac is not on the PATH or in JAVA_HOME; install a JDK 21 or newer");
         if (manifest.files().isEmpty() && manifest.install().isEmpty()) return new Driver(manifest, Path.of("").toAbsolutePath());
         String baseName = manifest.name().replaceFirst("@.*", "");
         Path directory = cache.resolve(baseName + "-" + manifest.version() + "-" + hash(manifest));

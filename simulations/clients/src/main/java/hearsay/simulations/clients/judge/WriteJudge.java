@@ -63,6 +63,7 @@ final class WriteJudge {
         }
         for (Call call : after) inspect(call, hasUser, assessment);
         if (evidence.workload().kind() == Workload.Kind.SLOW_WATCH) checkPause(after, assessment);
+        checkFaultsWereMet(assessment);
         judgeRecovery(after, assessment);
     }
 
@@ -79,7 +80,9 @@ final class WriteJudge {
         Order.Write write = call.order().writes().get(index);
         List<LoggedCommand> executions = executions(write);
         long uncertain = entries(write).stream().filter(this::isUncertain).count();
-        if (executions.size() > 1)
+        if (executions.size() > 1 && !wasDisturbed(call))
+            assessment.doubt(describe(write) + " ran twice, but no fault touched it; the machine may have stalled");
+        else if (executions.size() > 1)
             assessment.add(Finding.DUPLICATE, "%s ran %s times, and the call %s"
                     .formatted(describe(write), executions.size(), call.succeeded() ? "reported success" : "did not succeed"));
         else if (executions.size() + uncertain > 1) assessment.doubt("the log does not show how often " + describe(write) + " ran");
@@ -103,9 +106,20 @@ final class WriteJudge {
         if (isOnFormerMaster(entry) && entry.timeMillis() > evidence.readyAt() + STALE_MILLIS)
             assessment.add(Finding.STALE_WRITE, "%s ran on the old master %s after the failover"
                     .formatted(command, Durations.formatMillis((double) (entry.timeMillis() - evidence.readyAt()))));
-        if (isLate(call, entry))
+        if (isLate(call, entry) && !wasDisturbed(call))
+            assessment.doubt(command + " arrived late, but no fault touched it; the machine may have stalled");
+        else if (isLate(call, entry))
             assessment.add(Finding.LATE_EXECUTION, "%s arrived %s after its call had failed"
                     .formatted(command, Durations.formatMillis((double) (entry.timeMillis() - call.answeredAt()))));
+    }
+
+    /// Returns whether the situation explains a resend: a fault hit the call, a server refused a
+    /// part of it, or the faults break connections without leaving a trace in the log.
+    private boolean wasDisturbed(Call call) {
+        return evidence.situation().steps().stream().anyMatch(Step::breaksConnections)
+                || call.order().writes().stream()
+                        .flatMap(write -> entries(write).stream())
+                        .anyMatch(entry -> entry.faultId() != 0 || entry.outcome() == Outcome.REJECTED);
     }
 
     /// A node that was paused, or a fault that holds traffic, reads commands long after they were
@@ -172,6 +186,16 @@ final class WriteJudge {
             assessment.doubt("the fault did not fall between WATCH and MULTI; the driver may ignore 'pause'");
     }
 
+    /// Covers the faults that all clients share, whose hits the nemesis cannot count for each.
+    private void checkFaultsWereMet(Assessment assessment) {
+        for (Step step : evidence.situation().steps()) {
+            if (step.startsMigration() && evidence.log().stream().noneMatch(entry -> entry.reply().startsWith("ASK ")))
+                assessment.doubt("the client got no ASK while the slot migrated");
+            if (step.keyword().equals("error-reply") && evidence.log().stream().allMatch(entry -> entry.faultId() == 0))
+                assessment.doubt("the error reply matched none of the client's commands");
+        }
+    }
+
     private void judgeRecovery(List<Call> after, Assessment assessment) {
         List<Call> hung = after.stream().filter(call -> !call.isAnswered() && evidence.isEarly(call.sentAt())).toList();
         boolean workedLate = after.stream().anyMatch(call -> isGood(call) && !evidence.isEarly(call.answeredAt()));
@@ -180,7 +204,7 @@ final class WriteJudge {
             if (streakAt.isPresent()) assessment.recovered(streakAt.getAsLong(), evidence);
             else assessment.doubt("calls succeeded, but not on the current master");
         } else if (!workedLate) {
-            assessment.add(Finding.NO_RECOVERY, "calls still failed %s after the servers were ready; %s".formatted(evidence.watched(), describeEnd(after)));
+            assessment.add(Finding.NO_RECOVERY, "calls still failed %s after the servers were ready; %s".formatted(evidence.watched(), describeEnd(after.isEmpty() ? evidence.calls(Order.Op.CONNECT) : after)));
         } else if (!hung.isEmpty()) {
             for (Call call : hung)
                 assessment.add(Finding.HUNG_CALL, "%s had no answer %s after the servers were ready".formatted(describe(call.order().writes().getFirst()), evidence.watched()));

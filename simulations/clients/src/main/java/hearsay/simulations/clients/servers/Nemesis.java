@@ -50,6 +50,10 @@ public final class Nemesis {
 
     private final int firstMaster;
     private final long startedAt;
+
+    /// The time from which `at` counts. A slow injection moves it, so that the gaps are kept.
+    private long scheduleOrigin;
+
     private long lastChangeAt;
     private long readyAt = Long.MAX_VALUE;
     private int master;
@@ -66,6 +70,7 @@ public final class Nemesis {
         pending = new ArrayDeque<>(situation.steps());
         master = firstMaster;
         startedAt = System.currentTimeMillis();
+        scheduleOrigin = startedAt;
         lastChangeAt = startedAt;
     }
 
@@ -75,8 +80,11 @@ public final class Nemesis {
         if (isReady()) return;
         for (Reversal reversal : List.copyOf(reversals))
             if (reversal.dueAt() <= System.currentTimeMillis()) revert(reversal);
-        while (!pending.isEmpty() && startedAt + pending.getFirst().at().toMillis() <= System.currentTimeMillis())
-            inject(pending.removeFirst());
+        while (!pending.isEmpty() && scheduleOrigin + pending.getFirst().at().toMillis() <= System.currentTimeMillis()) {
+            Step step = pending.removeFirst();
+            inject(step);
+            scheduleOrigin = lastChangeAt - step.at().toMillis();
+        }
         if (!pending.isEmpty() || reversals.stream().anyMatch(each -> each.dueAt() != Long.MAX_VALUE)) return;
         OptionalInt serving = operator.servingMaster(audience.slot());
         if (serving.isPresent()) {

@@ -3,8 +3,10 @@ package hearsay.simulations.clients.situation;
 import hearsay.simulations.fault.ClientFaultSyntax;
 import hearsay.simulations.fault.Quantities;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -27,6 +29,19 @@ public record Step(Duration at, String keyword, String target, Map<String, Strin
     /// Returns whether this is a client fault that is armed and counted for each client separately.
     public boolean isPerClient() {
         return isClientFault() && Stream.of("key", "times", "skip", CONNECTIONS).anyMatch(options::containsKey);
+    }
+
+    /// Returns whether the fault can close or stall a connection without hitting one of its commands.
+    public boolean breaksConnections() {
+        return Set.of("crash", "pause", "failover", "refuse-connections", "silence").contains(keyword) || sends("KILL");
+    }
+
+    public boolean startsMigration() {
+        return sends("MIGRATING");
+    }
+
+    private boolean sends(String word) {
+        return keyword.equals("send") && options.getOrDefault("command", "").toUpperCase(Locale.ROOT).contains(" " + word + " ");
     }
 
     /// Returns the options that a rule of [ClientFaultSyntax] takes.

@@ -35,6 +35,7 @@ final class History {
     private int node = MASTER;
     private int connection = 1;
     private String user = USER;
+    private boolean isNextHit;
 
     History(String situation) {
         this.situation = Situations.select(List.of(situation)).getFirst();
@@ -42,6 +43,12 @@ final class History {
 
     History at(long millis) {
         now = millis;
+        return this;
+    }
+
+    /// Lets a fault hit the next command.
+    History hit() {
+        isNextHit = true;
         return this;
     }
 
@@ -61,7 +68,8 @@ final class History {
     }
 
     History log(Outcome outcome, String reply, String... args) {
-        long faultId = outcome == Outcome.NOT_EXECUTED ? 1 : 0;
+        long faultId = isNextHit || outcome == Outcome.NOT_EXECUTED ? 1 : 0;
+        isNextHit = false;
         log.add(new LoggedCommand(log.size() + 1, now, node, connection, "127.0.0.1:" + connection, "", "", user, args[0],
                 List.of(args), args.length > 1 ? List.of(args[1]) : List.of(), outcome, reply, Delivery.DELIVERED, faultId));
         return this;

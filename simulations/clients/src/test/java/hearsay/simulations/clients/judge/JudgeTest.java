@@ -49,7 +49,7 @@ class JudgeTest {
 
     @Test
     void a_second_execution_is_wrong_unless_it_is_documented(@TempDir Path directory) throws IOException {
-        history.execute(write).reconnect(History.USER).log(write, Outcome.EXECUTED, 3_000_000).incr(write, VALUE, 3_000_000);
+        history.hit().execute(write).reconnect(History.USER).log(write, Outcome.EXECUTED, 3_000_000).incr(write, VALUE, 3_000_000);
         String text = "run = x, trade-offs = [{ finding = duplicate, price = at-least-once, source = README, situations = [\"%s\"] }]";
         var here = Manifests.ofFile(Files.writeString(directory.resolve("a.conf"), text.formatted("managed-*")));
         var elsewhere = Manifests.ofFile(Files.writeString(directory.resolve("b.conf"), text.formatted("cluster-*")));
@@ -57,6 +57,20 @@ class JudgeTest {
         assertFinds(history.settle(), Verdict.WRONG, Finding.DUPLICATE);
         assertFinds(history.judge(true, here, false), Verdict.TRADE_OFF, Finding.DUPLICATE);
         assertFinds(history.judge(true, elsewhere, false), Verdict.WRONG, Finding.DUPLICATE);
+    }
+
+    @Test
+    void a_second_execution_that_no_fault_explains_is_not_measured() {
+        history.execute(write).reconnect(History.USER).log(write, Outcome.EXECUTED, 3_000_000).incr(write, VALUE, 3_000_000);
+
+        assertFinds(history.settle(), Verdict.NOT_MEASURED);
+    }
+
+    @Test
+    void a_client_that_never_met_the_fault_is_not_measured() {
+        assertFinds(warmedUp("cluster-slot-migrating").settle(), Verdict.NOT_MEASURED);
+        assertFinds(warmedUp("cluster-refresh-fails").settle(), Verdict.NOT_MEASURED);
+        assertFinds(warmedUp("cluster-slot-migrating").log(write, Outcome.REJECTED, "ASK 0 :7001").settle(), Verdict.CORRECT);
     }
 
     @Test
@@ -102,7 +116,7 @@ class JudgeTest {
 
     @Test
     void a_write_that_is_sent_after_its_error_is_late() {
-        history.incr(write, ERROR, "timeout").at(4_000).reconnect(History.USER).execute(write);
+        history = warmedUp("managed-outage").incr(write, ERROR, "timeout").at(4_000).reconnect(History.USER).execute(write);
 
         assertFinds(history.settle(), Verdict.WRONG, Finding.LATE_EXECUTION);
     }
