@@ -169,6 +169,10 @@ final class Protocol {
             send(order, "unsupported", String.valueOf(e.getMessage()));
         } catch (Exception e) {
             send(order, "error", describe(e));
+        } catch (Error e) {
+            // An order that is left without an answer would be judged as a hang of the library.
+            e.printStackTrace();
+            Runtime.getRuntime().halt(1);
         }
     }
 

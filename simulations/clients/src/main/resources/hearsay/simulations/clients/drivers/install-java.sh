@@ -1,6 +1,10 @@
 #!/bin/sh
 # Downloads GROUP ARTIFACT in version $VERSION to ./lib, and compiles the driver to ./classes.
 set -eu
+if ! [ -x "$JAVAC" ]; then
+    echo "Install a JDK 21 or newer: the driver must be compiled."
+    exit 69
+fi
 dependency() {
     echo "<dependency><groupId>$1</groupId><artifactId>$2</artifactId><version>$3</version></dependency>"
 }

@@ -42,6 +42,10 @@ class Driver:
         with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True, process_group=0) as worker:
             for job in worker.stdout or ():
                 emit(order, job.rstrip("\n"))
+        if worker.returncode < 0:
+            # Celery is not to blame for a signal, so the cell must be "not measured".
+            print(f"The worker was killed by signal {-worker.returncode}", file=sys.stderr, flush=True)
+            os._exit(1)
         raise ChildProcessError(f"The worker exited with code {worker.returncode}")
 
 

@@ -8,7 +8,7 @@ import { compute, describe, emit, forever, lazy, log, serve, Unsupported, versio
 const IORedis = /** @type {typeof Redis} */ (/** @type {unknown} */ (ioredis));
 
 const TUNED = {
-  cluster: { shardedSubscribers: true, retryDelayOnFailover: 0, redisOptions: { socketTimeout: 2000 } },
+  cluster: { retryDelayOnFailover: 0, redisOptions: { socketTimeout: 2000 } },
   sentinel: { socketTimeout: 2000, maxRetriesPerRequest: 0, failoverDetector: true },
   managed: {
     socketTimeout: 2000,
@@ -20,7 +20,7 @@ const TUNED = {
 await serve("ioredis", async (target) => {
   const client = open(target);
   const blocking = lazy(async () => open(target));
-  const subscriber = lazy(async () => open(target));
+  const subscriber = lazy(async ({ sharded }) => open(target, sharded));
   const defineScript = lazy(async ({ source = "" }) => client.defineCommand("add", { numberOfKeys: 1, lua: source }));
 
   return {
@@ -63,13 +63,14 @@ await serve("ioredis", async (target) => {
 
 /**
  * @param {Order} target
+ * @param {boolean} [shardedSubscribers] required for SSUBSCRIBE in a cluster (README, "Sharded Pub/Sub")
  * @returns {Redis | Cluster}
  */
-function open(target) {
+function open(target, shardedSubscribers = false) {
   const { topology, nodes, tuned } = target;
   if (topology === "cluster") {
     const redisOptions = { ...credentials(target), ...(tuned && TUNED.cluster.redisOptions) };
-    return new IORedis.Cluster(nodes, { ...(tuned && TUNED.cluster), redisOptions }).on("error", log);
+    return new IORedis.Cluster(nodes, { ...(tuned && TUNED.cluster), shardedSubscribers, redisOptions }).on("error", log);
   }
   const address = topology === "sentinel" ? { sentinels: nodes, name: target.master } : nodes[0];
   const options = { ...address, ...credentials(target), db: target.database, ...(tuned && TUNED[topology]) };

@@ -130,14 +130,13 @@ final class LettuceDriver implements Protocol.Client {
                 target.nodes().stream().map(node -> uri(address(node), target)).toList();
         RedisClusterClient cluster = RedisClusterClient.create(RESOURCES, seeds);
         if (target.tuned()) {
+            // REJECT_COMMANDS would also reject calls that are redirected to a node not yet
+            // connected.
             var refresh =
                     ClusterTopologyRefreshOptions.builder()
                             .enablePeriodicRefresh(Duration.ofSeconds(5));
             cluster.setOptions(
-                    ClusterClientOptions.builder()
-                            .disconnectedBehavior(REJECT_COMMANDS)
-                            .topologyRefreshOptions(refresh.build())
-                            .build());
+                    ClusterClientOptions.builder().topologyRefreshOptions(refresh.build()).build());
         }
         return cluster;
     }

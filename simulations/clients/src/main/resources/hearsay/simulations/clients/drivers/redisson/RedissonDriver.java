@@ -49,6 +49,9 @@ final class RedissonDriver implements Protocol.Client {
                 };
         servers.setUsername(target.username());
         servers.setPassword(target.password());
+        if (target.tuned() && target.topology().equals("managed")) {
+            servers.setPingConnectionInterval(3000);
+        }
         client = Redisson.create(config);
     }
 
