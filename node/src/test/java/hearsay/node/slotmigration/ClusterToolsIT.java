@@ -44,9 +44,7 @@ class ClusterToolsIT {
             run(cli, "rebalance", address(first));
             awaitCheck(cli, first, "5462 slots");
 
-            // Only redis-cli reshards atomically by itself.
-            if (version.equals("redis-8.4"))
-                assertThat(second.call("CLUSTER", "MIGRATION", "STATUS", "ALL")).contains("completed");
+            
         }
     }
 

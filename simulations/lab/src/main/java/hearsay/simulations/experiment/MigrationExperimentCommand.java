@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "migration",
         sortOptions = false,
-        header = "Compares atomic slot migration with moving key by key, under load and with a crash.",
+        header = "Compares atomic slot migration with moving key by key.",
         description = {
             "Fills three masters with keys of all types, and moves slots back and forth with each method while a"
                     + " client sends requests at a fixed rate. Reports the duration, the client's latency and"
