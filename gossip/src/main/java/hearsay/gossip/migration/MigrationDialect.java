@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// The commands with which an operator starts, watches and cancels an atomic migration, and the
 /// meaning of their replies.
@@ -27,7 +28,15 @@ public enum MigrationDialect {
 
     /// @param state the server's name for the state
     /// @param error the server's reason for a failure, or ""
-    public record Report(Outcome outcome, String state, String error) {}
+    public record Report(Outcome outcome, String state, String error) {
+
+        /// Returns whether a Valkey source is about to hand over the slots. A cancellation would make
+        /// it accept writes again although the target may already own them.
+        public boolean isHandingOver() {
+            return Stream.of(MigrationState.WAITING_TO_PAUSE, MigrationState.PAUSED, MigrationState.AWAITING_TAKEOVER)
+                    .anyMatch(known -> known.id().equals(state));
+        }
+    }
 
     /// Returns the dialect of a server with these differences, or empty if it has no atomic
     /// migration.

@@ -31,7 +31,7 @@ public final class BusSerializer extends SerializerWithStringManifest
 
     /// The wire format version, to be incremented on every layout change. Other versions are
     /// rejected, because all nodes of a cluster run the same build.
-    static final int VERSION = 4;
+    static final int VERSION = 5;
 
     private static final String OPEN = "O";
     private static final String ACCEPTED = "A";

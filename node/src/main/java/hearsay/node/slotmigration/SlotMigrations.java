@@ -213,6 +213,13 @@ public final class SlotMigrations implements Component {
         deliver(job -> job.peers() != null, new MigrationEvent.Aborted("Data was flushed"));
     }
 
+    /// Handles CLUSTER FLUSHSLOT. Valkey lets the migration continue, and so restores or loses keys.
+    public void onSlotFlushed(int slot) {
+        deliver(
+                job -> job.peers() != null && job.slots().contains(slot),
+                new MigrationEvent.Aborted("Data was flushed"));
+    }
+
     private void onDataReplaced(List<MigrationSpec> imports) {
         var reason = "A new RDB is being loaded";
         deliver(job -> job instanceof ExportJob, new MigrationEvent.Aborted(reason));

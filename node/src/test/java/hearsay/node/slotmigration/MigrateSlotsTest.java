@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("CLUSTER MIGRATESLOTS")
 class MigrateSlotsTest {
@@ -214,5 +216,34 @@ class MigrateSlotsTest {
                 assertThat(source.call("CLUSTER MIGRATESLOTS " + args)).isEqualTo("(error) ERR " + error));
         assertThat(source.call("CLUSTER SETSLOT 5000 STABLE")).isEqualTo("(error) ERR Slot export in progress.");
         assertThat(target.call("CLUSTER CANCELSLOTMIGRATIONS")).isEqualTo("(error) ERR No migrations ongoing");
+    }
+
+    @Test
+    void a_trim_with_a_limit_does_not_fail_the_import() {
+        cluster.hold(MigrationState.WAITING_TO_PAUSE, true);
+        cluster.migrate();
+        cluster.network.advance(200);
+
+        cluster.source.call("XADD {b}stream MAXLEN ~ 10 LIMIT 5 * field value");
+        cluster.hold(MigrationState.WAITING_TO_PAUSE, false);
+        cluster.network.advance(200);
+
+        assertThat(cluster.target.call("XLEN {b}stream")).isEqualTo("(integer) 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void flushslot_fails_the_migration_of_its_slot(boolean isOnSource) {
+        cluster.source.call("SET {b}1 x");
+        cluster.hold(MigrationState.WAITING_TO_PAUSE, true);
+        cluster.migrate();
+        cluster.network.advance(200);
+
+        (isOnSource ? cluster.source : cluster.target).call("CLUSTER FLUSHSLOT 3300");
+        cluster.hold(MigrationState.WAITING_TO_PAUSE, false);
+        cluster.network.advance(200);
+
+        assertThat(cluster.source.call("EXISTS {b}1")).isEqualTo(isOnSource ? "(integer) 0" : "(integer) 1");
+        assertThat(MigrationCluster.job(cluster.target).state()).isEqualTo(MigrationState.FAILED);
     }
 }

@@ -69,6 +69,8 @@ final class ClusterChangeCommands {
         int slot = ClusterAccess.slot(call, 2);
         if (call.argCount() == 4 && !call.is(3, "ASYNC") && !call.is(3, "SYNC"))
             throw CommandError.syntax();
+        var migrations = call.components().slotMigrations();
+        if (migrations != null) migrations.onSlotFlushed(slot);
         SlotKeyDeleter.flush(call.server(), slot);
         call.reply().ok();
     }

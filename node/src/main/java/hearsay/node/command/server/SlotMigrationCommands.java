@@ -334,8 +334,9 @@ final class SlotMigrationCommands {
         var statuses = migrations.statuses();
         call.reply().array(statuses.size());
         for (var status : statuses) {
-            call.reply().array(2);
+            call.reply().array(3);
             call.reply().bulk(status.job().spec().rangesText());
+            call.reply().bulk(status.job().spec().name());
             call.reply().bulk(status.job().state().id());
         }
     }

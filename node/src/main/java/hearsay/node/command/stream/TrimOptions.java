@@ -160,7 +160,7 @@ final class TrimOptions {
             throw new CommandError(
                     "ERR syntax error, XTRIM must be called with a trimming strategy");
         }
-        if (call.session().isMaster()) {
+        if (call.session().isReplicated()) {
             limit = 0;
         } else if (hasLimit && !approximate) {
             throw new CommandError(

@@ -162,7 +162,7 @@ public final class BitCommands {
         if (isFieldIndex) offset *= fieldBits;
         // Commands from the master bypass proto-max-bulk-len; only the JVM's array limit applies.
         long maxBytes = StringValue.MAX_LENGTH - 8;
-        if (!call.session().isMaster())
+        if (!call.session().isReplicated())
             maxBytes = Math.min(maxBytes, call.server().settings().network().protoMaxBulkLen());
         if (offset < 0 || offset >>> 3 >= maxBytes) throw new CommandError(OFFSET_ERROR);
         return offset;

@@ -397,7 +397,7 @@ public final class StringCommands {
     private static void checkLength(Call call, long size, long extra) {
         // Commands from the master bypass proto-max-bulk-len; only the JVM's array limit applies.
         long maxLength = StringValue.MAX_LENGTH;
-        if (!call.session().isMaster())
+        if (!call.session().isReplicated())
             maxLength = Math.min(maxLength, call.server().settings().network().protoMaxBulkLen());
         if (size > maxLength || size + extra > maxLength) {
             throw new CommandError("ERR string exceeds maximum allowed size (proto-max-bulk-len)");

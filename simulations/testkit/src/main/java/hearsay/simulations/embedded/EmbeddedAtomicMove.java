@@ -6,7 +6,10 @@ import hearsay.gossip.migration.MigrationSpec;
 import hearsay.gossip.migration.MigrationState;
 import hearsay.gossip.model.SlotSet;
 import hearsay.simulations.hosting.ClusterGroup;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -14,16 +17,31 @@ import org.jspecify.annotations.Nullable;
 /// DEBUG SLOTMIGRATION.
 final class EmbeddedAtomicMove implements ClusterGroup.AtomicMove {
 
+    /// A state in which a node holds its migrations.
+    record Hold(EmbeddedNode node, MigrationState state) {}
+
     private final Group group;
     private final MigrationDialect dialect;
     private final SlotSet slots;
     private final EmbeddedNode source;
     private final EmbeddedNode target;
+    private final Set<Hold> staleHolds;
+
+    /// The names of earlier migrations, which may have had the same slots.
+    private final Set<String> earlierJobs = new HashSet<>();
+
     private @Nullable String startReply;
     private @Nullable MigrationState held;
 
+    /// @param staleHolds the cluster's holds that could not be released because the node was paused
     EmbeddedAtomicMove(
-            Group group, MigrationDialect dialect, SlotSet slots, EmbeddedNode source, EmbeddedNode target) {
+            Group group,
+            MigrationDialect dialect,
+            SlotSet slots,
+            EmbeddedNode source,
+            EmbeddedNode target,
+            Set<Hold> staleHolds) {
+        this.staleHolds = staleHolds;
         this.group = group;
         this.dialect = dialect;
         this.slots = slots;
@@ -58,11 +76,20 @@ final class EmbeddedAtomicMove implements ClusterGroup.AtomicMove {
     public String stateOn(int port) {
         var node = group.node(port);
         if (startReply == null || !node.isResponsive()) return "";
-        var jobs = group.operator().callOrThrow(node, "DEBUG", "SLOTMIGRATION", "JOBS").items();
+        
         var ranges = new MigrationSpec("", slots.ranges()).rangesText();
-        for (var job : jobs)
-            if (job.items().getFirst().text().equals(ranges)) return job.items().getLast().text();
+        for (var job : jobsOn(node))
+            if (job.getFirst().equals(ranges) && !earlierJobs.contains(job.get(1))) return job.getLast();
         return "";
+    }
+
+    /// Returns the ranges, name and state of each job, newest first.
+    private List<List<String>> jobsOn(EmbeddedNode node) {
+        return rowsOf(group.operator().callOrThrow(node, "DEBUG", "SLOTMIGRATION", "JOBS"));
+    }
+
+    private static List<List<String>> rowsOf(Reply reply) {
+        return reply.items().stream().map(row -> row.items().stream().map(Reply::text).toList()).toList();
     }
 
     @Override
@@ -87,7 +114,10 @@ final class EmbeddedAtomicMove implements ClusterGroup.AtomicMove {
     }
 
     private void start() {
+        for (var stale : List.copyOf(staleHolds)) setHeld(stale, false);
         if (startReply != null) return;
+        for (var node : List.of(source, target))
+            if (node.isResponsive()) for (var job : jobsOn(node)) earlierJobs.add(job.get(1));
         startReply =
                 group.operator()
                         .callOrThrow(dialect.driver(source, target), dialect.startCommand(slots, target.id().hex()))
@@ -100,8 +130,7 @@ final class EmbeddedAtomicMove implements ClusterGroup.AtomicMove {
                         .callOrThrow(
                                 dialect.driver(source, target),
                                 dialect.statusCommand(Objects.requireNonNull(startReply)));
-        var rows = reply.items().stream().map(row -> row.items().stream().map(Reply::text).toList()).toList();
-        return dialect.parseStatus(rows, slots);
+        return dialect.parseStatus(rowsOf(reply), slots);
     }
 
     private void release() {
@@ -110,9 +139,14 @@ final class EmbeddedAtomicMove implements ClusterGroup.AtomicMove {
     }
 
     private void setHeld(MigrationState state, boolean isHeld) {
-        var node = nodeOf(state);
-        if (node.isResponsive())
-            group.operator().callOrThrow(node, "DEBUG", "SLOTMIGRATION", state.id(), isHeld ? "1" : "0");
+        setHeld(new Hold(nodeOf(state), state), isHeld);
+    }
+
+    private void setHeld(Hold hold, boolean isHeld) {
+        staleHolds.remove(hold);
+        if (hold.node().isResponsive())
+            group.operator().callOrThrow(hold.node(), "DEBUG", "SLOTMIGRATION", hold.state().id(), isHeld ? "1" : "0");
+        else if (!isHeld) staleHolds.add(hold);
     }
 
     private EmbeddedNode nodeOf(MigrationState state) {

@@ -13,9 +13,11 @@ import hearsay.simulations.fault.TargetSelector.Role;
 import hearsay.simulations.hosting.ClusterGroup;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,7 @@ final class EmbeddedCluster extends Group implements ClusterGroup {
     private static final int MIGRATE_TIMEOUT_MILLIS = 5_000;
 
     private final int masterCount;
+    private final Set<EmbeddedAtomicMove.Hold> staleHolds = new LinkedHashSet<>();
     private final int replicasPerMaster;
     private final int nodeTimeoutMillis;
     private final ClusterRoles roles;
@@ -236,7 +239,7 @@ final class EmbeddedCluster extends Group implements ClusterGroup {
                                 new IllegalStateException(
                                         "this version has no atomic slot migration; use valkey-9.0, valkey-9.1 or redis-8.4"));
         var slots = SlotSet.range(firstSlot, lastSlot);
-        return new EmbeddedAtomicMove(this, dialect, slots, roles.master(firstSlot), node(to));
+        return new EmbeddedAtomicMove(this, dialect, slots, roles.master(firstSlot), node(to), staleHolds);
     }
 
     @Override

@@ -37,7 +37,7 @@ class AtomicMigrationIT {
             assertThat(source.call("APPEND", "b", "!").text()).isEqualTo("6");
             Eventually.holds(() -> assertThat(target.call("CLUSTER", "COUNTKEYSINSLOT", "" + SLOT).text()).isEqualTo("0"));
 
-            var second = cluster.migrateAtomically(SLOT, SLOT + 49, target);
+            var second = cluster.migrateAtomically(SLOT, SLOT + 99, target);
             for (var state :
                     List.of("waiting-for-ack", "receiving-snapshot", "waiting-for-paused", "failover-requested", "failover-granted"))
                 assertThat(second.holdIn(state).stateOn(target)).isEqualTo(state);

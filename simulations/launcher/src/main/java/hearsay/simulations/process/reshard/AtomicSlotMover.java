@@ -126,7 +126,7 @@ public final class AtomicSlotMover {
                 slotCount, keyCount, List.of(), errors, stopRequested && slotCount < moves.size());
     }
 
-    /// Cancels the migration in progress, and starts no other.
+    /// Cancels the migration in progress, unless its handover has begun, and starts no other.
     public void stop() {
         stopRequested = true;
     }
@@ -137,6 +137,11 @@ public final class AtomicSlotMover {
         String started = driver.call(dialect.startCommand(slots, to.id())).text();
         var report = poll(driver, started, slots);
         while (report.outcome() == MigrationDialect.Outcome.RUNNING && !stopRequested) {
+            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+            report = poll(driver, started, slots);
+        }
+        long deadlineNanos = System.nanoTime() + CONVERGENCE_TIMEOUT_NANOS;
+        while (report.isHandingOver() && System.nanoTime() - deadlineNanos < 0) {
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
             report = poll(driver, started, slots);
         }
