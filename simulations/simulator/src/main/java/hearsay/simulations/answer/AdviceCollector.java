@@ -11,10 +11,13 @@ import java.util.List;
 /// Collects settings and operator actions that would have improved a run, as sentence fragments.
 final class AdviceCollector {
 
+    private static final String SHORTER_TIMEOUT = "a cluster-node-timeout below ";
+
     private final WorldPlan world;
     private final List<String> suggestions = new ArrayList<>();
     private final boolean wasPartitioned;
     private boolean canBeReplaced = true;
+    private String missedFailoverRemedy = "";
 
     AdviceCollector(RunResult result) {
         world = result.scenario().world();
@@ -29,8 +32,7 @@ final class AdviceCollector {
         long durationNanos = failover.electedNanos() - failover.failedNanos();
         if (failover.detectedNanos() - failover.failedNanos() > durationNanos / 2)
             suggestions.add(
-                    "a cluster-node-timeout below "
-                            + Durations.formatNanos(world.nodeTimeout().toNanos()));
+                    SHORTER_TIMEOUT + Durations.formatNanos(world.nodeTimeout().toNanos()));
         boolean requiresFullCoverage =
                 world.directives()
                         .getOrDefault("cluster-require-full-coverage", "yes")
@@ -40,6 +42,7 @@ final class AdviceCollector {
     }
 
     void onMissedFailover(MissedFailover failover) {
+        missedFailoverRemedy = failover.remedy();
         canBeReplaced = failover.remedy().isEmpty();
         if (!canBeReplaced) suggestions.add(failover.remedy());
     }
@@ -60,7 +63,7 @@ final class AdviceCollector {
         suggestions.addAll(remedies);
     }
 
-    /// Replaces the general suggestions, which treat the symptoms of these mechanisms.
+    /// Puts the remedies of these mechanisms first, and drops the suggestions that they refute.
     void onMechanisms(List<Mechanism> mechanisms) {
         var remedies =
                 mechanisms.stream()
@@ -68,9 +71,13 @@ final class AdviceCollector {
                         .filter(remedy -> !remedy.isEmpty())
                         .distinct()
                         .toList();
-        if (remedies.isEmpty()) return;
-        suggestions.clear();
-        suggestions.addAll(remedies);
+        for (var mechanism : mechanisms) {
+            if (mechanism.kind() == Mechanism.Kind.STALL_FAILOVER)
+                suggestions.removeIf(text -> text.startsWith(SHORTER_TIMEOUT));
+            if (mechanism.kind() == Mechanism.Kind.STALE_ADDRESSES)
+                suggestions.remove(missedFailoverRemedy);
+        }
+        suggestions.addAll(0, remedies);
     }
 
     List<String> suggestions() {

@@ -3,6 +3,7 @@ package hearsay.simulations.answer;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.eventlog.PlatformEvents.Cause;
+import hearsay.simulations.kubernetes.DisruptionBudget;
 import hearsay.simulations.kubernetes.KubernetesPlan;
 import hearsay.simulations.kubernetes.Probe;
 import hearsay.simulations.scenario.Rollout;
@@ -12,6 +13,7 @@ import hearsay.simulations.world.WorldPlan;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -43,11 +45,15 @@ final class DisruptionDetector implements MechanismDetector {
             refused.remove(node.name);
             var cause = NodeStatuses.causeOf(entry);
             if (cause != Cause.DELETION && node.isMaster) checkReadiness(node, cause);
+        if (cause == Cause.DRAIN) checkShard(node);
         }
-        if (NodeStatuses.isExit(entry) && node.deletion == Cause.DRAIN) {
-            checkShard(node);
-            if (node.isMaster && world.isCluster()) checkMajority(node);
-        }
+        // Only at its exit is it known that a master has not handed over.
+        if (NodeStatuses.isExit(entry) && isEvictedMaster(node) && world.isCluster())
+            checkMajority(node);
+    }
+
+    private static boolean isEvictedMaster(NodeStatuses.Status node) {
+        return node.isMaster && node.deletion == Cause.DRAIN;
     }
 
     private void checkReadiness(NodeStatuses.Status master, @Nullable Cause cause) {
@@ -72,9 +78,8 @@ final class DisruptionDetector implements MechanismDetector {
 
     private void checkShard(NodeStatuses.Status node) {
         var peers = nodes.peersOf(node);
-        if (peers.isEmpty() || peers.stream().anyMatch(peer -> peer.isUp && peer.isReady)) return;
-        // A peer that has only just been evicted is reported when it exits itself.
-        if (peers.stream().anyMatch(peer -> peer.isUp && peer.deletion != null)) return;
+        if (peers.isEmpty()
+                || peers.stream().anyMatch(peer -> peer.isReady && peer.deletion == null)) return;
         add(
                 Mechanism.Kind.SHARD_EVICTED,
                 "The drain evicted %s while the rest of its shard, %s, was unavailable: %s."
@@ -85,7 +90,7 @@ final class DisruptionDetector implements MechanismDetector {
     private void checkMajority(NodeStatuses.Status node) {
         var gone =
                 nodes.all().stream()
-                        .filter(other -> other.isMaster && (other == node || !other.isUp))
+                        .filter(other -> isEvictedMaster(other) && (other == node || !other.isUp))
                         .toList();
         if (gone.size() < 2 || world.masters() - gone.size() > world.masters() / 2) return;
         add(
@@ -101,8 +106,14 @@ final class DisruptionDetector implements MechanismDetector {
                 : "there is no disruption budget";
     }
 
-    private static String budgetRemedy() {
-        return "one disruption budget for all pods with maxUnavailable 1";
+    private String budgetRemedy() {
+        var strictest =
+                new DisruptionBudget(
+                        DisruptionBudget.Limit.MAX_UNAVAILABLE, 1, DisruptionBudget.Scope.ALL);
+        var budget = world.platform().kubernetes().flatMap(KubernetesPlan::budget);
+        return budget.equals(Optional.of(strictest))
+                ? ""
+                : "one disruption budget for all pods with maxUnavailable 1";
     }
 
     @Override

@@ -10,10 +10,6 @@ public final class Mechanisms {
     private Mechanisms() {}
 
     public static List<Mechanism> of(RunResult result) {
-        return of(result, Outage.of(result.history(), result.scenario().world()));
-    }
-
-    static List<Mechanism> of(RunResult result, List<Outage> outages) {
         var world = result.scenario().world();
         var nodes = new NodeStatuses(world);
         List<MechanismDetector> detectors = new ArrayList<>();
@@ -22,8 +18,7 @@ public final class Mechanisms {
             detectors.add(new DisruptionDetector(result, nodes));
             detectors.add(new ReplacedPodDetector(result, nodes));
         }
-        // Names are stale after every change. That matters only if clients notice.
-        if (!outages.isEmpty()) detectors.add(new StaleNameDetector(world.platform().dns()));
+        if (world.hasNames()) detectors.add(new StaleNameDetector(world, result.history()));
         detectors.add(new SyncLoopDetector(world));
         detectors.add(new StallFailoverDetector(world, nodes));
 

@@ -26,9 +26,6 @@ import java.util.function.ToDoubleFunction;
 /// ```
 public final class OutcomeReport {
 
-    /// The start of the sentence that lists the remedies.
-    public static final String ADVICE = "What helps: ";
-
     /// All runs. `runs` holds only the conclusive ones.
     private final List<RunSummary> all;
 
@@ -331,7 +328,7 @@ public final class OutcomeReport {
     private void reportAdvice() {
         var all = new LinkedHashSet<String>();
         for (RunSummary run : runs) all.addAll(run.remedies());
-        if (!all.isEmpty()) addSentence(ADVICE + String.join(", or ", all) + ".");
+        if (!all.isEmpty()) addSentence("What helps: " + String.join(", or ", all) + ".");
     }
 
     private void reportInvariants(

@@ -12,9 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// Finds containers that the kubelet killed, and what they were doing then.
@@ -36,8 +34,10 @@ final class ProbeKillDetector implements MechanismDetector {
     private final Platform platform;
     private final NodeStatuses nodes;
     private final Map<Reason, Map<String, Integer>> kills = new LinkedHashMap<>();
-    private final Set<String> killedWhileSaving = new TreeSet<>();
-    private final Set<String> killedOtherwise = new TreeSet<>();
+    /// The nodes killed at the end of their grace period, with the nanoseconds that they had.
+    private final Map<String, Long> killedWhileSaving = new TreeMap<>();
+
+    private final Map<String, Long> killedOtherwise = new TreeMap<>();
 
     ProbeKillDetector(Platform platform, NodeStatuses nodes) {
         this.platform = platform;
@@ -49,7 +49,11 @@ final class ProbeKillDetector implements MechanismDetector {
         var node = nodes.get(entry.source());
         if (node == null) return;
         if (entry.is(PlatformEvents.GRACE_PERIOD_OVER))
-            (node.stall == Cause.SAVE ? killedWhileSaving : killedOtherwise).add(node.name);
+            (node.stall == Cause.SAVE ? killedWhileSaving : killedOtherwise)
+                    .put(
+                            node.name,
+                            PlatformEvents.detail(entry, PlatformEvents.NANOS, Long.class)
+                                    .orElseThrow());
         if (!entry.is(PlatformEvents.PROBE_KILL)) return;
         var probe =
                 PlatformEvents.has(entry, PlatformEvents.PROBE, Probe.Kind.STARTUP.keyword())
@@ -82,22 +86,23 @@ final class ProbeKillDetector implements MechanismDetector {
                             Mechanism.Kind.GRACE_PERIOD_KILL,
                             "%s while saving, which takes %s, so the snapshot on disk is the old one."
                                     .formatted(gracePeriodKill(killedWhileSaving), time),
-                            "a terminationGracePeriodSeconds above " + time));
+                            "a grace period above " + time));
         }
         if (!killedOtherwise.isEmpty())
             found.add(
                     new Mechanism(
                             Mechanism.Kind.GRACE_PERIOD_KILL,
                             gracePeriodKill(killedOtherwise) + ".",
-                            "a longer terminationGracePeriodSeconds"));
+                            "a longer grace period"));
         return found;
     }
 
-    private String gracePeriodKill(Set<String> killed) {
-        return "The kubelet killed %s at the end of the grace period of %s"
-                .formatted(
-                        Mechanism.list(killed),
-                        Durations.format(platform.kubernetes().orElseThrow().gracePeriod()));
+    private static String gracePeriodKill(Map<String, Long> killed) {
+        return "At the end of the grace period, the kubelet killed "
+                + Mechanism.list(
+                        killed.entrySet().stream()
+                                .map(kill -> kill.getKey() + " after " + Durations.formatNanos(kill.getValue()))
+                                .toList());
     }
 
     private Mechanism describe(Reason reason, Map<String, Integer> counts) {
@@ -134,6 +139,7 @@ final class ProbeKillDetector implements MechanismDetector {
         var allowed = probe.period().multipliedBy(probe.failures() - 1);
         if (reason.situation == Situation.LOADING_FROM_DISK)
             allowed = allowed.plus(probe.initialDelay());
+        if (data.loadTime().compareTo(allowed) <= 0) return "";
         return ": %s take %s to load, and the probe allows %s"
                 .formatted(
                         ByteSizes.format(data.size()),

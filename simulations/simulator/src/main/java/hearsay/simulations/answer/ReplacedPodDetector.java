@@ -138,7 +138,9 @@ final class ReplacedPodDetector implements MechanismDetector {
         String subject =
                 moved.size() == world.nodeCount() ? "All " + moved.size() + " nodes" : Mechanism.list(moved);
         subject += moved.size() == 1 ? " came back at a new address" : " came back at new addresses";
-        if (world.isCluster())
+        if (world.isCluster() && moved.size() < world.nodeCount())
+            add(Mechanism.Kind.STALE_ADDRESSES, subject + " that no other node learned.", "");
+        else if (world.isCluster())
             add(
                     Mechanism.Kind.STALE_ADDRESSES,
                     subject

@@ -95,7 +95,7 @@ public record RunSummary(
         staleMaster.ifPresent(advice::onStaleMaster);
         var connections = new ConnectionFindings(result);
         advice.onConnectionRemedies(connections.remedies(outages));
-        List<Mechanism> mechanisms = Mechanisms.of(result, outages);
+        List<Mechanism> mechanisms = Mechanisms.of(result);
         advice.onMechanisms(mechanisms);
 
         return new RunSummary(

@@ -1,16 +1,21 @@
 package hearsay.simulations.answer;
 
+import hearsay.simulations.check.History;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.eventlog.PlatformEvents.Cause;
 import hearsay.simulations.network.DnsPlan;
+import hearsay.simulations.scenario.Outages;
 import hearsay.simulations.text.Durations;
+import hearsay.simulations.world.WorldPlan;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the name whose outdated answer was served longest.
+/// Finds the name whose outdated answer was served longest during an outage. Names are stale after
+/// every change, which matters only if clients notice.
 final class StaleNameDetector implements MechanismDetector {
 
     /// A shorter time is lost in a failover or a pod's start.
@@ -30,13 +35,21 @@ final class StaleNameDetector implements MechanismDetector {
     private final Map<String, Period> current = new HashMap<>(); // never iterated
     private @Nullable Period longest;
 
-    StaleNameDetector(DnsPlan dns) {
-        this.dns = dns;
+    private final List<Outages.Outage> outages = new ArrayList<>();
+
+    StaleNameDetector(WorldPlan world, History history) {
+        dns = world.platform().dns();
+        Outages.of(history, key -> Outages.shardOf(key, world), MIN_NANOS)
+                .values()
+                .forEach(outages::addAll);
     }
 
     @Override
     public void onEntry(EventLogEntry entry) {
         if (!entry.is(PlatformEvents.STALE_NAME)) return;
+        long now = entry.nanos();
+        if (outages.stream().noneMatch(outage -> outage.fromNanos() <= now && now <= outage.fromNanos() + outage.nanos()))
+            return;
         String name = PlatformEvents.detail(entry, PlatformEvents.NAME, String.class).orElseThrow();
         var last = current.get(name);
         boolean continues = last != null && entry.nanos() - last.untilNanos <= MAX_GAP_NANOS;

@@ -11,30 +11,37 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /// The run of a scenario's [Fix], with the seed of the first run.
-record SecondRun(Fix fix, RunResult result, RunSummary summary) {
+record SecondRun(Fix fix, RunResult first, RunResult result) {
 
-    static SecondRun of(Fix fix, long seed) {
-        RunResult result = ScenarioRun.of(fix.scenario(), seed);
-        return new SecondRun(fix, result, RunSummary.of(result));
+    static SecondRun of(Fix fix, RunResult first) {
+        return new SecondRun(fix, first, ScenarioRun.of(fix.scenario(), first.seed()));
     }
 
-    /// Returns the change, followed by the answer of this run.
+    /// Returns the change and its effect, followed by the answer of this run.
     List<String> sentences() {
         String settings =
                 fix.settings().entrySet().stream()
                         .map(entry -> ShellQuoting.quote(entry.getKey() + "=" + entry.getValue()))
                         .collect(Collectors.joining(" --set "));
-        boolean isFixed = !summary.hasProblems() && ExitCode.of(result) == ExitCode.OK;
         List<String> sentences = new ArrayList<>();
         sentences.add(
-                "A second run with %s (--set %s) %s."
-                        .formatted(fix.description(), settings, isFixed ? "does not fail" : "still fails"));
-        for (String sentence : OutcomeReport.of(List.of(summary)))
-            if (!isFixed || !sentence.startsWith(OutcomeReport.ADVICE)) sentences.add(sentence);
+                "A second run with %s (--set %s) %s"
+                        .formatted(fix.description(), settings, effect()));
+        sentences.addAll(OutcomeReport.of(result));
         return sentences;
     }
 
-    String format(RunResult first, boolean showAll) {
+    private String effect() {
+        if (fails(result)) return fails(first) ? "still fails." : "fails, unlike the first.";
+        if (ExitCode.of(result) != ExitCode.OK) return "cannot be judged.";
+        return fails(first) ? "avoids this failure." : "gives this result:";
+    }
+
+    private static boolean fails(RunResult run) {
+        return ExitCode.of(run) == ExitCode.VIOLATED || RunSummary.of(run).hasProblems();
+    }
+
+    String format(boolean showAll) {
         return String.join("\n", sentences())
                 + "\n\n"
                 + ResultFormatter.comparisonTable("first run", first, "second run", result, showAll);

@@ -307,9 +307,9 @@ public final class SimCommand implements Callable<Integer> {
         writer().print(ResultFormatter.of(result, showAll));
         writer().println();
         writer().flush();
-        Optional<SecondRun> second = scenario.fix().map(fix -> SecondRun.of(fix, seedValue));
+        Optional<SecondRun> second = scenario.fix().map(fix -> SecondRun.of(fix, result));
         if (second.isPresent()) {
-            writer().println(second.get().format(result, showAll));
+            writer().println(second.get().format(showAll));
             JsonReport.put(writer(), "secondRun", ResultJson.of(second.get().result()));
         }
         writer().println("hash " + result.hashText());

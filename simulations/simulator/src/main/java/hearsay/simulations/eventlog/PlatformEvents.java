@@ -22,7 +22,7 @@ public final class PlatformEvents {
     /// A probe makes the kubelet stop the container. Has the detail [#PROBE].
     public static final String PROBE_KILL = "probe-kill";
 
-    /// The grace period is over, and the container is killed.
+    /// The grace period is over, and the container is killed. Has the detail [#NANOS].
     public static final String GRACE_PERIOD_OVER = "grace-period-over";
 
     public static final String CONTAINER_RESTARTED = "container-restarted";
@@ -58,7 +58,7 @@ public final class PlatformEvents {
     /// A [Cause]. A pause that has one was not injected as such.
     public static final String CAUSE = "cause";
 
-    /// The length of a pause, if it is known at its start.
+    /// The length of a pause, if it is known at its start, or of a termination.
     public static final String NANOS = "nanos";
 
     public enum Cause {

@@ -97,6 +97,10 @@ public final class Kubelet {
     private Phase phase;
     private boolean isReady = true;
     private boolean isDeleted;
+
+    /// The readiness probe of a container that another probe is stopping. It keeps running.
+    private List<ProbeWorker> stoppingWorkers = List.of();
+
     private long startedNanos;
     private long backOffNanos;
     private long lastAttempt;
@@ -151,18 +155,16 @@ public final class Kubelet {
 
     /// Returns when the timer must fire next, or [#NEVER].
     public long deadlineNanos() {
-        return switch (phase) {
-            case Phase.Absent absent -> NEVER;
-            case Phase.Unreachable unreachable -> NEVER;
-            case Phase.Waiting waiting -> waiting.startNanos;
-            case Phase.Stopping stopping -> stopping.deadlineNanos;
-            case Phase.Running running -> {
-                long earliest = NEVER;
-                for (var worker : running.workers)
-                    earliest = Math.min(earliest, worker.deadlineNanos());
-                yield earliest;
-            }
-        };
+        long earliest =
+                switch (phase) {
+                    case Phase.Absent absent -> NEVER;
+                    case Phase.Unreachable unreachable -> NEVER;
+                    case Phase.Running running -> NEVER;
+                    case Phase.Waiting waiting -> waiting.startNanos;
+                    case Phase.Stopping stopping -> stopping.deadlineNanos;
+                };
+        for (var worker : workers()) earliest = Math.min(earliest, worker.deadlineNanos());
+        return earliest;
     }
 
     /// Returns whether the pod exists but its container has never started. No budget protects it.
@@ -174,7 +176,7 @@ public final class Kubelet {
         if (nowNanos < deadlineNanos()) return;
         if (phase instanceof Phase.Waiting waiting) {
             start(waiting.isRestart, nowNanos);
-        } else if (phase instanceof Phase.Stopping stopping) {
+        } else if (phase instanceof Phase.Stopping stopping && nowNanos >= stopping.deadlineNanos) {
             if (stopping.isInPreStop) terminate(stopping, nowNanos);
             else kill(stopping.sinceNanos, nowNanos);
         }
@@ -218,6 +220,7 @@ public final class Kubelet {
     }
 
     private List<ProbeWorker> workers() {
+        if (phase instanceof Phase.Stopping && !isDeleted) return stoppingWorkers;
         return phase instanceof Phase.Running running ? running.workers : List.of();
     }
 
@@ -254,6 +257,8 @@ public final class Kubelet {
     }
 
     private void stop(Duration gracePeriod, long nowNanos) {
+        stoppingWorkers =
+                workers().stream().filter(worker -> worker.kind == Probe.Kind.READINESS).toList();
         var stopping = new Phase.Stopping(nowNanos, nowNanos + gracePeriod.toNanos(), true);
         if (gracePeriod.isZero()) {
             kill(nowNanos, nowNanos);

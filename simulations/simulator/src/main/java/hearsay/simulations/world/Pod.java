@@ -189,9 +189,11 @@ final class Pod implements Host.Supervisor {
     private void kill(Duration after) {
         if (!host.isUp()) return;
         if (after.isPositive())
-            log(
-                    PlatformEvents.GRACE_PERIOD_OVER,
-                    "has not exited within " + Durations.format(after));
+            host.logEvent(
+                    event(
+                                    PlatformEvents.GRACE_PERIOD_OVER,
+                                    "has not exited within " + Durations.format(after))
+                            .withDetail(PlatformEvents.NANOS, after.toNanos()));
         host.logEvent(WorldEvent.of(WorldEvent.CRASH, "killed"));
         host.crash();
     }

@@ -137,6 +137,19 @@ class KubeletTest {
     }
 
     @Test
+    void readiness_is_still_probed_while_a_liveness_kill_waits_for_the_exit() {
+        configure("liveness { failures = 1, initial-delay = 5s }, readiness { failures = 2 }");
+        crash();
+        runUntil(1);
+        answer = false;
+        exitsOnSigterm = false;
+        runUntil(34);
+        assertThat(timesOf("SendSigterm")).containsExactly(5);
+        assertThat(timesOf("ready false")).containsExactly(0, 20);
+        assertThat(timesOf("SendSigkill")).isEmpty();
+    }
+
+    @Test
     void pre_stop_counts_against_the_grace_period() {
         configure("pre-stop = sleep 20s");
         exitsOnSigterm = false;
