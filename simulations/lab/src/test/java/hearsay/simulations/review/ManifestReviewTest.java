@@ -118,6 +118,11 @@ class ManifestReviewTest {
                     kind: StatefulSet         ¦ kind: RedisCluster              ¦ from which an operator creates the StatefulSets
                     [sh, /etc/redis/ready.sh] ¦ [python3, /check.py]            ¦ readinessProbe (
                     [sh, /etc/redis/ready.sh] ¦ [/check.sh]                     ¦ /check.sh is not in a ConfigMap. Provide what is missing, or state when it passes: --assume readinessProbe=
+                    [redis-cli, ping]         ¦ [sh, -c, "[[ a = a ]]"]         ¦ it uses [[ without bash
+                    [redis-cli, ping]         ¦ [sh, -uc, "redis-cli ping $X"]  ¦ set -u ends it unless the image sets $X
+                    [redis-cli, ping]         ¦ [sh, -c, "test -z $HOME"]       ¦ does not show the value of $HOME
+                    [redis-cli, ping]         ¦ [timeout, "0.5", redis-cli, ping] ¦ a timeout below one second
+                    [redis-cli, ping]         ¦ [sh, -c, "redis-cli info | grep down_since"] ¦ how long a replica's link is down
                     [redis-cli, ping]         ¦ [redis-cli, -h, other, ping]    ¦ it asks another server
                     exec:~              command: [redis-cli, ping] ¦ httpGet: {port: 9121} ¦ it asks another program than Redis
                     link_status:up'           ¦ link_status:up$'                ¦ it would fail on a healthy server

@@ -17,6 +17,8 @@ final class Container {
     /// The pod's own name or address. It differs from pod to pod, so scripts must not branch on it.
     static final String SELF = UnknownText.VALUE + "self";
 
+    private static final int MAX_EXPANDED_LENGTH = 100_000;
+
     private static final Pattern VARIABLE_REFERENCE = Pattern.compile("\\$\\$|\\$\\((\\w+)\\)");
 
     enum VolumeKind {
@@ -82,14 +84,18 @@ final class Container {
     }
 
     private String expand(String word) {
-        return VARIABLE_REFERENCE
-                .matcher(word)
-                .replaceAll(reference ->
-                        Matcher.quoteReplacement(
-                                reference.group(1) == null
-                                        ? "$"
-                                        : environment.getOrDefault(
-                                                reference.group(1), reference.group())));
+        var expanded = new StringBuilder();
+        Matcher reference = VARIABLE_REFERENCE.matcher(word);
+        while (reference.find()) {
+            String name = reference.group(1);
+            String value = name == null ? "$" : environment.getOrDefault(name, reference.group());
+            reference.appendReplacement(expanded, Matcher.quoteReplacement(value));
+            if (expanded.length() > MAX_EXPANDED_LENGTH)
+                throw new ManifestException(
+                        "%s has a $(NAME) that expands to more than %s characters. Provide its value."
+                                .formatted(spec, MAX_EXPANDED_LENGTH));
+        }
+        return reference.appendTail(expanded).toString();
     }
 
     Map<String, String> environment() {

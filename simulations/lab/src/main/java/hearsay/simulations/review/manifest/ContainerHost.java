@@ -14,9 +14,13 @@ import org.jspecify.annotations.Nullable;
 /// A running container, as a script sees it. Subclasses supply the programs that involve Redis.
 abstract class ContainerHost implements ScriptHost {
 
+    /// INFO fields that grow with time, while the model's replies are constant.
+    private static final List<String> TIMED_FIELDS = List.of("down_since", "last_io_seconds");
+
     private final Container container;
     private final Set<String> touchedFiles = new HashSet<>();
     private long elapsedMillis;
+    private long timeLimitMillis = Long.MAX_VALUE;
 
     ContainerHost(Container container) {
         this.container = container;
@@ -25,12 +29,29 @@ abstract class ContainerHost implements ScriptHost {
     /// @return the exit status
     final int execute(List<String> command) {
         elapsedMillis = 0;
+        command.forEach(ContainerHost::requireNoTimedField);
         return Shell.run(command, container.environment(), this);
     }
 
     /// Returns the time for which the current command has slept.
     final long elapsedMillis() {
         return elapsedMillis;
+    }
+
+    /// Returns the shortest time that `timeout` has given a program.
+    final long timeLimitMillis() {
+        return timeLimitMillis;
+    }
+
+    @Override
+    public final void onTimeLimit(long millis) {
+        timeLimitMillis = Math.min(timeLimitMillis, millis);
+    }
+
+    private static String requireNoTimedField(String script) {
+        if (TIMED_FIELDS.stream().anyMatch(script::contains))
+            throw new UnsupportedScriptException("it depends on how long a replica's link is down");
+        return script;
     }
 
     abstract ProgramResult runOther(List<String> arguments, Map<String, String> environment);
@@ -44,12 +65,17 @@ abstract class ContainerHost implements ScriptHost {
 
     @Override
     public final @Nullable String inheritedVariable(String name) {
-        return container.hasUnknownVariables() ? UnknownText.VALUE : null;
+        // A script takes either branch on a password to the same command; not so on a switch.
+        if (container.hasUnknownVariables() && name.matches("\\w*(PASS|AUTH)\\w*"))
+            return UnknownText.VALUE;
+        if (container.hasUnknownVariables() || name.matches("PATH|HOME|PWD|KUBERNETES_\\w+"))
+            throw new UnsupportedScriptException("the input does not show the value of $" + name);
+        return null;
     }
 
     @Override
     public final String readFile(String path) {
-        return container.readFile(path);
+        return requireNoTimedField(container.readFile(path));
     }
 
     /// Only `/tmp` is known to start empty. Other files may come from the image or a volume.

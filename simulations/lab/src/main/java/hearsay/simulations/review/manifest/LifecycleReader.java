@@ -59,8 +59,9 @@ final class LifecycleReader {
         Set<Phase> mayPass = EnumSet.allOf(Phase.class);
         Set<Phase> mayFail = EnumSet.noneOf(Phase.class);
         boolean needsReply;
+        var served = new ProbedServer();
         try {
-            needsReply = interpretProbe(field, mayPass, mayFail);
+            needsReply = interpretProbe(field, served, mayPass, mayFail);
         } catch (UnsupportedScriptException e) {
             Optional<String> check = assumptions.get(name);
             if (check.isEmpty()) {
@@ -84,7 +85,7 @@ final class LifecycleReader {
                         mayFail,
                         field.get("initialDelaySeconds").number(0),
                         positive(field.get("periodSeconds"), 10),
-                        positive(field.get("timeoutSeconds"), 1),
+                        Math.clamp(served.timeLimitMillis() / 1000, 1, positive(field.get("timeoutSeconds"), 1)),
                         positive(field.get("failureThreshold"), 3),
                         positive(field.get("successThreshold"), 1)));
     }
@@ -98,7 +99,7 @@ final class LifecycleReader {
     /// container, in one that has passed through the states before it, and in one that has served.
     ///
     /// @return whether the probe needs a reply
-    private boolean interpretProbe(Field probe, Set<Phase> mayPass, Set<Phase> mayFail) {
+    private boolean interpretProbe(Field probe, ProbedServer served, Set<Phase> mayPass, Set<Phase> mayFail) {
         if (probe.get("tcpSocket").isPresent()) {
             requireServerPort(portNumber(probe.get("tcpSocket", "port").text()));
             return false;
@@ -108,13 +109,14 @@ final class LifecycleReader {
         List<String> command = container.expand(probe.get("exec", "command"));
         mayPass.clear();
         var restarted = new ProbedServer();
-        var served = new ProbedServer();
         served.passes(command, ServerState.MASTER);
         for (ServerState state : ServerState.values()) {
             (new ProbedServer().passes(command, state) ? mayPass : mayFail).add(state.phase());
             (restarted.passes(command, state) ? mayPass : mayFail).add(state.phase());
             if (!served.passes(command, state)) mayFail.add(state.phase());
         }
+        if (served.timeLimitMillis() < 1000)
+            throw UnsupportedScriptException.uses("a timeout below one second");
         if (mayFail.contains(Phase.SERVING))
             throw new UnsupportedScriptException("it would fail on a healthy server");
         return served.wasAsked;

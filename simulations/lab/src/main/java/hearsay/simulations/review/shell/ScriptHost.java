@@ -20,6 +20,9 @@ public interface ScriptHost {
 
     void sleep(long millis);
 
+    /// Reports that `timeout` gives the next program this long.
+    default void onTimeLimit(long millis) {}
+
     /// Runs a program that is neither a shell, a script nor a text filter.
     ProgramResult run(List<String> arguments, Map<String, String> environment);
 }

@@ -139,8 +139,18 @@ public final class Shell {
                 functions.put(name, body);
                 yield 0;
             }
-            case Conditional(List<Word> words) -> test(words.stream().map(this::operand).toList());
+            case Conditional(List<Word> words) -> {
+                requireBash("[[");
+                yield test(words.stream().map(this::operand).toList());
+            }
         };
+    }
+
+    /// `sh` is bash, BusyBox or dash, depending on the image, and dash fails on these.
+    private void requireBash(String syntax) {
+        if (!isBash)
+            throw new UnsupportedScriptException(
+                    "it uses %s without bash, which only some images' sh supports".formatted(syntax));
     }
 
     private boolean isTrue(Command condition) {
@@ -235,6 +245,7 @@ public final class Shell {
         String operator = redirection.operator();
         String target = expander.text(redirection.target());
         boolean isDiscarded = target.matches("/dev/(null|stderr)|/proc/1/fd/[12]");
+        if (operator.matches("<<<|&>>?")) requireBash(operator);
         if (operator.equals("<<<")) input = target + "\n";
         else if (operator.equals("<")) input = isDiscarded ? "" : host.readFile(target);
         else if ((operator + target).equals("2>&1")) err = out;
@@ -288,6 +299,7 @@ public final class Shell {
             }
             case ".", "source" -> {
                 if (arguments.size() != 1) throw UnsupportedScriptException.uses(name);
+                if (name.equals("source")) requireBash(name);
                 yield call(
                         ScriptParser.parse(host.readFile(arguments.getFirst())),
                         variables.positional.subList(1, variables.positional.size()));
@@ -306,6 +318,7 @@ public final class Shell {
     }
 
     private void assign(Assignment assignment) {
+        if (assignment.isArray() || assignment.appends()) requireBash("an array or +=");
         List<String> values =
                 new ArrayList<>(assignment.appends() ? variables.array(assignment.name()) : List.of());
         if (assignment.isArray()) values.addAll(expander.fields(assignment.values()));
@@ -342,6 +355,7 @@ public final class Shell {
         List<String> arguments = command.subList(1, command.size());
         List<String> normalized = new ArrayList<>(command);
         normalized.set(0, name);
+        if (name.matches("test|\\[") && arguments.contains("==")) requireBash("==");
         return switch (name) {
             case "true", ":" -> 0;
             case "false" -> 1;
@@ -378,16 +392,18 @@ public final class Shell {
         };
     }
 
-    /// The host's programs answer at once, so `timeout` never expires around one. It could expire
-    /// around a script that sleeps.
-    private static List<String> withoutTimeout(List<String> arguments) {
+    /// The host's programs answer at once, so `timeout` never expires around one; the host is told
+    /// how long it would wait. It could expire around a script that sleeps.
+    private List<String> withoutTimeout(List<String> arguments) {
         int index = 0;
         while (index < arguments.size() && arguments.get(index).matches("-[sk]")) index += 2;
         if (index < arguments.size() && arguments.get(index).equals("-t")) index++;
         if (index + 1 >= arguments.size()
-                || !arguments.get(index).matches("[\\d.]+s?")
+                || !arguments.get(index).matches("\\d{1,6}(\\.\\d+)?s?")
                 || !arguments.get(index + 1).endsWith("-cli"))
             throw UnsupportedScriptException.uses("timeout " + String.join(" ", arguments));
+        double seconds = Double.parseDouble(arguments.get(index).replace("s", ""));
+        if (seconds > 0) host.onTimeLimit(Math.round(1000 * seconds));
         return arguments.subList(index + 1, arguments.size());
     }
 
@@ -428,8 +444,7 @@ public final class Shell {
         return child.runToExit(ScriptParser.parse(script));
     }
 
-    /// Applies the options of `set` or of a new shell, and returns the remaining arguments. A
-    /// script that `-u` would abort fails on a healthy server too, so that option has no effect.
+    /// Applies the options of `set` or of a new shell, and returns the remaining arguments.
     private List<String> applyOptions(List<String> arguments) {
         int index = 0;
         while (index < arguments.size() && arguments.get(index).matches("[-+].+")) {
@@ -441,6 +456,7 @@ public final class Shell {
                 throw UnsupportedScriptException.uses("set -o " + longName);
             boolean isOn = option.startsWith("-");
             if (option.contains("e") || longName.equals("errexit")) exitsOnError = isOn;
+            if (option.contains("u") || longName.equals("nounset")) variables.mustBeSet = isOn;
             if (longName.equals("pipefail")) hasPipefail = isOn;
         }
         return arguments.subList(index, arguments.size());

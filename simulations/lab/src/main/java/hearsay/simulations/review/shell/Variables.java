@@ -21,6 +21,9 @@ final class Variables {
 
     int lastStatus;
 
+    /// Whether `set -u` is in effect.
+    boolean mustBeSet;
+
     Variables(ScriptHost host, Map<String, String> environment, List<String> positional) {
         this.host = host;
         this.positional = positional;
@@ -33,6 +36,7 @@ final class Variables {
         copy.values.putAll(values);
         copy.exportedNames.addAll(exportedNames);
         copy.lastStatus = lastStatus;
+        copy.mustBeSet = mustBeSet;
         return copy;
     }
 

@@ -107,6 +107,9 @@ final class WordExpander {
 
     private String expand(Parameter parameter) {
         String found = variables.get(parameter.name());
+        if (found == null && variables.mustBeSet && !parameter.operator().matches(":?[-+]"))
+            throw new UnsupportedScriptException(
+                    "set -u ends it unless the image sets $" + parameter.name());
         String value = found == null ? "" : found;
         return switch (parameter.operator()) {
             case "" -> value;
