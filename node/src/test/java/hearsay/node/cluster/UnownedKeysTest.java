@@ -3,7 +3,6 @@ package hearsay.node.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.TestNetwork;
-import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,9 +35,7 @@ class UnownedKeysTest {
         network.advance(3_000);
 
         assertThat(replica.call("GET b")).isEqualTo("\"owned\"");
-        for (var host : List.of(replica, master)) {
-            assertThat(host.call("CLUSTER COUNTKEYSINSLOT 15495"))
-                    .isEqualTo("(integer) " + remaining);
-        }
+        // DEBUG REPLICATE did not execute the command, so the old master never had the key.
+        assertThat(replica.call("CLUSTER COUNTKEYSINSLOT 15495")).isEqualTo("(integer) " + remaining);
     }
 }

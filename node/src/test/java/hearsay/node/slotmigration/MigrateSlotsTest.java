@@ -26,6 +26,16 @@ class MigrateSlotsTest {
     private final Host target = cluster.target;
 
     @Test
+    void establish_starts_an_import_on_the_target() {
+        var name = "a".repeat(40);
+        var request = "CLUSTER SYNCSLOTS ESTABLISH SOURCE %s NAME %s SLOTSRANGE 0 99";
+
+        target.client().call(request.formatted(MigrationCluster.id(source), name));
+
+        assertThat(target.call("CLUSTER GETSLOTMIGRATIONS")).contains(name, "IMPORT", "0-99");
+    }
+
+    @Test
     void moves_keys_of_all_types_to_the_target_and_its_replica() {
         source.call("SET {b}string v PX 100000");
         source.call("RPUSH {b}list 1 2 3");
