@@ -70,7 +70,8 @@ final class TestMember implements Bus {
                         changed ->
                                 membership.applyEffects(
                                         member.configure(
-                                                GossipSettingsFactory.of(changed), network.nowMillis())));
+                                                GossipSettingsFactory.of(changed),
+                                                network.nowMillis())));
         host.components().attachMembership(membership);
         dispatcher.enableClusterRouting(member);
         var migrations = host.components().slotMigrations();

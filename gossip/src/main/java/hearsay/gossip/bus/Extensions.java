@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 /// @param forgotten the nodes that the sender was told to forget
 /// @param zone the availability zone, "" for none
 public record Extensions(
-        String hostname, String nodename, @Nullable NodeId shardId, List<Forgotten> forgotten,
+        String hostname,
+        String nodename,
+        @Nullable NodeId shardId,
+        List<Forgotten> forgotten,
         String zone) {
 
     /// A node removed by CLUSTER FORGET, and the remaining time for which it must not be added

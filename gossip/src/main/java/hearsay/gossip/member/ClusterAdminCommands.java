@@ -104,7 +104,9 @@ final class ClusterAdminCommands {
     void takeSlots(SlotSet slots) {
         state.bumpEpoch();
         state.view.bind(state.self(), slots);
-        state.out.log(new ClusterLogEvent.SlotsRebound(state.self().name(), slots, state.self().configEpoch()));
+        state.out.log(
+                new ClusterLogEvent.SlotsRebound(
+                        state.self().name(), slots, state.self().configEpoch()));
         state.out.defer(DeferredTask.UPDATE_STATE);
         state.out.defer(DeferredTask.BROADCAST_PONG);
         state.out.saveSync();

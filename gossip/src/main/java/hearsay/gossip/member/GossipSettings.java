@@ -39,14 +39,19 @@ public record GossipSettings(
 
     /// Overrides for the address that this node announces; "" and 0 mean the actual value.
     public record Announce(
-            String ip, int port, int tlsPort, int busPort, String hostname, String nodename, String zone) {
+            String ip,
+            int port,
+            int tlsPort,
+            int busPort,
+            String hostname,
+            String nodename,
+            String zone) {
 
         /// Creates the overrides of a node without an availability zone.
         public Announce(
                 String ip, int port, int tlsPort, int busPort, String hostname, String nodename) {
             this(ip, port, tlsPort, busPort, hostname, nodename, "");
         }
-
 
         public static final Announce NONE = new Announce("", 0, 0, 0, "", "");
     }

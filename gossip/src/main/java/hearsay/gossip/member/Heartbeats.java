@@ -226,7 +226,11 @@ final class Heartbeats {
         }
         extensions =
                 new Extensions(
-                        self.address().hostname(), self.nodename(), self.shardId(), forgotten, self.zone());
+                        self.address().hostname(),
+                        self.nodename(),
+                        self.shardId(),
+                        forgotten,
+                        self.zone());
         return extensions;
     }
 }

@@ -131,7 +131,8 @@ public final class Member {
         var ip = self.address().ip().isEmpty() ? state.listenAddress.ip() : self.address().ip();
         self.setAddress(state.announcedAddress(ip));
         self.setNodename(state.settings.announce().nodename());
-        if (state.has(Difference.ZONES_ARE_GOSSIPED)) self.setZone(state.settings.announce().zone());
+        if (state.has(Difference.ZONES_ARE_GOSSIPED))
+            self.setZone(state.settings.announce().zone());
         self.setNoFailover(state.settings.replicaNoFailover());
     }
 

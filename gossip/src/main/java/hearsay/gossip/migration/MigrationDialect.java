@@ -30,10 +30,13 @@ public enum MigrationDialect {
     /// @param error the server's reason for a failure, or ""
     public record Report(Outcome outcome, String state, String error) {
 
-        /// Returns whether a Valkey source is about to hand over the slots. A cancellation would make
-        /// it accept writes again although the target may already own them.
+        /// Returns whether a Valkey source is about to hand over the slots. A cancellation would
+        /// make it accept writes again although the target may already own them.
         public boolean isHandingOver() {
-            return Stream.of(MigrationState.WAITING_TO_PAUSE, MigrationState.PAUSED, MigrationState.AWAITING_TAKEOVER)
+            return Stream.of(
+                            MigrationState.WAITING_TO_PAUSE,
+                            MigrationState.PAUSED,
+                            MigrationState.AWAITING_TAKEOVER)
                     .anyMatch(known -> known.id().equals(state));
         }
     }
@@ -53,7 +56,10 @@ public enum MigrationDialect {
 
     public String[] startCommand(SlotSet slots, String targetId) {
         var words = new ArrayList<>(List.of("CLUSTER"));
-        words.addAll(this == VALKEY ? List.of("MIGRATESLOTS", "SLOTSRANGE") : List.of("MIGRATION", "IMPORT"));
+        words.addAll(
+                this == VALKEY
+                        ? List.of("MIGRATESLOTS", "SLOTSRANGE")
+                        : List.of("MIGRATION", "IMPORT"));
         for (var range : slots.ranges()) {
             words.add(Integer.toString(range.first()));
             words.add(Integer.toString(range.last()));
@@ -86,7 +92,8 @@ public enum MigrationDialect {
             for (int i = 0; i + 1 < row.size(); i += 2) fields.put(row.get(i), row.get(i + 1));
             var state = fields.getOrDefault("state", "");
             if (this == REDIS) return redisReport(state, fields);
-            if ("EXPORT".equals(fields.get("operation")) && ranges.equals(fields.get("slot_ranges")))
+            if ("EXPORT".equals(fields.get("operation"))
+                    && ranges.equals(fields.get("slot_ranges")))
                 return valkeyReport(state, fields.getOrDefault("message", "").strip());
         }
         return new Report(Outcome.FAILED, "unknown", "the node no longer lists the migration");

@@ -150,7 +150,8 @@ class ClusterReportsTest {
                                 "",
                                 "master",
                                 88,
-                                "online", ""),
+                                "online",
+                                ""),
                         new Shard.Server(
                                 replica.id,
                                 7000,
@@ -160,7 +161,8 @@ class ClusterReportsTest {
                                 "b.example",
                                 "replica",
                                 77,
-                                "online", ""));
+                                "online",
+                                ""));
         replica.offset = 0;
         replica.sendPing();
         replica.send(new Fail(replica.header(0), master.id));

@@ -225,7 +225,8 @@ public final class NodeActor {
         components.replication().onDataLoaded();
         if (membership == null) return;
         var migrations = components.slotMigrations();
-        if (migrations != null && membership.member().isMaster()) migrations.abortMirrored("Process restarted");
+        if (migrations != null && membership.member().isMaster())
+            migrations.abortMirrored("Process restarted");
         // nodes.conf may be older than the data.
         clusterActions.checkKeys();
         membership.onLoaded(server.nowMillis());
@@ -269,7 +270,8 @@ public final class NodeActor {
         if (migrations != null) {
             Runnable requestTurn = () -> self.accept(new TaskCompleted(migrations::work));
             migrations.setScheduler(delayMillis ->
-                    scheduler.scheduleOnce(Duration.ofMillis(delayMillis), requestTurn, SAME_THREAD));
+                    scheduler.scheduleOnce(
+                            Duration.ofMillis(delayMillis), requestTurn, SAME_THREAD));
         }
         server.settings().onChange(MEMBER_DIRECTIVES, this::configureMember);
         server.settings().onChange(List.of("availability-zone"), this::configureMember);

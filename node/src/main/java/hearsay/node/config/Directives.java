@@ -361,6 +361,7 @@ public final class Directives {
     }
 
     /// Declares a directive that holds the shutdown options for a signal.
+    ///
     /// @param newerOptions the options that Redis 7.2 lacks
     static Directive<Set<String>> signal(String name, List<String> newerOptions) {
         var options = new ArrayList<>(List.of("default", "save", "nosave", "now", "force"));

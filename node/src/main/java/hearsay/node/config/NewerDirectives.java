@@ -157,7 +157,9 @@ final class NewerDirectives {
 
     /// Returns whether a later version accepts more values for the directive than an earlier one.
     static boolean gainsValues(String directive) {
-        return Stream.concat(Directives.ALL.stream(), DIRECTIVES.stream().map(AddedDirective::directive))
+        return Stream.concat(
+                                Directives.ALL.stream(),
+                                DIRECTIVES.stream().map(AddedDirective::directive))
                         .filter(row -> row.name().equals(directive))
                         .count()
                 > 1;

@@ -40,9 +40,11 @@ final class ClusterRouting implements Routing {
             return toError(crossSlotRedirect(NO_SLOT, command, request), tls);
         var access = accessOf(command);
         if (member.hasOpenSlots() && member.isOpen(slot)) {
-            if (crossesDatabases(command, request, session.database())) return toError(Redirect.TRY_AGAIN, tls);
+            if (crossesDatabases(command, request, session.database()))
+                return toError(Redirect.TRY_AGAIN, tls);
             var keys = new KeyPresenceCounter();
-            if (access != Access.PUBSUB_SHARD) keys.add(keyspaces.get(session.database()), command, request);
+            if (access != Access.PUBSUB_SHARD)
+                keys.add(keyspaces.get(session.database()), command, request);
             boolean asking = session.isAsking() || command.is(Flag.ASKING);
             return toError(
                     member.routeOpen(
@@ -84,7 +86,8 @@ final class ClusterRouting implements Routing {
                 var queued = table.lookup(request);
                 if (queued == null || queued.is(Flag.PUBSUB)) continue;
                 if (queued.name().equals("SELECT")) database = parseDatabase(request, 1, database);
-                if (crossesDatabases(queued, request, database)) return toError(Redirect.TRY_AGAIN, tls);
+                if (crossesDatabases(queued, request, database))
+                    return toError(Redirect.TRY_AGAIN, tls);
                 keys.add(keyspaces.get(database), queued, request);
             }
             boolean asking = session.isAsking();
@@ -106,8 +109,8 @@ final class ClusterRouting implements Routing {
         if (command.name().equals("MOVE")) return true;
         if (!command.name().equals("COPY")) return false;
         for (int i = 3; i + 1 < request.count(); i++) {
-            if (request.equalsIgnoreCase(i, "DB") && parseDatabase(request, i + 1, database) != database)
-                return true;
+            if (request.equalsIgnoreCase(i, "DB")
+                    && parseDatabase(request, i + 1, database) != database) return true;
         }
         return false;
     }

@@ -38,7 +38,11 @@ public final class Command {
     }
 
     private record Revision(
-            Since since, int arity, Set<Flag> addedFlags, Set<Flag> removedFlags, List<KeySpec> keySpecs) {}
+            Since since,
+            int arity,
+            Set<Flag> addedFlags,
+            Set<Flag> removedFlags,
+            List<KeySpec> keySpecs) {}
 
     private static final long WRITE = Flag.WRITE.bit();
     private static final long RUNS_QUEUED = Flag.RUNS_QUEUED.bit();
@@ -161,17 +165,28 @@ public final class Command {
         merged.addAll(flags);
         merged.addAll(revision.addedFlags);
         merged.removeAll(revision.removedFlags);
-        return copy(revision.arity, java.util.Collections.unmodifiableSet(merged), revision.keySpecs, subcommands)
+        return copy(
+                        revision.arity,
+                        java.util.Collections.unmodifiableSet(merged),
+                        revision.keySpecs,
+                        subcommands)
                 .categorize(group, "");
     }
 
     private Command withSubcommands(List<Command> keptSubcommands) {
-        return keptSubcommands.equals(subcommands) ? this : copy(arity, flags, keySpecs, keptSubcommands);
+        return keptSubcommands.equals(subcommands)
+                ? this
+                : copy(arity, flags, keySpecs, keptSubcommands);
     }
 
-    private Command copy(int newArity, Set<Flag> newFlags, List<KeySpec> newKeys, List<Command> keptSubcommands) {
+    private Command copy(
+            int newArity,
+            Set<Flag> newFlags,
+            List<KeySpec> newKeys,
+            List<Command> keptSubcommands) {
         String container = fullName.substring(0, Math.max(0, fullName.indexOf('|')));
-        var copy = new Command(container, name, newArity, newFlags, newKeys, handler, keptSubcommands);
+        var copy =
+                new Command(container, name, newArity, newFlags, newKeys, handler, keptSubcommands);
         copy.categories = categories;
         copy.group = group;
         copy.number = number;
@@ -266,18 +281,27 @@ public final class Command {
 
     /// Adds flags that the command has from the given versions on. Not supported for subcommands.
     public Command flagsSince(String names, String redis, String valkey) {
-        return add(new Revision(new Since(redis, valkey), arity, parseFlags(names), Set.of(), keySpecs));
+        return add(
+                new Revision(
+                        new Since(redis, valkey), arity, parseFlags(names), Set.of(), keySpecs));
     }
 
     /// Sets flags that the command no longer has from the given versions on.
     public Command flagsRemovedSince(String names, String redis, String valkey) {
-        return add(new Revision(new Since(redis, valkey), arity, Set.of(), parseFlags(names), keySpecs));
+        return add(
+                new Revision(
+                        new Since(redis, valkey), arity, Set.of(), parseFlags(names), keySpecs));
     }
 
     /// Sets the key specifications that the command has from the given versions on.
     public Command keysSince(String keys, String redis, String valkey) {
         return add(
-                new Revision(new Since(redis, valkey), arity, Set.of(), Set.of(), KeySpec.parseAll(keys)));
+                new Revision(
+                        new Since(redis, valkey),
+                        arity,
+                        Set.of(),
+                        Set.of(),
+                        KeySpec.parseAll(keys)));
     }
 
     /// Sets the arity that the command has from the given versions on.

@@ -438,7 +438,12 @@ public final class Dispatcher implements RequestRunner {
         var migrations = components.slotMigrations();
         boolean isError = replies.length() > mark && replies.bytes()[mark] == '-';
         if (isError && migrations != null && session.kind() == Session.Kind.SLOT_IMPORT) {
-            var error = new String(replies.bytes(), mark + 1, replies.length() - mark - 1, StandardCharsets.UTF_8);
+            var error =
+                    new String(
+                            replies.bytes(),
+                            mark + 1,
+                            replies.length() - mark - 1,
+                            StandardCharsets.UTF_8);
             replies.truncate(mark);
             migrations.onImportError(session, error.strip());
         } else {

@@ -264,8 +264,8 @@ public final class Keyspace {
         keyspaces.observer().onValueRemoved(this, entry, value);
     }
 
-    /// Removes an entry of this database that was not looked up. If it has expired, it is removed as
-    /// expired; otherwise the caller reports the change.
+    /// Removes an entry of this database that was not looked up. If it has expired, it is removed
+    /// as expired; otherwise the caller reports the change.
     ///
     /// @return false if the entry had expired
     public boolean removeIfLive(Entry entry) {

@@ -276,14 +276,16 @@ public final class Keyspaces implements Dictionary.GrowthCheck {
     /// Returns the number of keys in a hash slot, in all databases. Only for cluster mode.
     public int countKeysInSlot(int slot) {
         int count = 0;
-        for (int i = 0; i < usedDatabaseCount; i++) count += databases.get(i).slotKeys().count(slot);
+        for (int i = 0; i < usedDatabaseCount; i++)
+            count += databases.get(i).slotKeys().count(slot);
         return count;
     }
 
     /// Returns the hash slots that contain keys. Only for cluster mode.
     public SlotSet slotsWithKeys() {
         var slots = new SlotSet.Builder();
-        for (int slot = 0; slot < Slot.COUNT; slot++) if (countKeysInSlot(slot) > 0) slots.add(slot);
+        for (int slot = 0; slot < Slot.COUNT; slot++)
+            if (countKeysInSlot(slot) > 0) slots.add(slot);
         return slots.build();
     }
 

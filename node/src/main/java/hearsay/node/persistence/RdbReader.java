@@ -159,7 +159,8 @@ public final class RdbReader {
 
     private Shape.Sequence resolveShape() {
         isKey = false;
-        if (opcode == RdbOpcode.SLOT_IMPORT && settings.version().usesValkeyRdb()) return SLOT_IMPORT;
+        if (opcode == RdbOpcode.SLOT_IMPORT && settings.version().usesValkeyRdb())
+            return SLOT_IMPORT;
         return switch (opcode) {
             case RdbOpcode.FUNCTION2 -> ONE_STRING;
             case RdbOpcode.SLOT_INFO -> THREE_NUMBERS;

@@ -8,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Parses one entry according to its [Shape], across any number of input chunks. Keeps the
-/// requested number of leading strings and its numbers. Parts after those strings go to
-/// the value builder, or are skipped if there is none.
+/// requested number of leading strings and its numbers. Parts after those strings go to the value
+/// builder, or are skipped if there is none.
 final class ShapeReader {
 
     private static final int MAX_DEPTH = 6;

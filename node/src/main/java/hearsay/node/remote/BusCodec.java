@@ -44,7 +44,12 @@ final class BusCodec {
         long size = 0;
         for (var entry : heartbeat.gossip()) size += 100 + entry.ip().length() * 3L;
         Extensions extensions = heartbeat.extensions();
-        size += 100 + (extensions.hostname().length() + extensions.nodename().length() + extensions.zone().length()) * 3L;
+        size +=
+                100
+                        + (extensions.hostname().length()
+                                        + extensions.nodename().length()
+                                        + extensions.zone().length())
+                                * 3L;
         return size + extensions.forgotten().size() * 60L;
     }
 

@@ -44,7 +44,7 @@ final class Replica {
     private State state = new State.Handshaking();
     int listeningPort;
     String announcedAddress = "";
-    
+
     /// The replica's ID in the cluster, or "" if it has not sent it.
     String nodeId = "";
 

@@ -264,14 +264,16 @@ public final class Replication implements TurnComponent.Sending {
         for (var replica : replicas.all()) {
             if (!replica.readsValkeyRdb) {
                 server.log()
-                        .notice("Unable to perform auto failover on shutdown since there are legacy replicas.");
+                        .notice(
+                                "Unable to perform auto failover on shutdown since there are legacy replicas.");
                 return;
             }
             boolean isInSync = replica.isOnline() && replica.acknowledgedOffset == offset();
             if (isInSync && !replica.nodeId.isEmpty()) successor = replica.nodeId;
         }
         if (successor.isEmpty()) {
-            server.log().notice("Unable to find a replica to perform the auto failover on shutdown.");
+            server.log()
+                    .notice("Unable to find a replica to perform the auto failover on shutdown.");
             return;
         }
         feed.append(Arguments.of("CLUSTER", "FAILOVER", "FORCE", "REPLICAID", successor));

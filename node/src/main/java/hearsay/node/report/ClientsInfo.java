@@ -81,7 +81,8 @@ final class ClientsInfo {
     private String pauseReason() {
         if (pause.scope(Pause.Purpose.SHUTDOWN) != Pause.Scope.NONE) return "shutdown_in_progress";
         if (pause.scope(Pause.Purpose.FAILOVER) != Pause.Scope.NONE) return "failover_in_progress";
-        if (pause.scope(Pause.Purpose.SLOT_MIGRATION) != Pause.Scope.NONE) return "slot_migration_in_progress";
+        if (pause.scope(Pause.Purpose.SLOT_MIGRATION) != Pause.Scope.NONE)
+            return "slot_migration_in_progress";
         return pause.isActive() ? "client_pause" : "none";
     }
 

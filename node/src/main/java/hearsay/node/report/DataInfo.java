@@ -131,7 +131,8 @@ final class DataInfo {
 
     void writeKeyspace(InfoText text) {
         for (var db : keyspaces.all()) {
-            int keyCount = version.has(Difference.EXPORTS_SLOTS_ATOMICALLY) ? db.visibleSize() : db.size();
+            int keyCount =
+                    version.has(Difference.EXPORTS_SLOTS_ATOMICALLY) ? db.visibleSize() : db.size();
             if (keyCount == 0) continue;
             text.line(
                     "db" + db.index(),

@@ -127,7 +127,9 @@ public final class ClientLimits {
     public boolean checkQueryBuffer(Session session) {
         int pendingBytes = session.requests().pendingBytes();
         long limit =
-                session.isReplicated() ? MAX_QUERY_BUFFER_BYTES : network().clientQueryBufferLimit();
+                session.isReplicated()
+                        ? MAX_QUERY_BUFFER_BYTES
+                        : network().clientQueryBufferLimit();
         if (pendingBytes <= MAX_QUERY_BUFFER_BYTES
                 && Long.compareUnsigned(pendingBytes, limit) <= 0) return true;
         statistics.queryLimitDisconnections++;

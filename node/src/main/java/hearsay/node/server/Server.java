@@ -89,7 +89,8 @@ public final class Server {
         changes =
                 new KeyspaceChangeDispatcher(
                         settings, watches, awaitedKeys, lazyFreeing, propagation, observer);
-        int databaseCount = cluster ? settings.cluster().databases() : settings.server().databases();
+        int databaseCount =
+                cluster ? settings.cluster().databases() : settings.server().databases();
         keyspaces = new Keyspaces(databaseCount, cluster, random, changes);
         var id = new byte[20];
         random.nextBytes(id);

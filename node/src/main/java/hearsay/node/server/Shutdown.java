@@ -190,12 +190,15 @@ public final class Shutdown implements Component {
     }
 
     private boolean isUnsafe(Set<Option> current) {
-        return current.contains(Option.SAFE) && clusterRole != null && clusterRole.isMasterWithSlots();
+        return current.contains(Option.SAFE)
+                && clusterRole != null
+                && clusterRole.isMasterWithSlots();
     }
 
     private void giveUp() {
         server.log()
-                .warning("Errors trying to shut down the server. Check the logs for more information.");
+                .warning(
+                        "Errors trying to shut down the server. Check the logs for more information.");
         cancel();
     }
 

@@ -34,7 +34,9 @@ final class ImportTask {
         this.spec = spec;
         this.source = source;
         createdMillis = server.nowMillis();
-        log("created: src=%s, dest=%s, slots=%s".formatted(source, membership.member().myId(), spec.rangesText()));
+        log(
+                "created: src=%s, dest=%s, slots=%s"
+                        .formatted(source, membership.member().myId(), spec.rangesText()));
     }
 
     MigrationSpec spec() {
@@ -75,7 +77,9 @@ final class ImportTask {
         source = owner;
         startMillis = server.nowMillis();
         moveTo(State.REQUESTING);
-        log("started for slots: %s, source address: %s:%s".formatted(spec.rangesText(), address.ip(), address.port()));
+        log(
+                "started for slots: %s, source address: %s:%s"
+                        .formatted(spec.rangesText(), address.ip(), address.port()));
         var opening = new MigrationLink(server, new SourceListener());
         link = opening;
         opening.open(address);
@@ -145,7 +149,8 @@ final class ImportTask {
             if (session == null) return;
             var auth = MigrationLink.authCommand(server);
             if (!auth.isEmpty()) MigrationLink.send(server, session, auth);
-            MigrationLink.send(server, session, SyncSlotsRequests.export(spec, membership.member().myId()));
+            MigrationLink.send(
+                    server, session, SyncSlotsRequests.export(spec, membership.member().myId()));
         }
 
         @Override
@@ -155,7 +160,8 @@ final class ImportTask {
 
         @Override
         public void onLine(String line) {
-            if (line.startsWith("-")) fail("Main channel - Failed to sync with source node: " + line);
+            if (line.startsWith("-"))
+                fail("Main channel - Failed to sync with source node: " + line);
         }
 
         @Override

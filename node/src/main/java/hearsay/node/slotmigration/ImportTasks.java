@@ -62,7 +62,9 @@ public final class ImportTasks implements Component {
     /// Returns whether this node has asked a source for this migration and waits for it to begin.
     public boolean isAwaiting(MigrationSpec spec) {
         var task = activeImport();
-        return task != null && task.state() == MigrationTask.State.REQUESTING && task.spec().equals(spec);
+        return task != null
+                && task.state() == MigrationTask.State.REQUESTING
+                && task.spec().equals(spec);
     }
 
     /// Cancels the active task if its ID matches, and returns whether it did.
@@ -70,7 +72,9 @@ public final class ImportTasks implements Component {
         var task = activeImport();
         boolean isCancelled = task != null && id.test(task.spec().name());
         if (task != null && isCancelled) task.cancel(cause);
-        int jobs = migrations.cancel(job -> id.test(job.spec().name()) && job.state() != MigrationState.CLEANING_UP);
+        int jobs =
+                migrations.cancel(job ->
+                        id.test(job.spec().name()) && job.state() != MigrationState.CLEANING_UP);
         return isCancelled || jobs > 0;
     }
 
@@ -86,7 +90,8 @@ public final class ImportTasks implements Component {
         for (var status : migrations.statuses())
             if (status.job() instanceof ExportJob export) all.add(MigrationTask.of(export));
         all.sort(Comparator.comparingLong(MigrationTask::createdMillis).reversed());
-        return all.subList(0, Math.min(all.size(), ARCHIVE_LENGTH + (activeSpec() == null ? 0 : 1)));
+        return all.subList(
+                0, Math.min(all.size(), ARCHIVE_LENGTH + (activeSpec() == null ? 0 : 1)));
     }
 
     private @Nullable ImportTask activeImport() {

@@ -168,7 +168,9 @@ final class JobRunner {
         switch (effect) {
             case MigrationEffect.SendAuth() -> send(MigrationLink.authCommand(server));
             case MigrationEffect.SendEstablish() ->
-                    send(SyncSlotsRequests.establish(job.spec(), host.membership().member().myId()));
+                    send(
+                            SyncSlotsRequests.establish(
+                                    job.spec(), host.membership().member().myId()));
             case MigrationEffect.Send(var message) -> send(SyncSlotsRequests.of(message));
             case MigrationEffect.StartSnapshot() -> {
                 var started = new SlotStream(server, job.slots(), this::write);

@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
 /// A connection that this node opens for a migration. The peer first answers with reply lines, and
 /// after [#expectCommands] sends commands.
 ///
-/// The connection is a [Session], so that CLIENT LIST shows it, CLIENT KILL closes it and the output
-/// buffer limit of replicas applies. Its output leaves at the end of the turn, after the AOF.
+/// The connection is a [Session], so that CLIENT LIST shows it, CLIENT KILL closes it and the
+/// output buffer limit of replicas applies. Its output leaves at the end of the turn, after the
+/// AOF.
 final class MigrationLink implements LinkListener {
 
     interface Listener {
@@ -141,7 +142,11 @@ final class MigrationLink implements LinkListener {
                 listener.onCommand(next);
             requests.release();
         } catch (ProtocolException error) {
-            server.log().warning("Protocol error (" + error.getMessage() + ") from slot migration target");
+            server.log()
+                    .warning(
+                            "Protocol error ("
+                                    + error.getMessage()
+                                    + ") from slot migration target");
             server.sessions().closeAsap(current);
         }
     }

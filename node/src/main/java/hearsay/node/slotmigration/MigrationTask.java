@@ -58,7 +58,9 @@ public record MigrationTask(
                 job.peers(),
                 false,
                 state,
-                state == State.CANCELLED ? cancellation("user request", State.EXPORTING) : explain(job),
+                state == State.CANCELLED
+                        ? cancellation("user request", State.EXPORTING)
+                        : explain(job),
                 0,
                 job.createdMillis(),
                 job.createdMillis(),
@@ -72,6 +74,7 @@ public record MigrationTask(
     }
 
     static String cancellation(String cause, State state) {
-        return "Cancelled due to %s (state: %s, rdb_channel_state: none)".formatted(cause, state.id);
+        return "Cancelled due to %s (state: %s, rdb_channel_state: none)"
+                .formatted(cause, state.id);
     }
 }

@@ -213,7 +213,8 @@ public final class SlotMigrations implements Component {
         deliver(job -> job.peers() != null, new MigrationEvent.Aborted("Data was flushed"));
     }
 
-    /// Handles CLUSTER FLUSHSLOT. Valkey lets the migration continue, and so restores or loses keys.
+    /// Handles CLUSTER FLUSHSLOT. Valkey lets the migration continue, and so restores or loses
+    /// keys.
     public void onSlotFlushed(int slot) {
         deliver(
                 job -> job.peers() != null && job.slots().contains(slot),

@@ -43,7 +43,14 @@ final class SyncSlotsRequests {
         var state = job.state() == MigrationState.SUCCESS ? "SUCCESS" : "FAILED";
         var words =
                 new ArrayList<>(
-                        List.of("CLUSTER", "SYNCSLOTS", "FINISH", "STATE", state, "NAME", job.spec().name()));
+                        List.of(
+                                "CLUSTER",
+                                "SYNCSLOTS",
+                                "FINISH",
+                                "STATE",
+                                state,
+                                "NAME",
+                                job.spec().name()));
         if (!job.message().isEmpty()) words.addAll(List.of("MESSAGE", job.message()));
         return words;
     }

@@ -36,6 +36,7 @@ class UnownedKeysTest {
 
         assertThat(replica.call("GET b")).isEqualTo("\"owned\"");
         // DEBUG REPLICATE did not execute the command, so the old master never had the key.
-        assertThat(replica.call("CLUSTER COUNTKEYSINSLOT 15495")).isEqualTo("(integer) " + remaining);
+        assertThat(replica.call("CLUSTER COUNTKEYSINSLOT 15495"))
+                .isEqualTo("(integer) " + remaining);
     }
 }

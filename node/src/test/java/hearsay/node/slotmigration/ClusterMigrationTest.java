@@ -19,7 +19,9 @@ class ClusterMigrationTest {
     }
 
     private MigrationTask task() {
-        return Objects.requireNonNull(cluster.target.components().importTasks()).statuses().getFirst();
+        return Objects.requireNonNull(cluster.target.components().importTasks())
+                .statuses()
+                .getFirst();
     }
 
     @Test
@@ -30,11 +32,14 @@ class ClusterMigrationTest {
 
         assertThat(cluster.target.call("GET {b}1")).isEqualTo("\"x\"");
         assertThat(cluster.source.call("GET {b}1")).contains("MOVED 3300 127.0.0.1:7001");
-        assertThat(cluster.source.call("DBSIZE")).isEqualTo(cluster.sourceReplica.call("DBSIZE")).contains("0");
+        assertThat(cluster.source.call("DBSIZE"))
+                .isEqualTo(cluster.sourceReplica.call("DBSIZE"))
+                .contains("0");
         assertThat(cluster.targetReplica.call("DBSIZE")).contains("1");
         assertThat(cluster.target.call("CLUSTER MIGRATION STATUS ID " + id))
                 .contains(id, "0-3999", id(cluster.source), "import", "completed");
-        assertThat(cluster.source.call("CLUSTER MIGRATION STATUS ALL")).contains(id, "migrate", "completed");
+        assertThat(cluster.source.call("CLUSTER MIGRATION STATUS ALL"))
+                .contains(id, "migrate", "completed");
         assertThat(cluster.targetReplica.call("CLUSTER MIGRATION STATUS ALL")).doesNotContain(id);
     }
 
@@ -47,12 +52,14 @@ class ClusterMigrationTest {
 
         assertThat(cluster.target.call("INFO keyspace")).contains("keys=1");
         assertThat(cluster.target.call("CLUSTER COUNTKEYSINSLOT 3300")).contains("0");
-        assertThat(cluster.target.call("CLUSTER INFO")).contains("cluster_slot_migration_active_tasks:1");
+        assertThat(cluster.target.call("CLUSTER INFO"))
+                .contains("cluster_slot_migration_active_tasks:1");
         assertThat(cluster.target.call("CLUSTER MIGRATION IMPORT 3900 4100"))
                 .endsWith("ERR overlapping import exists for slot range: 3900-4100");
         assertThat(cluster.target.call("CLUSTER MIGRATION IMPORT 5000 5000"))
                 .endsWith("ERR another ASM task is already in progress");
-        assertThat(cluster.source.call("CLUSTER SETSLOT 3300 STABLE")).contains("in an active atomic slot migration");
+        assertThat(cluster.source.call("CLUSTER SETSLOT 3300 STABLE"))
+                .contains("in an active atomic slot migration");
         assertThat(cluster.source.call("CLUSTER SETSLOT 5000 STABLE")).isEqualTo("OK");
     }
 
@@ -96,18 +103,23 @@ class ClusterMigrationTest {
     @Test
     void invalid_requests_get_the_errors_of_redis() {
         var target = cluster.target;
-        assertThat(target.call("CLUSTER MIGRATION IMPORT 1 2 3")).contains("wrong number of arguments");
+        assertThat(target.call("CLUSTER MIGRATION IMPORT 1 2 3"))
+                .contains("wrong number of arguments");
         assertThat(target.call("CLUSTER MIGRATION IMPORT 2 1"))
                 .endsWith("ERR start slot number 2 is greater than end slot number 1");
-        assertThat(target.call("CLUSTER MIGRATION IMPORT 0 16384")).endsWith("ERR Invalid or out of range slot");
-        assertThat(target.call("CLUSTER MIGRATION IMPORT 0 5 5 6")).endsWith("ERR Slot 5 specified multiple times");
+        assertThat(target.call("CLUSTER MIGRATION IMPORT 0 16384"))
+                .endsWith("ERR Invalid or out of range slot");
+        assertThat(target.call("CLUSTER MIGRATION IMPORT 0 5 5 6"))
+                .endsWith("ERR Slot 5 specified multiple times");
         assertThat(target.call("CLUSTER MIGRATION IMPORT 9000 9000"))
                 .endsWith("ERR this node is already the owner of the slot range");
         assertThat(target.call("CLUSTER MIGRATION IMPORT 8000 9000"))
                 .endsWith("ERR slots belong to different source nodes");
         assertThat(target.call("CLUSTER MIGRATION STATUS x")).endsWith("ERR unknown argument");
-        assertThat(target.call("CLUSTER SYNCSLOTS ACK")).contains("only allowed for internal clients");
-        assertThat(target.call("CLUSTER MIGRATESLOTS SLOTSRANGE 0 1 NODE x")).contains("unknown subcommand");
+        assertThat(target.call("CLUSTER SYNCSLOTS ACK"))
+                .contains("only allowed for internal clients");
+        assertThat(target.call("CLUSTER MIGRATESLOTS SLOTSRANGE 0 1 NODE x"))
+                .contains("unknown subcommand");
         assertThat(cluster.targetReplica.call("CLUSTER MIGRATION IMPORT 0 1"))
                 .endsWith("ERR slot migration not allowed on replica.");
     }

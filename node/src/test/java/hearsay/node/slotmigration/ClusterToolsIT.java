@@ -36,28 +36,50 @@ class ClusterToolsIT {
                 var third = startNode("third", version)) {
             var nodes = List.of(first, second, third);
             run(cli, "create", address(first), address(second), address(third), "--cluster-yes");
-            Eventually.holds(() -> nodes.forEach(node -> assertThat(node.call("CLUSTER", "INFO")).contains("cluster_state:ok")));
-            for (int i = 0; i < KEYS; i++) for (var node : nodes) node.call("SET", "key" + i, "value");
+            Eventually.holds(() ->
+                    nodes.forEach(node ->
+                            assertThat(node.call("CLUSTER", "INFO")).contains("cluster_state:ok")));
+            for (int i = 0; i < KEYS; i++)
+                for (var node : nodes) node.call("SET", "key" + i, "value");
 
-            run(cli, "reshard", address(first), "--cluster-from", id(first), "--cluster-to", id(second), "--cluster-slots", "200", "--cluster-yes");
+            run(
+                    cli,
+                    "reshard",
+                    address(first),
+                    "--cluster-from",
+                    id(first),
+                    "--cluster-to",
+                    id(second),
+                    "--cluster-slots",
+                    "200",
+                    "--cluster-yes");
             awaitCheck(cli, first, "5261 slots");
             run(cli, "rebalance", address(first));
             awaitCheck(cli, first, "5462 slots");
-
-            
         }
     }
 
     private void awaitCheck(Path cli, InProcessNode node, String slots) {
         Eventually.holds(() ->
                 assertThat(run(cli, "check", address(node)))
-                        .contains(slots, KEYS + " keys in 3", "All nodes agree", "All 16384 slots covered"));
+                        .contains(
+                                slots,
+                                KEYS + " keys in 3",
+                                "All nodes agree",
+                                "All 16384 slots covered"));
     }
 
     private InProcessNode startNode(String name, String version) throws Exception {
         return new InProcessNode(
                 Files.createDirectories(directory.resolve(name)),
-                "--cluster-enabled", "yes", "--hearsay-version", version, "--save", "", "--loglevel", "warning");
+                "--cluster-enabled",
+                "yes",
+                "--hearsay-version",
+                version,
+                "--save",
+                "",
+                "--loglevel",
+                "warning");
     }
 
     private static String address(InProcessNode node) {
@@ -74,7 +96,8 @@ class ClusterToolsIT {
         try {
             var process = new ProcessBuilder(command).redirectErrorStream(true).start();
             process.getOutputStream().close();
-            var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            var output =
+                    new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             assertThat(process.onExit().join().exitValue()).as(output).isZero();
             return output;
         } catch (IOException e) {

@@ -129,7 +129,9 @@ class MigrateSlotsTest {
 
             assertThat(source.call("INCR b")).as(state.id()).startsWith("(integer)");
             for (var host : List.of(target, cluster.targetReplica))
-                assertThat(host.call("CLUSTER COUNTKEYSINSLOT 3300")).as(state.id()).isEqualTo(NONE);
+                assertThat(host.call("CLUSTER COUNTKEYSINSLOT 3300"))
+                        .as(state.id())
+                        .isEqualTo(NONE);
         }
     }
 
@@ -158,7 +160,10 @@ class MigrateSlotsTest {
         network.advance(50);
 
         assertThat(member.myConfigEpoch())
-                .isGreaterThan(Objects.requireNonNull(target.components().membership()).member().myConfigEpoch());
+                .isGreaterThan(
+                        Objects.requireNonNull(target.components().membership())
+                                .member()
+                                .myConfigEpoch());
         assertThat(job(source).state()).isEqualTo(MigrationState.SUCCESS);
     }
 
@@ -212,20 +217,31 @@ class MigrateSlotsTest {
         cluster.hold(MigrationState.CONNECTING, true);
         cluster.migrate();
         var errors = new LinkedHashMap<String, String>();
-        errors.put("SLOTSRANGE 5000 4000" + to, "Start slot number 5000 is greater than end slot number 4000.");
+        errors.put(
+                "SLOTSRANGE 5000 4000" + to,
+                "Start slot number 5000 is greater than end slot number 4000.");
         errors.put("SLOTSRANGE 4000 16384" + to, "Invalid or out of range slot");
         errors.put("SLOTSRANGE 8000 9000" + to, "Requested slots span multiple shards");
         errors.put("SLOTSRANGE 9000 9001" + to, "Slots are not served by this node.");
         errors.put("SLOTSRANGE 3999 4000" + to, "I am already migrating slot 3999.");
-        errors.put("SLOTSRANGE 4000 4002 4002 4003" + to, "Slot range 4002-4003 overlaps with previous range 4000-4002.");
-        errors.put("SLOTSRANGE 4000 4000" + to + " SLOTSRANGE 4000 4000" + to, "Slot ranges in migrations overlap");
+        errors.put(
+                "SLOTSRANGE 4000 4002 4002 4003" + to,
+                "Slot range 4002-4003 overlaps with previous range 4000-4002.");
+        errors.put(
+                "SLOTSRANGE 4000 4000" + to + " SLOTSRANGE 4000 4000" + to,
+                "Slot ranges in migrations overlap");
         errors.put("SLOTSRANGE 4000 4000 NODE x", "Invalid node name: x");
-        errors.put("SLOTSRANGE 4000 4000 NODE " + "a".repeat(40), "Unknown node name: " + "a".repeat(40));
+        errors.put(
+                "SLOTSRANGE 4000 4000 NODE " + "a".repeat(40),
+                "Unknown node name: " + "a".repeat(40));
         errors.put("SLOTSRANGE 4000 4000 NODE " + id(source), "Target node can not be this node.");
         errors.forEach((args, error) ->
-                assertThat(source.call("CLUSTER MIGRATESLOTS " + args)).isEqualTo("(error) ERR " + error));
-        assertThat(source.call("CLUSTER SETSLOT 5000 STABLE")).isEqualTo("(error) ERR Slot export in progress.");
-        assertThat(target.call("CLUSTER CANCELSLOTMIGRATIONS")).isEqualTo("(error) ERR No migrations ongoing");
+                assertThat(source.call("CLUSTER MIGRATESLOTS " + args))
+                        .isEqualTo("(error) ERR " + error));
+        assertThat(source.call("CLUSTER SETSLOT 5000 STABLE"))
+                .isEqualTo("(error) ERR Slot export in progress.");
+        assertThat(target.call("CLUSTER CANCELSLOTMIGRATIONS"))
+                .isEqualTo("(error) ERR No migrations ongoing");
     }
 
     @Test
@@ -253,7 +269,8 @@ class MigrateSlotsTest {
         cluster.hold(MigrationState.WAITING_TO_PAUSE, false);
         cluster.network.advance(200);
 
-        assertThat(cluster.source.call("EXISTS {b}1")).isEqualTo(isOnSource ? "(integer) 0" : "(integer) 1");
+        assertThat(cluster.source.call("EXISTS {b}1"))
+                .isEqualTo(isOnSource ? "(integer) 0" : "(integer) 1");
         assertThat(MigrationCluster.job(cluster.target).state()).isEqualTo(MigrationState.FAILED);
     }
 }

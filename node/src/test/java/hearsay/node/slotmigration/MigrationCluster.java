@@ -42,16 +42,21 @@ final class MigrationCluster {
 
     /// Returns the host's newest job.
     static MigrationJob job(Host host) {
-        return Objects.requireNonNull(host.components().slotMigrations()).statuses().getFirst().job();
+        return Objects.requireNonNull(host.components().slotMigrations())
+                .statuses()
+                .getFirst()
+                .job();
     }
 
     void hold(MigrationState state, boolean isHeld) {
         var host = state.isOfSource() ? source : target;
-        assertThat(host.call("DEBUG SLOTMIGRATION " + state.id() + (isHeld ? " 1" : " 0"))).isEqualTo("OK");
+        assertThat(host.call("DEBUG SLOTMIGRATION " + state.id() + (isHeld ? " 1" : " 0")))
+                .isEqualTo("OK");
     }
 
     /// Starts moving the slots 0 to 3999 with Valkey's command.
     void migrate() {
-        assertThat(source.call("CLUSTER MIGRATESLOTS SLOTSRANGE 0 3999 NODE " + id(target))).isEqualTo("OK");
+        assertThat(source.call("CLUSTER MIGRATESLOTS SLOTSRANGE 0 3999 NODE " + id(target)))
+                .isEqualTo("OK");
     }
 }

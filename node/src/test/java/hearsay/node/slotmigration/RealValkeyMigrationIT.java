@@ -48,7 +48,13 @@ class RealValkeyMigrationIT {
     private static final List<String> RANGES = List.of("3000", "3199", "3300", "3999");
 
     private static final List<String> ARGS =
-            List.of("--cluster-enabled", "yes", "--enable-debug-command", "yes", "--repl-diskless-sync-delay", "0");
+            List.of(
+                    "--cluster-enabled",
+                    "yes",
+                    "--enable-debug-command",
+                    "yes",
+                    "--repl-diskless-sync-delay",
+                    "0");
 
     @TempDir Path directory;
 
@@ -70,8 +76,14 @@ class RealValkeyMigrationIT {
                 var realReplica = RealRedis.start(program, ARGS.toArray(String[]::new));
                 var ourMaster = startNode("master", version);
                 var ourReplica = startNode("replica", version)) {
-            var masters = List.of(new Peer(ourMaster.port(), ourMaster::call), new Peer(realMaster.port(), realMaster::callRaw));
-            var replicas = List.of(new Peer(realReplica.port(), realReplica::callRaw), new Peer(ourReplica.port(), ourReplica::call));
+            var masters =
+                    List.of(
+                            new Peer(ourMaster.port(), ourMaster::call),
+                            new Peer(realMaster.port(), realMaster::callRaw));
+            var replicas =
+                    List.of(
+                            new Peer(realReplica.port(), realReplica::callRaw),
+                            new Peer(ourReplica.port(), ourReplica::call));
             formCluster(masters, replicas);
             var digests = createKeys(masters.getFirst());
             var writer = new Writer(masters.getFirst().port());
@@ -82,7 +94,8 @@ class RealValkeyMigrationIT {
                     long written = writer.rounds.get();
                     migrate(masters.get(from), masters.get(1 - from));
                     assertKeysAreOn(1 - from, masters, replicas, digests);
-                    Eventually.holds(() -> assertThat(writing.isDone() || writer.rounds.get() > written).isTrue());
+                    Eventually.holds(() ->
+                            assertThat(writing.isDone() || writer.rounds.get() > written).isTrue());
                 }
             } finally {
                 writer.isStopped = true;
@@ -90,17 +103,22 @@ class RealValkeyMigrationIT {
             writing.join();
             var owner = masters.get(MOVES % 2);
             for (int i = 0; i < COUNTERS; i++)
-                assertThat(RealRedis.decode(owner.call("GET", Writer.key(i)))).isEqualTo("" + writer.counts[i]);
+                assertThat(RealRedis.decode(owner.call("GET", Writer.key(i))))
+                        .isEqualTo("" + writer.counts[i]);
             Eventually.holds(() ->
-                    assertThat(replicas.get(MOVES % 2).call("DEBUG", "DIGEST")).isEqualTo(owner.call("DEBUG", "DIGEST")));
-            System.out.printf("%s: %s moves, %s increments%n", version, MOVES, Arrays.stream(writer.counts).sum());
+                    assertThat(replicas.get(MOVES % 2).call("DEBUG", "DIGEST"))
+                            .isEqualTo(owner.call("DEBUG", "DIGEST")));
+            System.out.printf(
+                    "%s: %s moves, %s increments%n",
+                    version, MOVES, Arrays.stream(writer.counts).sum());
         }
     }
 
     private InProcessNode startNode(String name, String version) throws Exception {
         var args = new ArrayList<>(ARGS);
         args.addAll(List.of("--hearsay-version", version, "--save", "", "--loglevel", "warning"));
-        return new InProcessNode(Files.createDirectories(directory.resolve(name)), args.toArray(String[]::new));
+        return new InProcessNode(
+                Files.createDirectories(directory.resolve(name)), args.toArray(String[]::new));
     }
 
     private static void formCluster(List<Peer> masters, List<Peer> replicas) {
@@ -108,15 +126,20 @@ class RealValkeyMigrationIT {
         masters.get(1).call("CLUSTER", "ADDSLOTSRANGE", "8192", "16383");
         var all = Stream.concat(masters.stream(), replicas.stream()).toList();
         for (var peer : all)
-            for (var other : all) if (other != peer) peer.call("CLUSTER", "MEET", "127.0.0.1", "" + other.port());
+            for (var other : all)
+                if (other != peer) peer.call("CLUSTER", "MEET", "127.0.0.1", "" + other.port());
         for (int i = 0; i < masters.size(); i++) {
             var replica = replicas.get(i);
             var masterId = masters.get(i).id();
-            Eventually.holds(() -> assertThat(replica.call("CLUSTER", "REPLICATE", masterId)).isEqualTo("+OK\r\n"));
+            Eventually.holds(() ->
+                    assertThat(replica.call("CLUSTER", "REPLICATE", masterId))
+                            .isEqualTo("+OK\r\n"));
         }
         Eventually.holds(() -> {
-            for (var peer : all) assertThat(peer.call("CLUSTER", "INFO")).contains("cluster_state:ok");
-            for (var replica : replicas) assertThat(replica.call("INFO", "replication")).contains("master_link_status:up");
+            for (var peer : all)
+                assertThat(peer.call("CLUSTER", "INFO")).contains("cluster_state:ok");
+            for (var replica : replicas)
+                assertThat(replica.call("INFO", "replication")).contains("master_link_status:up");
         });
     }
 
@@ -151,11 +174,15 @@ class RealValkeyMigrationIT {
     }
 
     private static List<Object> newestJob(Peer node) {
-        var jobs = (List<?>) Objects.requireNonNull(RealRedis.decode(node.call("CLUSTER", "GETSLOTMIGRATIONS")));
+        var jobs =
+                (List<?>)
+                        Objects.requireNonNull(
+                                RealRedis.decode(node.call("CLUSTER", "GETSLOTMIGRATIONS")));
         return new ArrayList<>((List<?>) jobs.getFirst());
     }
 
-    private static void assertKeysAreOn(int shard, List<Peer> masters, List<Peer> replicas, Map<String, String> digests) {
+    private static void assertKeysAreOn(
+            int shard, List<Peer> masters, List<Peer> replicas, Map<String, String> digests) {
         var count = ":" + (digests.size() + BULK_KEYS + COUNTERS / 2) + "\r\n";
         Eventually.holds(() -> {
             for (var peer : List.of(masters.get(shard), replicas.get(shard)))
@@ -168,10 +195,14 @@ class RealValkeyMigrationIT {
             var owner = masters.get(shard).id();
             for (var replica : replicas)
                 assertThat(replica.call("CLUSTER", "NODES").lines())
-                        .anyMatch(line -> line.startsWith(owner) && line.matches(".* (0-8191|3000-3199)( .*|$)"));
+                        .anyMatch(line ->
+                                line.startsWith(owner)
+                                        && line.matches(".* (0-8191|3000-3199)( .*|$)"));
         });
         digests.forEach((key, digest) ->
-                assertThat(masters.get(shard).call("DEBUG", "DIGEST-VALUE", key)).as(key).isEqualTo(digest));
+                assertThat(masters.get(shard).call("DEBUG", "DIGEST-VALUE", key))
+                        .as(key)
+                        .isEqualTo(digest));
     }
 
     /// Increments counters in pipelines and follows MOVED. Each reply must be the next number, so a
@@ -193,18 +224,24 @@ class RealValkeyMigrationIT {
         @Override
         public void run() {
             var pipeline = new StringBuilder();
-            for (int i = 0; i < COUNTERS; i++) pipeline.append("INCR ").append(key(i)).append("\r\n");
-            while (!isStopped) writeUntilRedirected(pipeline.toString().getBytes(StandardCharsets.US_ASCII));
+            for (int i = 0; i < COUNTERS; i++)
+                pipeline.append("INCR ").append(key(i)).append("\r\n");
+            while (!isStopped)
+                writeUntilRedirected(pipeline.toString().getBytes(StandardCharsets.US_ASCII));
         }
 
         private void writeUntilRedirected(byte[] pipeline) {
             try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-                var replies = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII));
+                var replies =
+                        new BufferedReader(
+                                new InputStreamReader(
+                                        socket.getInputStream(), StandardCharsets.US_ASCII));
                 while (!isStopped && port == socket.getPort()) {
                     socket.getOutputStream().write(pipeline);
                     for (int i = 0; i < COUNTERS; i++) {
                         var reply = replies.readLine();
-                        if (reply.startsWith("-MOVED")) port = Integer.parseInt(reply.substring(reply.lastIndexOf(':') + 1));
+                        if (reply.startsWith("-MOVED"))
+                            port = Integer.parseInt(reply.substring(reply.lastIndexOf(':') + 1));
                         else assertThat(reply).isEqualTo(":" + ++counts[i]);
                     }
                     rounds.incrementAndGet();

@@ -41,7 +41,8 @@ class ValkeyOperatorCommandsTest {
         cluster.network.advance(200);
 
         assertThat(replica.call("DBSIZE")).isEqualTo("(integer) 0");
-        assertThat(replica.call("CLUSTER MYSHARDID")).isNotEqualTo(master.call("CLUSTER MYSHARDID"));
+        assertThat(replica.call("CLUSTER MYSHARDID"))
+                .isNotEqualTo(master.call("CLUSTER MYSHARDID"));
         assertThat(master.call("CLUSTER REPLICAS " + id(master))).isEqualTo("(empty array)");
     }
 
@@ -63,7 +64,8 @@ class ValkeyOperatorCommandsTest {
 
     @Test
     void shutdown_safe_is_refused_by_a_master_with_slots() {
-        assertThat(master.call("SHUTDOWN SAFE NOW")).isEqualTo("(error) ERR Errors trying to SHUTDOWN. Check logs.");
+        assertThat(master.call("SHUTDOWN SAFE NOW"))
+                .isEqualTo("(error) ERR Errors trying to SHUTDOWN. Check logs.");
     }
 
     @Test
@@ -71,8 +73,10 @@ class ValkeyOperatorCommandsTest {
         master.set("availability-zone", "eu-1a");
         cluster.network.advance(8_000);
 
-        assertThat(cluster.target.call("CLUSTER SHARDS")).containsSubsequence("availability-zone", "eu-1a");
-        assertThat(cluster.target.call("CLUSTER SLOTS")).containsSubsequence("availability-zone", "eu-1a");
+        assertThat(cluster.target.call("CLUSTER SHARDS"))
+                .containsSubsequence("availability-zone", "eu-1a");
+        assertThat(cluster.target.call("CLUSTER SLOTS"))
+                .containsSubsequence("availability-zone", "eu-1a");
     }
 
     @Test
@@ -89,7 +93,12 @@ class ValkeyOperatorCommandsTest {
                 node = cluster.target;
                 continue;
             }
-            var words = Pattern.compile("\"([^\"]*)\"").matcher(reply).results().map(word -> word.group(1)).toList();
+            var words =
+                    Pattern.compile("\"([^\"]*)\"")
+                            .matcher(reply)
+                            .results()
+                            .map(word -> word.group(1))
+                            .toList();
             cursor = words.getFirst();
             keys.addAll(words.subList(1, words.size()));
         } while (!cursor.equals("0"));
@@ -99,7 +108,15 @@ class ValkeyOperatorCommandsTest {
 
     @Test
     void cluster_databases_allows_select_and_move() {
-        var client = new TestNode("--hearsay-version", "valkey-9.0", "--cluster-enabled", "yes", "--cluster-databases", "2").connect();
+        var client =
+                new TestNode(
+                                "--hearsay-version",
+                                "valkey-9.0",
+                                "--cluster-enabled",
+                                "yes",
+                                "--cluster-databases",
+                                "2")
+                        .connect();
         client.request("SET", "k", "v");
         client.request("MOVE", "k", "1");
         client.request("SELECT", "1");
@@ -112,8 +129,12 @@ class ValkeyOperatorCommandsTest {
 
     @Test
     void the_configuration_file_accepts_failover_on_sigterm_only_since_valkey_9() {
-        var settings = new TestNode("--shutdown-on-sigterm", "failover", "--hearsay-version", "valkey-9.0").server().settings();
+        var settings =
+                new TestNode("--shutdown-on-sigterm", "failover", "--hearsay-version", "valkey-9.0")
+                        .server()
+                        .settings();
         assertThat(settings.server().shutdownOnSigterm()).containsExactly("failover");
-        assertThatThrownBy(() -> new TestNode("--shutdown-on-sigterm", "failover")).isInstanceOf(ConfigException.class);
+        assertThatThrownBy(() -> new TestNode("--shutdown-on-sigterm", "failover"))
+                .isInstanceOf(ConfigException.class);
     }
 }

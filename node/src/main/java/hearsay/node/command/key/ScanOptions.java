@@ -78,8 +78,12 @@ public final class ScanOptions {
                     throw new CommandError("ERR unknown type name '" + options.type + "'");
                 }
             } else if (allowsSlot && call.is(i, "SLOT") && hasValue) {
-                if (options.slot >= 0) throw new CommandError("ERR SLOT option can only be specified once");
-                options.slot = (int) call.integer(++i, 0, Slot.COUNT - 1, "ERR Invalid or out of range slot");
+                if (options.slot >= 0)
+                    throw new CommandError("ERR SLOT option can only be specified once");
+                options.slot =
+                        (int)
+                                call.integer(
+                                        ++i, 0, Slot.COUNT - 1, "ERR Invalid or out of range slot");
             } else if (call.is(i, "NOVALUES")) {
                 options.parseOmitOption(call, i, "HSCAN", Difference.SCAN_KNOWS_NOVALUES);
             } else if (call.is(i, "NOSCORES")) {

@@ -104,8 +104,8 @@ public final class ClusterCommands {
                     "MIGRATESLOTS SLOTSRANGE <first slot> <last slot> [...] NODE <node-id> [...]",
                     "    Move these slots and their keys to that node, atomically.",
                     "MIGRATION (IMPORT <first slot> <last slot> [...]|STATUS (ID <id>|ALL)|CANCEL (ID <id>|ALL))",
- "    Start, list or cancel atomic slot migrations to this node.",
- "MYID",
+                    "    Start, list or cancel atomic slot migrations to this node.",
+                    "MYID",
                     "    Return this node's ID.",
                     "MYSHARDID",
                     "    Return the ID of this node's shard.",
@@ -139,7 +139,8 @@ public final class ClusterCommands {
         var lines = new ArrayList<>(List.of(HELP.getFirst()));
         for (int i = 1; i < HELP.size(); i += 2) {
             var name = HELP.get(i).split(" ", -1)[0];
-            if (call.table().lookup(Arguments.of("CLUSTER", name)) != null) lines.addAll(HELP.subList(i, i + 2));
+            if (call.table().lookup(Arguments.of("CLUSTER", name)) != null)
+                lines.addAll(HELP.subList(i, i + 2));
         }
         call.reply().array(lines.size());
         for (var line : lines) call.reply().status(line);

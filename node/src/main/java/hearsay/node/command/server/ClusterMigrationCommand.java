@@ -22,22 +22,30 @@ final class ClusterMigrationCommand {
         if (tasks == null) throw new CommandError("ERR This instance has cluster support disabled");
         if (call.is(2, "IMPORT")) startImport(call, member, tasks);
         else if (call.is(2, "STATUS")) status(call, tasks);
-        else if (call.is(2, "CANCEL")) call.reply().integer(tasks.cancel(parseIds(call), "user request") ? 1 : 0);
+        else if (call.is(2, "CANCEL"))
+            call.reply().integer(tasks.cancel(parseIds(call), "user request") ? 1 : 0);
         else throw unknownArgument();
     }
 
     private static void startImport(Call call, Member member, ImportTasks tasks) {
         if (call.argCount() % 2 == 0) throw wrongArity();
         var slots = parseSlots(call);
-        if (!member.isMaster()) throw new CommandError("ERR slot migration not allowed on replica.");
+        if (!member.isMaster())
+            throw new CommandError("ERR slot migration not allowed on replica.");
         requireStableSlots(member);
         var active = tasks.activeSpec();
         for (var range : slots.ranges()) {
             if (active != null
                     && tasks.isImporting()
-                    && active.ranges().stream().anyMatch(other -> other.last() >= range.first() && other.first() <= range.last())) {
+                    && active.ranges().stream()
+                            .anyMatch(other ->
+                                    other.last() >= range.first()
+                                            && other.first() <= range.last())) {
                 throw new CommandError(
-                        "ERR overlapping import exists for slot range: " + range.first() + "-" + range.last());
+                        "ERR overlapping import exists for slot range: "
+                                + range.first()
+                                + "-"
+                                + range.last());
             }
         }
         var source = sourceOf(slots, member);
@@ -49,7 +57,8 @@ final class ClusterMigrationCommand {
 
     static void requireStableSlots(Member member) {
         if (!member.openSlots().isEmpty())
-            throw new CommandError("ERR all slot states must be STABLE to start a slot migration task.");
+            throw new CommandError(
+                    "ERR all slot states must be STABLE to start a slot migration task.");
     }
 
     private static SlotSet parseSlots(Call call) {
@@ -59,7 +68,8 @@ final class ClusterMigrationCommand {
             int last = ClusterAccess.slot(call, index + 1);
             if (first > last) {
                 throw new CommandError(
-                        "ERR start slot number %s is greater than end slot number %s".formatted(first, last));
+                        "ERR start slot number %s is greater than end slot number %s"
+                                .formatted(first, last));
             }
             for (int slot = first; slot <= last; slot++) {
                 if (slots.contains(slot))
@@ -72,7 +82,8 @@ final class ClusterMigrationCommand {
 
     private static NodeId sourceOf(SlotSet slots, Member member) {
         for (int slot = slots.next(0); slot >= 0; slot = slots.next(slot + 1))
-            if (member.ownerOf(slot) == null) throw new CommandError("ERR slot has no owner: " + slot);
+            if (member.ownerOf(slot) == null)
+                throw new CommandError("ERR slot has no owner: " + slot);
         var source = member.ownerOf(slots);
         if (source == null) throw new CommandError("ERR slots belong to different source nodes");
         if (source.equals(member.myId()))

@@ -67,7 +67,10 @@ final class ClusterQueries {
                         + "\r\n";
         var tasks = call.components().importTasks();
         if (tasks != null)
-            text += "cluster_slot_migration_active_tasks:" + (tasks.activeSpec() == null ? 0 : 1) + "\r\n";
+            text +=
+                    "cluster_slot_migration_active_tasks:"
+                            + (tasks.activeSpec() == null ? 0 : 1)
+                            + "\r\n";
         call.reply().verbatim("txt", text);
     }
 

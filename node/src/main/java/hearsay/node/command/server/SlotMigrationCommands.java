@@ -91,7 +91,8 @@ final class SlotMigrationCommands {
     }
 
     private static NodeId parseTarget(String name, Member member) {
-        if (name.length() != NodeId.LENGTH) throw new CommandError("ERR Invalid node name: " + name);
+        if (name.length() != NodeId.LENGTH)
+            throw new CommandError("ERR Invalid node name: " + name);
         var target = ClusterAccess.findNode(member, name);
         if (target == null) throw new CommandError("ERR Unknown node name: " + name);
         if (target.equals(member.myId()))
@@ -200,7 +201,8 @@ final class SlotMigrationCommands {
             // No reply. A Valkey master passes the source's messages on to its replicas.
         } else if (tasks != null) {
             // Also the answer to a real Redis 8, whose protocol we do not speak.
-            throw new CommandError("ERR CLUSTER SYNCSLOTS subcommands are only allowed for internal clients");
+            throw new CommandError(
+                    "ERR CLUSTER SYNCSLOTS subcommands are only allowed for internal clients");
         } else if (!call.is(2, "CAPA")) {
             throw notAMigrationClient(SyncMessage.of(call.text(2)));
         }
@@ -219,7 +221,10 @@ final class SlotMigrationCommands {
         var session = call.session();
         if (!session.isMaster()) requireCanStart(member);
         var request = parseJobRequest(call, member, "SOURCE");
-        if (!request.spec.slots().intersection(call.server().keyspaces().importing().slots()).isEmpty()) {
+        if (!request.spec
+                .slots()
+                .intersection(call.server().keyspaces().importing().slots())
+                .isEmpty()) {
             throw new CommandError(
                     "ERR Slot is already being imported on the target by a different migration");
         }
@@ -227,7 +232,8 @@ final class SlotMigrationCommands {
             migrations.mirrorImport(request.spec);
         } else {
             if (!request.peer.equals(request.owner))
-                throw new CommandError("ERR Target node does not agree about current slot ownership");
+                throw new CommandError(
+                        "ERR Target node does not agree about current slot ownership");
             if (!call.mayBlock() || call.isFromScript() || session.kind() != Session.Kind.NORMAL)
                 throw new CommandError("ERR A slot migration needs a connection of its own");
             var tasks = call.components().importTasks();
@@ -259,7 +265,8 @@ final class SlotMigrationCommands {
         NodeId peer = null;
         OwnedRanges owned = null;
         for (int index = 3; index < call.argCount(); ) {
-            boolean hasName = index + 1 < call.argCount() && call.length(index + 1) == NodeId.LENGTH;
+            boolean hasName =
+                    index + 1 < call.argCount() && call.length(index + 1) == NodeId.LENGTH;
             if (call.is(index, "SLOTSRANGE") && owned == null) {
                 owned = parseRanges(call, member, index + 1);
                 index = owned.end;
@@ -300,8 +307,7 @@ final class SlotMigrationCommands {
         boolean isSuccess = state.equalsIgnoreCase("SUCCESS");
         if (name.length() != NodeId.LENGTH || !(isSuccess || state.equalsIgnoreCase("FAILED")))
             throw CommandError.syntax();
-        if (!call.session().isMaster())
-            throw new CommandError("ERR No such slot migration job");
+        if (!call.session().isMaster()) throw new CommandError("ERR No such slot migration job");
         migrations.finishMirrored(name, isSuccess, fields.getOrDefault("MESSAGE", ""));
     }
 

@@ -61,8 +61,9 @@ import picocli.CommandLine.Spec;
             "Puts client libraries through failovers, lost replies and redirections, and judges them by the servers' command log."
                     + " Installs the libraries on first use. With --app, runs the situations against your own application."
         },
-        footer = "Exit codes: 0 nothing wrong; 1 a verdict is wrong; 2 usage error; 4 nothing wrong, but something was not measured."
-                + " With --known-bugs or --compare, 1 means that a bug was not reproduced or a verdict differs.")
+        footer =
+                "Exit codes: 0 nothing wrong; 1 a verdict is wrong; 2 usage error; 4 nothing wrong, but something was not measured."
+                        + " With --known-bugs or --compare, 1 means that a bug was not reproduced or a verdict differs.")
 public final class ClientsCommand implements Callable<Integer> {
 
     private static final int INCOMPLETE = 4;
@@ -81,43 +82,84 @@ public final class ClientsCommand implements Callable<Integer> {
     @Option(names = "--list", description = "Lists the clients and situations.")
     private boolean isListing;
 
-    @Option(names = "--situation", paramLabel = "NAME", split = ",", description = "Names, glob patterns or .conf files (default: all).")
+    @Option(
+            names = "--situation",
+            paramLabel = "NAME",
+            split = ",",
+            description = "Names, glob patterns or .conf files (default: all).")
     private List<String> situations = List.of();
 
-    @Option(names = "--settings", paramLabel = "WHICH", description = "defaults, tuned or both (default: both; defaults for a plain --driver command).")
+    @Option(
+            names = "--settings",
+            paramLabel = "WHICH",
+            description =
+                    "defaults, tuned or both (default: both; defaults for a plain --driver command).")
     private Optional<String> settings = Optional.empty();
 
-    @Option(names = "--known-bugs", description = "Runs the affected and the fixed version of each public bug that the drivers list.")
+    @Option(
+            names = "--known-bugs",
+            description =
+                    "Runs the affected and the fixed version of each public bug that the drivers list.")
     private boolean runsKnownBugs;
 
-    @Option(names = "--real", description = "Uses real servers behind the proxy instead of Hearsay's nodes.")
+    @Option(
+            names = "--real",
+            description = "Uses real servers behind the proxy instead of Hearsay's nodes.")
     private boolean isReal;
 
-    @Option(names = "--server", paramLabel = "PROGRAM", description = "The real server (default: redis-server); implies --real.")
+    @Option(
+            names = "--server",
+            paramLabel = "PROGRAM",
+            description = "The real server (default: redis-server); implies --real.")
     private Optional<String> server = Optional.empty();
 
-    @Option(names = "--app", paramLabel = "TOPOLOGY", description = "Starts a cluster, sentinel or managed group for your own application, and reports what the servers see.")
+    @Option(
+            names = "--app",
+            paramLabel = "TOPOLOGY",
+            description =
+                    "Starts a cluster, sentinel or managed group for your own application, and reports what the servers see.")
     private Optional<String> application = Optional.empty();
 
-    @Option(names = "--port", paramLabel = "PORT", description = "With --app, the group's first port (default: 7000; 0 for any).")
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            description = "With --app, the group's first port (default: 7000; 0 for any).")
     private Optional<Integer> port = Optional.empty();
 
-    @Option(names = "--watch", paramLabel = "TIME", description = "The time that a client has to recover (default: " + DEFAULT_WATCH + ").")
+    @Option(
+            names = "--watch",
+            paramLabel = "TIME",
+            description = "The time that a client has to recover (default: " + DEFAULT_WATCH + ").")
     private String watch = DEFAULT_WATCH;
 
-    @Option(names = "--start-timeout", paramLabel = "TIME", description = "The time that a client has to work before the fault (default: 90s).")
+    @Option(
+            names = "--start-timeout",
+            paramLabel = "TIME",
+            description = "The time that a client has to work before the fault (default: 90s).")
     private String startTimeout = "90s";
 
-    @Option(names = "--parallel", paramLabel = "N", description = "Cells to run at once; each needs about 60 MB (default: 96).")
+    @Option(
+            names = "--parallel",
+            paramLabel = "N",
+            description = "Cells to run at once; each needs about 60 MB (default: 96).")
     private int parallel = 96;
 
-    @Option(names = "--compare", paramLabel = "FILE", description = "Lists the verdicts that differ from an earlier results.json.")
+    @Option(
+            names = "--compare",
+            paramLabel = "FILE",
+            description = "Lists the verdicts that differ from an earlier results.json.")
     private Optional<Path> earlierFile = Optional.empty();
 
-    @Option(names = "--out", paramLabel = "DIR", description = "The directory of the report (default: clients-report).")
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "The directory of the report (default: clients-report).")
     private Path out = Path.of("clients-report");
 
-    @Option(names = "--cache", paramLabel = "DIR", description = "The directory of the libraries (default: ~/.cache/hearsay/clients).")
+    @Option(
+            names = "--cache",
+            paramLabel = "DIR",
+            description = "The directory of the libraries (default: ~/.cache/hearsay/clients).")
     private Optional<Path> cache = Optional.empty();
 
     @Mixin private final JsonOption json = new JsonOption();
@@ -126,32 +168,52 @@ public final class ClientsCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         PrintWriter output = spec.commandLine().getOut();
         if (isListing) return list(output);
-        if (application.isPresent()) return runApplication(output, parse("--app", application.get(), Topology.class));
+        if (application.isPresent())
+            return runApplication(output, parse("--app", application.get(), Topology.class));
         if (port.isPresent()) throw CommandFailedException.usage("--port needs --app.");
         if (parallel < 1 || parallel > MAX_PARALLEL)
-            throw CommandFailedException.usage("--parallel must be from 1 to %s, but was %s.".formatted(MAX_PARALLEL, parallel));
+            throw CommandFailedException.usage(
+                    "--parallel must be from 1 to %s, but was %s."
+                            .formatted(MAX_PARALLEL, parallel));
         if (runsKnownBugs && (!situations.isEmpty() || settings.isPresent()))
-            throw CommandFailedException.usage("--known-bugs chooses the situations and settings itself; leave those options out.");
-        var limits = new Limits(parseTime("--start-timeout", startTimeout), parseTime("--watch", watch), parallel, usesRealServers() ? MAX_REAL_SERVERS : MAX_IN_PROCESS_NODES);
+            throw CommandFailedException.usage(
+                    "--known-bugs chooses the situations and settings itself; leave those options out.");
+        var limits =
+                new Limits(
+                        parseTime("--start-timeout", startTimeout),
+                        parseTime("--watch", watch),
+                        parallel,
+                        usesRealServers() ? MAX_REAL_SERVERS : MAX_IN_PROCESS_NODES);
         List<Manifest> manifests = clients.manifests(runsKnownBugs);
-        List<Situation> rows = situations.isEmpty() ? Situations.table() : Situations.select(situations);
+        List<Situation> rows =
+                situations.isEmpty() ? Situations.table() : Situations.select(situations);
         List<Settings> columns = chooseSettings(manifests);
         Optional<EarlierResults> earlier = earlierFile.map(EarlierResults::read);
         Servers.Factory factory = factory(0);
-        OutputPath.findWriteProblem(out).ifPresent(problem -> {
-            throw CommandFailedException.usage("Cannot write the report: " + problem + ". Choose another directory with --out.");
-        });
+        OutputPath.findWriteProblem(out)
+                .ifPresent(problem -> {
+                    throw CommandFailedException.usage(
+                            "Cannot write the report: "
+                                    + problem
+                                    + ". Choose another directory with --out.");
+                });
 
-        try (var plan = new Plan(new Installer(cache.orElseGet(Installer::defaultCache), this::showProgress))) {
+        try (var plan =
+                new Plan(
+                        new Installer(
+                                cache.orElseGet(Installer::defaultCache), this::showProgress))) {
             if (runsKnownBugs) plan.addKnownBugs(manifests);
             else plan.addTable(manifests, columns, rows);
-            plan.skipped().forEach((name, reason) -> output.println("Skipped " + name + ": " + reason));
+            plan.skipped()
+                    .forEach((name, reason) -> output.println("Skipped " + name + ": " + reason));
             output.flush();
             Results results = runTable(output, plan, factory, limits);
             if (runsKnownBugs) return reportBugs(output, plan, results);
             if (earlier.isPresent()) return reportDifferences(output, earlier.get(), results);
             if (results.count(Verdict.WRONG) > 0) return CommandFailedException.FAILED;
-            return results.count(Verdict.NOT_MEASURED) > 0 || !plan.skipped().isEmpty() ? INCOMPLETE : 0;
+            return results.count(Verdict.NOT_MEASURED) > 0 || !plan.skipped().isEmpty()
+                    ? INCOMPLETE
+                    : 0;
         }
     }
 
@@ -161,10 +223,17 @@ public final class ClientsCommand implements Callable<Integer> {
             clientTable.addRow(
                     manifest.name(),
                     manifest.version(),
-                    manifest.topologies().stream().sorted().map(Keywords::of).collect(Collectors.joining(" ")),
-                    manifest.packages().entrySet().stream().map(Object::toString).collect(Collectors.joining(" ")));
+                    manifest.topologies().stream()
+                            .sorted()
+                            .map(Keywords::of)
+                            .collect(Collectors.joining(" ")),
+                    manifest.packages().entrySet().stream()
+                            .map(Object::toString)
+                            .collect(Collectors.joining(" ")));
         var situationTable = new Table("situation", "about");
-        for (Situation situation : situations.isEmpty() ? Situations.all() : Situations.select(situations)) situationTable.addRow(situation.name(), situation.about());
+        for (Situation situation :
+                situations.isEmpty() ? Situations.all() : Situations.select(situations))
+            situationTable.addRow(situation.name(), situation.about());
         output.print(clientTable + "\n" + situationTable);
         output.flush();
         JsonReport.put(output, "clients", clientTable.toJson());
@@ -172,91 +241,172 @@ public final class ClientsCommand implements Callable<Integer> {
         return 0;
     }
 
-    private Results runTable(PrintWriter output, Plan plan, Servers.Factory factory, Limits limits) throws IOException, InterruptedException {
+    private Results runTable(PrintWriter output, Plan plan, Servers.Factory factory, Limits limits)
+            throws IOException, InterruptedException {
         List<Cell> cells = plan.cells();
         var results = new Results(cells, commonArguments());
         var report = new ReportDirectory(out, results);
         var done = new AtomicInteger();
         long startedAt = System.nanoTime();
-        showProgress("Running %s cells; a client that does not recover is watched for %s.".formatted(cells.size(), watch));
-        new TableRun(factory, usesRealServers(), limits, result -> {
-            results.add(result);
-            report.writeCell(result);
-            int number = done.incrementAndGet();
-            if (result.judgement().verdict() != Verdict.NOT_SUPPORTED)
-                showProgress("[%s/%s] %s: %s".formatted(number, cells.size(), result.cell().id(), TextTables.summarize(result.judgement())));
-        }).run(cells);
+        showProgress(
+                "Running %s cells; a client that does not recover is watched for %s."
+                        .formatted(cells.size(), watch));
+        new TableRun(
+                        factory,
+                        usesRealServers(),
+                        limits,
+                        result -> {
+                            results.add(result);
+                            report.writeCell(result);
+                            int number = done.incrementAndGet();
+                            if (result.judgement().verdict() != Verdict.NOT_SUPPORTED)
+                                showProgress(
+                                        "[%s/%s] %s: %s"
+                                                .formatted(
+                                                        number,
+                                                        cells.size(),
+                                                        result.cell().id(),
+                                                        TextTables.summarize(result.judgement())));
+                        })
+                .run(cells);
 
         long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startedAt);
         double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
         int cores = Runtime.getRuntime().availableProcessors();
         String servers = usesRealServers() ? server.orElse("redis-server") : "Hearsay's nodes";
-        var summary = new JsonObject()
-                .put("servers", servers)
-                .put("seconds", seconds)
-                .put("cores", cores)
-                .put("loadAverage", load)
-                .put("watchMillis", limits.watch().toMillis())
-                .put("skipped", plan.skipped())
-                .put("cells", results.toJson());
-        String conditions = "Run on %s against %s by Hearsay %s, in %s s on %s cores at a load of %s. Clients had %s to recover."
-                .formatted(LocalDate.now(ZoneOffset.UTC), servers, ProgramVersion.version(), seconds, cores, Durations.formatDecimal(load, 1), watch);
+        var summary =
+                new JsonObject()
+                        .put("servers", servers)
+                        .put("seconds", seconds)
+                        .put("cores", cores)
+                        .put("loadAverage", load)
+                        .put("watchMillis", limits.watch().toMillis())
+                        .put("skipped", plan.skipped())
+                        .put("cells", results.toJson());
+        String conditions =
+                "Run on %s against %s by Hearsay %s, in %s s on %s cores at a load of %s. Clients had %s to recover."
+                        .formatted(
+                                LocalDate.now(ZoneOffset.UTC),
+                                servers,
+                                ProgramVersion.version(),
+                                seconds,
+                                cores,
+                                Durations.formatDecimal(load, 1),
+                                watch);
         report.writeSummary(conditions, plan.skipped(), summary);
         JsonReport.putAll(output, summary.members());
-        if (!runsKnownBugs && !cells.isEmpty()) output.println("\n" + TextTables.forTerminal(results) + TextTables.LEGEND);
-        output.println(Stream.of(Verdict.values()).map(verdict -> results.count(verdict) + " " + verdict.label()).collect(Collectors.joining(", ")) + ", in " + seconds + " s.");
+        if (!runsKnownBugs && !cells.isEmpty())
+            output.println("\n" + TextTables.forTerminal(results) + TextTables.LEGEND);
+        output.println(
+                Stream.of(Verdict.values())
+                                .map(verdict -> results.count(verdict) + " " + verdict.label())
+                                .collect(Collectors.joining(", "))
+                        + ", in "
+                        + seconds
+                        + " s.");
         output.println("Report, with wire logs and the drivers' output: " + report.index());
         output.flush();
         return results;
     }
 
     private static int reportBugs(PrintWriter output, Plan plan, Results results) {
-        var table = new Table("client", "situation", "affected", "shows", "fixed", "then", "reproduced", "bug");
+        var table =
+                new Table(
+                        "client",
+                        "situation",
+                        "affected",
+                        "shows",
+                        "fixed",
+                        "then",
+                        "reproduced",
+                        "bug");
         int reproduced = 0;
         int wrong = 0;
         for (var pair : plan.bugs()) {
             var bug = pair.bug();
-            Judgement affected = results.find(pair.affected().client(), pair.affected().situation()).orElseThrow().judgement();
-            Judgement fixed = results.find(pair.fixed().client(), pair.fixed().situation()).orElseThrow().judgement();
-            boolean isFixed = fixed.verdict() == Verdict.CORRECT || (fixed.verdict() == Verdict.TRADE_OFF && !fixed.has(bug.finding()));
+            Judgement affected =
+                    results.find(pair.affected().client(), pair.affected().situation())
+                            .orElseThrow()
+                            .judgement();
+            Judgement fixed =
+                    results.find(pair.fixed().client(), pair.fixed().situation())
+                            .orElseThrow()
+                            .judgement();
+            boolean isFixed =
+                    fixed.verdict() == Verdict.CORRECT
+                            || (fixed.verdict() == Verdict.TRADE_OFF && !fixed.has(bug.finding()));
             boolean isReproduced = affected.has(bug.finding()) && isFixed;
-            boolean isWrong = affected.observations().stream().anyMatch(each -> each.finding() == bug.finding() && !each.isTradeOff());
+            boolean isWrong =
+                    affected.observations().stream()
+                            .anyMatch(
+                                    each -> each.finding() == bug.finding() && !each.isTradeOff());
             if (isReproduced) reproduced++;
             if (isReproduced && isWrong) wrong++;
             String answer = isWrong ? "yes" : "as a trade-off";
-            table.addRow(pair.manifest().name(), bug.situation(), bug.affected(), affected.label(), bug.fixed(), fixed.label(), isReproduced ? answer : "no", bug.link());
+            table.addRow(
+                    pair.manifest().name(),
+                    bug.situation(),
+                    bug.affected(),
+                    affected.label(),
+                    bug.fixed(),
+                    fixed.label(),
+                    isReproduced ? answer : "no",
+                    bug.link());
         }
-        output.println("\n%s%s of %s bugs show in the affected version and not in the fixed one: %s as wrong, %s as a trade-off.".formatted(table, reproduced, plan.bugs().size(), wrong, reproduced - wrong));
+        output.println(
+                "\n%s%s of %s bugs show in the affected version and not in the fixed one: %s as wrong, %s as a trade-off."
+                        .formatted(
+                                table, reproduced, plan.bugs().size(), wrong, reproduced - wrong));
         output.flush();
         JsonReport.put(output, "bugs", table.toJson());
         if (reproduced < plan.bugs().size()) return CommandFailedException.FAILED;
         return plan.skipped().isEmpty() ? 0 : INCOMPLETE;
     }
 
-    private static int reportDifferences(PrintWriter output, EarlierResults earlier, Results results) {
+    private static int reportDifferences(
+            PrintWriter output, EarlierResults earlier, Results results) {
         List<String> differences = earlier.differences(results);
         int common = earlier.common(results).size();
         differences.forEach(output::println);
-        output.println("%s of %s cells that both runs have differ in their verdict.".formatted(differences.size(), common));
+        output.println(
+                "%s of %s cells that both runs have differ in their verdict."
+                        .formatted(differences.size(), common));
         output.flush();
         JsonReport.put(output, "differences", differences);
         if (!differences.isEmpty()) return CommandFailedException.FAILED;
         return common == 0 ? INCOMPLETE : 0;
     }
 
-    private int runApplication(PrintWriter output, Topology topology) throws IOException, InterruptedException {
-        if (!clients.isEmpty() || runsKnownBugs || usesRealServers() || settings.isPresent() || earlierFile.isPresent())
-            throw CommandFailedException.usage("--app needs no driver, and takes only --situation, --port, --watch and --json.");
+    private int runApplication(PrintWriter output, Topology topology)
+            throws IOException, InterruptedException {
+        if (!clients.isEmpty()
+                || runsKnownBugs
+                || usesRealServers()
+                || settings.isPresent()
+                || earlierFile.isPresent())
+            throw CommandFailedException.usage(
+                    "--app needs no driver, and takes only --situation, --port, --watch and --json.");
         int firstPort = port.orElse(World.FIRST_PORT);
-        if (firstPort < 0 || firstPort > 55_000) throw CommandFailedException.usage("--port must be from 0 to 55000, but was " + firstPort + ".");
-        List<Situation> selected = (situations.isEmpty() ? Situations.table() : Situations.select(situations)).stream()
-                .filter(situation -> situation.suitsApplications() && situation.world().topology() == topology)
-                .toList();
+        if (firstPort < 0 || firstPort > 55_000)
+            throw CommandFailedException.usage(
+                    "--port must be from 0 to 55000, but was " + firstPort + ".");
+        List<Situation> selected =
+                (situations.isEmpty() ? Situations.table() : Situations.select(situations))
+                        .stream()
+                                .filter(situation ->
+                                        situation.suitsApplications()
+                                                && situation.world().topology() == topology)
+                                .toList();
         if (selected.isEmpty())
-            throw CommandFailedException.usage("None of these situations has the topology %s and a workload of the kind application.".formatted(Keywords.of(topology)));
+            throw CommandFailedException.usage(
+                    "None of these situations has the topology %s and a workload of the kind application."
+                            .formatted(Keywords.of(topology)));
         var views = new ArrayList<ServerView>();
-        try (var run = new ApplicationRun(topology, factory(firstPort), parseTime("--watch", watch))) {
-            output.println("Point your application at %s, and keep it busy. %s situations follow.".formatted(run.describeAddresses(), selected.size()));
+        try (var run =
+                new ApplicationRun(topology, factory(firstPort), parseTime("--watch", watch))) {
+            output.println(
+                    "Point your application at %s, and keep it busy. %s situations follow."
+                            .formatted(run.describeAddresses(), selected.size()));
             output.flush();
             for (Situation situation : selected) {
                 ServerView view = run.run(situation);
@@ -280,14 +430,24 @@ public final class ClientsCommand implements Callable<Integer> {
         if (!usesRealServers()) return InProcessServers.factory(firstPort);
         String program = server.orElse("redis-server");
         if (Installer.isOnPath(program)) return RealServers.factory(program);
-        throw CommandFailedException.usage("There is no program '" + program + "'. Install Redis 7 or newer, or name it with --server.");
+        throw CommandFailedException.usage(
+                "There is no program '"
+                        + program
+                        + "'. Install Redis 7 or newer, or name it with --server.");
     }
 
     private List<Settings> chooseSettings(List<Manifest> manifests) {
-        String choice = settings.orElse(manifests.stream().allMatch(manifest -> manifest.settings().isEmpty()) ? "defaults" : "both");
+        String choice =
+                settings.orElse(
+                        manifests.stream().allMatch(manifest -> manifest.settings().isEmpty())
+                                ? "defaults"
+                                : "both");
         if (!List.of("defaults", "tuned", "both").contains(choice))
-            throw CommandFailedException.usage("--settings must be defaults, tuned or both, but was '" + choice + "'.");
-        return choice.equals("both") ? List.of(Settings.values()) : List.of(parse("--settings", choice, Settings.class));
+            throw CommandFailedException.usage(
+                    "--settings must be defaults, tuned or both, but was '" + choice + "'.");
+        return choice.equals("both")
+                ? List.of(Settings.values())
+                : List.of(parse("--settings", choice, Settings.class));
     }
 
     private List<String> commonArguments() {
@@ -313,7 +473,9 @@ public final class ClientsCommand implements Callable<Integer> {
     }
 
     private static Duration parseTime(String option, String text) {
-        var error = CommandFailedException.usage("%s must be a time from 2s to 1h, but was '%s'.".formatted(option, text));
+        var error =
+                CommandFailedException.usage(
+                        "%s must be a time from 2s to 1h, but was '%s'.".formatted(option, text));
         try {
             Duration time = Quantities.parseDuration(text);
             if (time.toSeconds() >= 2 && time.compareTo(MAX_TIME) <= 0) return time;

@@ -32,24 +32,30 @@ final class Plan implements AutoCloseable {
         this.installer = installer;
     }
 
-    void addTable(List<Manifest> manifests, List<Settings> settings, List<Situation> situations) throws InterruptedException {
+    void addTable(List<Manifest> manifests, List<Settings> settings, List<Situation> situations)
+            throws InterruptedException {
         for (Situation situation : situations)
-            for (Manifest manifest : manifests) for (Settings each : settings) add(manifest, each, situation);
+            for (Manifest manifest : manifests)
+                for (Settings each : settings) add(manifest, each, situation);
     }
 
     void addKnownBugs(List<Manifest> manifests) throws InterruptedException {
         for (Manifest manifest : manifests) {
             for (var bug : manifest.bugs()) {
                 Situation situation = Situations.select(List.of(bug.situation())).getFirst();
-                Optional<Cell> affected = add(manifest.withVersion(bug.affected()), bug.settings(), situation);
-                Optional<Cell> fixed = add(manifest.withVersion(bug.fixed()), bug.settings(), situation);
-                if (affected.isPresent() && fixed.isPresent()) bugs.add(new BugPair(manifest, bug, affected.get(), fixed.get()));
+                Optional<Cell> affected =
+                        add(manifest.withVersion(bug.affected()), bug.settings(), situation);
+                Optional<Cell> fixed =
+                        add(manifest.withVersion(bug.fixed()), bug.settings(), situation);
+                if (affected.isPresent() && fixed.isPresent())
+                    bugs.add(new BugPair(manifest, bug, affected.get(), fixed.get()));
             }
         }
     }
 
     /// Returns empty if the driver cannot run on this machine.
-    private Optional<Cell> add(Manifest manifest, Settings settings, Situation situation) throws InterruptedException {
+    private Optional<Cell> add(Manifest manifest, Settings settings, Situation situation)
+            throws InterruptedException {
         String name = manifest.name();
         if (!drivers.containsKey(name) && !skipped.containsKey(name)) {
             try {
@@ -60,7 +66,11 @@ final class Plan implements AutoCloseable {
         }
         Driver driver = drivers.get(name);
         if (driver == null) return Optional.empty();
-        var cell = new Cell(clients.computeIfAbsent(name + " " + settings, key -> new Client(driver, settings)), situation);
+        var cell =
+                new Cell(
+                        clients.computeIfAbsent(
+                                name + " " + settings, key -> new Client(driver, settings)),
+                        situation);
         cells.putIfAbsent(cell.id(), cell);
         return Optional.of(cell);
     }

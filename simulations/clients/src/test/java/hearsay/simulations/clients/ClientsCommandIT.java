@@ -38,9 +38,17 @@ class ClientsCommandIT {
 
     private int run(String... arguments) {
         var all = new ArrayList<>(List.of(arguments));
-        all.addAll(List.of("--out", directory.resolve("report").toString(), "--cache", directory.resolve("cache").toString()));
+        all.addAll(
+                List.of(
+                        "--out",
+                        directory.resolve("report").toString(),
+                        "--cache",
+                        directory.resolve("cache").toString()));
         var writer = new PrintWriter(output);
-        return new CommandLine(new ClientsCommand()).setOut(writer).setErr(writer).execute(all.toArray(String[]::new));
+        return new CommandLine(new ClientsCommand())
+                .setOut(writer)
+                .setErr(writer)
+                .execute(all.toArray(String[]::new));
     }
 
     private String manifest(String name, String text) throws IOException {
@@ -48,9 +56,15 @@ class ClientsCommandIT {
     }
 
     private String scripted(ScriptedDriver.Behaviour behaviour) throws IOException {
-        String command = "exec \"$JAVA\" -XX:TieredStopAtLevel=1 -cp %s %s %s"
-                .formatted(ShellQuoting.quote(System.getProperty("java.class.path")), ScriptedDriver.class.getName(), behaviour);
-        return manifest(Keywords.of(behaviour), "shared = true, topologies = [managed], run = " + JsonObject.format(command));
+        String command =
+                "exec \"$JAVA\" -XX:TieredStopAtLevel=1 -cp %s %s %s"
+                        .formatted(
+                                ShellQuoting.quote(System.getProperty("java.class.path")),
+                                ScriptedDriver.class.getName(),
+                                behaviour);
+        return manifest(
+                Keywords.of(behaviour),
+                "shared = true, topologies = [managed], run = " + JsonObject.format(command));
     }
 
     private String report(String file) throws IOException {
@@ -60,32 +74,46 @@ class ClientsCommandIT {
     /// Returns each cell's verdict, with its first finding.
     private Map<String, String> verdicts() throws IOException {
         var verdicts = new TreeMap<String, String>();
-        for (Object each : (List<?>) JsonReader.readObject(report("results.json").getBytes(UTF_8)).get("cells")) {
+        for (Object each :
+                (List<?>)
+                        JsonReader.readObject(report("results.json").getBytes(UTF_8))
+                                .get("cells")) {
             var cell = (Map<?, ?>) each;
             var findings = (List<?>) cell.get("findings");
-            String finding = findings.isEmpty() ? "" : " " + ((Map<?, ?>) findings.getFirst()).get("finding");
-            verdicts.put(cell.get("client") + " " + cell.get("situation"), cell.get("verdict") + finding);
+            String finding =
+                    findings.isEmpty()
+                            ? ""
+                            : " " + ((Map<?, ?>) findings.getFirst()).get("finding");
+            verdicts.put(
+                    cell.get("client") + " " + cell.get("situation"),
+                    cell.get("verdict") + finding);
         }
         return verdicts;
     }
 
     @Test
     void tells_careful_clients_from_careless_ones() throws IOException {
-        Path late = Files.writeString(directory.resolve("late.conf"), """
-                about = "A reply comes after the timeout."
-                world { managed {} }
-                workloads = [{ kind = incr }]
-                faults = [{ delay-reply = all, command = INCRBY, key = "*", by = 8s, times = 1 }]
-                """);
+        Path late =
+                Files.writeString(
+                        directory.resolve("late.conf"),
+                        """
+                        about = "A reply comes after the timeout."
+                        world { managed {} }
+                        workloads = [{ kind = incr }]
+                        faults = [{ delay-reply = all, command = INCRBY, key = "*", by = 8s, times = 1 }]
+                        """);
 
-        int exitCode = run(
-                scripted(ScriptedDriver.Behaviour.CAREFUL),
-                scripted(ScriptedDriver.Behaviour.RESENDING),
-                scripted(ScriptedDriver.Behaviour.CARELESS),
-                "--watch=12s",
-                "--situation=managed-reply-lost,managed-failover-readonly,managed-pipeline-cut,cluster-tryagain," + late);
+        int exitCode =
+                run(
+                        scripted(ScriptedDriver.Behaviour.CAREFUL),
+                        scripted(ScriptedDriver.Behaviour.RESENDING),
+                        scripted(ScriptedDriver.Behaviour.CARELESS),
+                        "--watch=12s",
+                        "--situation=managed-reply-lost,managed-failover-readonly,managed-pipeline-cut,cluster-tryagain,"
+                                + late);
 
-        assertThat(verdicts()).as(output.toString())
+        assertThat(verdicts())
+                .as(output.toString())
                 .containsEntry("careful managed-reply-lost", "correct")
                 .containsEntry("careful managed-failover-readonly", "correct")
                 .containsEntry("careful late", "correct")
@@ -95,8 +123,11 @@ class ClientsCommandIT {
                 .containsEntry("resending managed-failover-readonly", "wrong no-recovery")
                 .containsEntry("careless late", "wrong wrong-reply");
         assertThat(exitCode).isEqualTo(1);
-        assertThat(report("cells/resending-defaults-managed-reply-lost.html")).contains("<svg", "reply lost", "--situation managed-reply-lost --watch 12s");
-        assertThat(report("index.html")).contains("cells/careless-defaults-late.html", "1.0&lt;b>").doesNotContain("<b>");
+        assertThat(report("cells/resending-defaults-managed-reply-lost.html"))
+                .contains("<svg", "reply lost", "--situation managed-reply-lost --watch 12s");
+        assertThat(report("index.html"))
+                .contains("cells/careless-defaults-late.html", "1.0&lt;b>")
+                .doesNotContain("<b>");
     }
 
     @Test
@@ -105,24 +136,35 @@ class ClientsCommandIT {
 
         run(scripted(ScriptedDriver.Behaviour.RESENDING), server, "--situation=managed-reply-lost");
 
-        assertThat(verdicts()).as(output.toString()).containsEntry("resending managed-reply-lost", "wrong duplicate");
+        assertThat(verdicts())
+                .as(output.toString())
+                .containsEntry("resending managed-reply-lost", "wrong duplicate");
     }
 
     @Test
-    void does_not_measure_a_driver_that_crashes_hangs_or_prints_something_else() throws IOException {
-        int exitCode = run(
-                "--driver=echo no such module >&2; exit 3",
-                "--driver=cat >/dev/null; true",
-                "--driver=echo Welcome; cat >/dev/null",
-                manifest("absent", "run = x, needs = [{ any-of = [no-such-runtime], install = \"Cobol 85\" }]"),
-                "--start-timeout=3s",
-                "--situation=managed-reply-lost");
+    void does_not_measure_a_driver_that_crashes_hangs_or_prints_something_else()
+            throws IOException {
+        int exitCode =
+                run(
+                        "--driver=echo no such module >&2; exit 3",
+                        "--driver=cat >/dev/null; true",
+                        "--driver=echo Welcome; cat >/dev/null",
+                        manifest(
+                                "absent",
+                                "run = x, needs = [{ any-of = [no-such-runtime], install = \"Cobol 85\" }]"),
+                        "--start-timeout=3s",
+                        "--situation=managed-reply-lost");
 
-        assertThat(verdicts().values()).containsExactly("not-measured", "not-measured", "not-measured");
-        assertThat(output.toString()).contains(
-                "the driver exited with code 3", "did not answer connect within 3s", "not a JSON object: Welcome",
-                "Skipped absent: no-such-runtime is not on the PATH; install Cobol 85");
-        assertThat(report("cells/driver1-defaults-managed-reply-lost.txt")).contains("no such module");
+        assertThat(verdicts().values())
+                .containsExactly("not-measured", "not-measured", "not-measured");
+        assertThat(output.toString())
+                .contains(
+                        "the driver exited with code 3",
+                        "did not answer connect within 3s",
+                        "not a JSON object: Welcome",
+                        "Skipped absent: no-such-runtime is not on the PATH; install Cobol 85");
+        assertThat(report("cells/driver1-defaults-managed-reply-lost.txt"))
+                .contains("no such module");
         assertThat(exitCode).isEqualTo(4);
     }
 
@@ -130,9 +172,13 @@ class ClientsCommandIT {
     void installs_and_runs_a_sample_of_the_table() throws IOException {
         ExternalTools.require("npm");
 
-        run("ioredis", "--settings=defaults", "--situation=cluster-master-crash,cluster-slot-migrating,cluster-reply-lost,sentinel-reply-lost");
+        run(
+                "ioredis",
+                "--settings=defaults",
+                "--situation=cluster-master-crash,cluster-slot-migrating,cluster-reply-lost,sentinel-reply-lost");
 
-        assertThat(verdicts()).as(output.toString())
+        assertThat(verdicts())
+                .as(output.toString())
                 .containsEntry("ioredis cluster-master-crash", "correct")
                 .containsEntry("ioredis cluster-slot-migrating", "correct");
         assertThat(verdicts().get("ioredis cluster-reply-lost")).endsWith(" duplicate");
@@ -142,24 +188,32 @@ class ClientsCommandIT {
     @Test
     void reports_what_the_servers_see_of_an_application() throws Exception {
         try (var threads = Executors.newSingleThreadExecutor()) {
-            Future<Integer> exitCode = threads.submit(() -> run("--app=managed", "--port=0", "--situation=managed-reply-lost"));
-            int port = Eventually.get(() -> {
-                Matcher address = Pattern.compile("127.0.0.1:([0-9]+),").matcher(output.toString());
-                assertThat(address.find()).isTrue();
-                return Integer.valueOf(address.group(1));
-            });
+            Future<Integer> exitCode =
+                    threads.submit(() ->
+                            run("--app=managed", "--port=0", "--situation=managed-reply-lost"));
+            int port =
+                    Eventually.get(() -> {
+                        Matcher address =
+                                Pattern.compile("127.0.0.1:([0-9]+),").matcher(output.toString());
+                        assertThat(address.find()).isTrue();
+                        return Integer.valueOf(address.group(1));
+                    });
             var application = new ScriptedDriver(ScriptedDriver.Behaviour.RESENDING, port);
             var orders = new AtomicInteger();
-            Eventually.holdsWithin(Duration.ofSeconds(40), () -> {
-                try {
-                    application.incr("order:" + orders.incrementAndGet(), "1");
-                } catch (IOException e) {
-                    // The servers stop at the end.
-                }
-                assertThat(exitCode).isDone();
-            });
+            Eventually.holdsWithin(
+                    Duration.ofSeconds(40),
+                    () -> {
+                        try {
+                            application.incr("order:" + orders.incrementAndGet(), "1");
+                        } catch (IOException e) {
+                            // The servers stop at the end.
+                        }
+                        assertThat(exitCode).isDone();
+                    });
 
-            assertThat(output.toString()).containsPattern("worked again after .*\\n  looks repeated: INCRBY order:[0-9]+ 1\\n");
+            assertThat(output.toString())
+                    .containsPattern(
+                            "worked again after .*\\n  looks repeated: INCRBY order:[0-9]+ 1\\n");
             assertThat(exitCode.get()).isEqualTo(1);
         }
     }

@@ -30,8 +30,12 @@ class InputTest {
     @Test
     void the_table_has_situations_for_each_topology() {
         assertThat(Situations.table()).hasSizeGreaterThanOrEqualTo(30);
-        assertThat(Situations.all()).extracting(each -> each.world().topology()).contains(Topology.values());
-        assertThat(Situations.all()).allSatisfy(each -> assertThat(each.name()).startsWith(Keywords.of(each.world().topology())));
+        assertThat(Situations.all())
+                .extracting(each -> each.world().topology())
+                .contains(Topology.values());
+        assertThat(Situations.all())
+                .allSatisfy(each ->
+                        assertThat(each.name()).startsWith(Keywords.of(each.world().topology())));
     }
 
     @Test
@@ -44,10 +48,17 @@ class InputTest {
         List<String> names = Situations.all().stream().map(Situation::name).toList();
         for (String driver : Manifests.builtInNames(true)) {
             Manifest manifest = Manifests.builtIn(driver);
-            var patterns = Stream.concat(manifest.causes().stream(), manifest.tradeOffs().stream()).flatMap(note -> note.situations().stream());
-            assertThat(Stream.concat(patterns, manifest.bugs().stream().map(Manifest.KnownBug::situation)))
+            var patterns =
+                    Stream.concat(manifest.causes().stream(), manifest.tradeOffs().stream())
+                            .flatMap(note -> note.situations().stream());
+            assertThat(
+                            Stream.concat(
+                                    patterns,
+                                    manifest.bugs().stream().map(Manifest.KnownBug::situation)))
                     .as(driver)
-                    .allMatch(pattern -> names.stream().anyMatch(name -> Keywords.matchesAny(List.of(pattern), name)));
+                    .allMatch(pattern ->
+                            names.stream()
+                                    .anyMatch(name -> Keywords.matchesAny(List.of(pattern), name)));
         }
     }
 
@@ -64,21 +75,30 @@ class InputTest {
     }
 
     private static void assertRejected(String text, String message) {
-        assertThatThrownBy(() -> SituationReader.read("my", "my.conf", VALID + text)).isInstanceOf(InputException.class).hasMessageContaining(message);
+        assertThatThrownBy(() -> SituationReader.read("my", "my.conf", VALID + text))
+                .isInstanceOf(InputException.class)
+                .hasMessageContaining(message);
     }
 
     @Test
-    void a_manifest_cannot_excuse_what_is_wrong_by_any_standard(@TempDir Path directory) throws IOException {
-        Path file = Files.writeString(directory.resolve("my.conf"), "run = x, trade-offs = [{ finding = wrong-reply, price = a, source = b }]");
+    void a_manifest_cannot_excuse_what_is_wrong_by_any_standard(@TempDir Path directory)
+            throws IOException {
+        Path file =
+                Files.writeString(
+                        directory.resolve("my.conf"),
+                        "run = x, trade-offs = [{ finding = wrong-reply, price = a, source = b }]");
 
-        assertThatThrownBy(() -> Manifests.ofFile(file)).hasMessageContaining("wrong by any standard");
+        assertThatThrownBy(() -> Manifests.ofFile(file))
+                .hasMessageContaining("wrong by any standard");
     }
 
     @Test
     void a_version_cannot_carry_a_path_or_a_shell_command() {
         Manifest manifest = Manifest.ofCommand("my", "true");
 
-        assertThatThrownBy(() -> manifest.withVersion("1;true")).hasMessageContaining("expected a version");
-        assertThatThrownBy(() -> manifest.withVersion("../1")).hasMessageContaining("expected a version");
+        assertThatThrownBy(() -> manifest.withVersion("1;true"))
+                .hasMessageContaining("expected a version");
+        assertThatThrownBy(() -> manifest.withVersion("../1"))
+                .hasMessageContaining("expected a version");
     }
 }

@@ -45,19 +45,32 @@ public final class ScriptedDriver {
         var orders = new BufferedReader(new InputStreamReader(System.in, UTF_8));
         for (String line = orders.readLine(); line != null; line = orders.readLine()) {
             Map<String, @Nullable Object> order = JsonReader.readObject(line.getBytes(UTF_8));
-            Thread.startVirtualThread(() -> System.out.println(answer(order, sessions, Behaviour.valueOf(args[0])).put("id", order.get("id"))));
+            Thread.startVirtualThread(() ->
+                    System.out.println(
+                            answer(order, sessions, Behaviour.valueOf(args[0]))
+                                    .put("id", order.get("id"))));
         }
     }
 
-    private static JsonObject answer(Map<String, @Nullable Object> order, Map<Object, ScriptedDriver> sessions, Behaviour behaviour) {
+    private static JsonObject answer(
+            Map<String, @Nullable Object> order,
+            Map<Object, ScriptedDriver> sessions,
+            Behaviour behaviour) {
         if ("connect".equals(order.get("op"))) {
             var node = (Map<?, ?>) ((List<?>) order.get("nodes")).getFirst();
-            sessions.put(order.get("session"), new ScriptedDriver(behaviour, ((BigDecimal) node.get("port")).intValue()));
+            sessions.put(
+                    order.get("session"),
+                    new ScriptedDriver(behaviour, ((BigDecimal) node.get("port")).intValue()));
             return new JsonObject().put("value", "1.0<b>");
         }
-        if (!"incr".equals(order.get("op"))) return new JsonObject().put("unsupported", "only incr");
+        if (!"incr".equals(order.get("op")))
+            return new JsonObject().put("unsupported", "only incr");
         try {
-            return new JsonObject().put("value", sessions.get(order.get("session")).incr("" + order.get("key"), "" + order.get("amount")));
+            return new JsonObject()
+                    .put(
+                            "value",
+                            sessions.get(order.get("session"))
+                                    .incr("" + order.get("key"), "" + order.get("amount")));
         } catch (IOException e) {
             return new JsonObject().put("error", e.toString());
         }
@@ -68,7 +81,8 @@ public final class ScriptedDriver {
             return send(key, amount);
         } catch (IOException e) {
             if (behaviour == Behaviour.CARELESS && e instanceof SocketTimeoutException) throw e;
-            if (behaviour == Behaviour.RESENDING && e instanceof RespConnection.ErrorReplyException) throw e;
+            if (behaviour == Behaviour.RESENDING && e instanceof RespConnection.ErrorReplyException)
+                throw e;
             if (connection != null) connection.close();
             connection = null;
             if (behaviour == Behaviour.RESENDING) return send(key, amount);

@@ -358,8 +358,8 @@ public sealed interface Fault {
     /// up the slot's owner again after 500 ms and restarts that slot. This continues until all
     /// slots have moved, even past the end of the scenario. Not reverted.
     ///
-    /// An atomic migration moves each source's slots together, and is likewise started again after a
-    /// failure.
+    /// An atomic migration moves each source's slots together, and is likewise started again after
+    /// a failure.
     ///
     /// @param last inclusive
     /// @param hold where the first atomic migration stops for a while
@@ -404,7 +404,10 @@ public sealed interface Fault {
         /// The text seeds the fault's random generator, so that of a key-by-key reshard is fixed.
         @Override
         public String toString() {
-            String atomic = method == MigrationMethod.KEY_BY_KEY ? "" : ", method=" + method + ", hold=" + hold;
+            String atomic =
+                    method == MigrationMethod.KEY_BY_KEY
+                            ? ""
+                            : ", method=" + method + ", hold=" + hold;
             return "Reshard[first=" + first + ", last=" + last + atomic + "]";
         }
     }

@@ -33,8 +33,8 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/// Runs `hearsay experiment migration` on one cluster: moves slots between two masters
-/// under load, with one method after the other.
+/// Runs `hearsay experiment migration` on one cluster: moves slots between two masters under load,
+/// with one method after the other.
 final class MigrationExperiment {
 
     private static final long REPLY_TIMEOUT_MILLIS = 60_000;
@@ -73,7 +73,11 @@ final class MigrationExperiment {
     private int loadCount;
 
     MigrationExperiment(
-            ProcessGroup cluster, MixedTypeDataSet dataSet, int slotCount, int rate, PrintWriter out) {
+            ProcessGroup cluster,
+            MixedTypeDataSet dataSet,
+            int slotCount,
+            int rate,
+            PrintWriter out) {
         this.cluster = cluster;
         this.dataSet = dataSet;
         this.slotCount = slotCount;
@@ -138,14 +142,18 @@ final class MigrationExperiment {
             var source = topology.byId(moves.getFirst().from()).orElseThrow();
             var victim = killsSource ? source : topology.byId(moves.getFirst().to()).orElseThrow();
             var dialect = dialect(connections, topology, method);
-            var delay = CompletableFuture.delayedExecutor((long) (afterSeconds * 1e6), TimeUnit.MICROSECONDS);
+            var delay =
+                    CompletableFuture.delayedExecutor(
+                            (long) (afterSeconds * 1e6), TimeUnit.MICROSECONDS);
             var killed = CompletableFuture.runAsync(() -> cluster.kill(victim.port()), delay);
             move(connections, topology, moves, dialect);
             killed.join();
             var after = awaitFailover(connections, victim);
             var open = new TreeSet<Integer>();
             for (var master : after.masters()) {
-                var own = ClusterNodesLine.parseAll(connections.link(master).call("CLUSTER", "NODES").text());
+                var own =
+                        ClusterNodesLine.parseAll(
+                                connections.link(master).call("CLUSTER", "NODES").text());
                 for (var line : own) {
                     open.addAll(line.migrating().keySet());
                     open.addAll(line.importing().keySet());
@@ -162,16 +170,22 @@ final class MigrationExperiment {
     }
 
     /// Counts the slots that have left the source's shard, which still has the source's last slot.
-    private static int countMoved(MergedTopology after, ClusterNodesLine source, List<SlotMove> moves) {
-        var shardMaster = after.owner(source.slots().ranges().getLast().last()).map(ClusterNodesLine::id);
+    private static int countMoved(
+            MergedTopology after, ClusterNodesLine source, List<SlotMove> moves) {
+        var shardMaster =
+                after.owner(source.slots().ranges().getLast().last()).map(ClusterNodesLine::id);
         return (int)
                 moves.stream()
-                        .filter(move -> !after.owner(move.slot()).map(ClusterNodesLine::id).equals(shardMaster))
+                        .filter(move ->
+                                !after.owner(move.slot())
+                                        .map(ClusterNodesLine::id)
+                                        .equals(shardMaster))
                         .count();
     }
 
     /// @return the number of keys moved
-    private long moveOnce(ClusterConnections connections, MigrationMethod method, List<Double> seconds)
+    private long moveOnce(
+            ClusterConnections connections, MigrationMethod method, List<Double> seconds)
             throws InterruptedException {
         var topology = connections.awaitConvergence();
         var dialect = dialect(connections, topology, method);
@@ -191,7 +205,8 @@ final class MigrationExperiment {
                         .filter(master -> !master.slots().isEmpty())
                         .sorted(Comparator.comparingInt(master -> master.slots().size()))
                         .toList();
-        return ReshardPlanner.byCount(topology, List.of(bySize.getLast()), bySize.getFirst(), slotCount);
+        return ReshardPlanner.byCount(
+                topology, List.of(bySize.getLast()), bySize.getFirst(), slotCount);
     }
 
     private static Optional<MigrationDialect> dialect(
@@ -200,7 +215,9 @@ final class MigrationExperiment {
         if (method == MigrationMethod.KEY_BY_KEY) return Optional.empty();
         return Optional.of(
                 AtomicSlotMover.detect(connections, topology)
-                        .orElseThrow(() -> new CommandFailedException("The nodes have no atomic slot migration.")));
+                        .orElseThrow(() ->
+                                new CommandFailedException(
+                                        "The nodes have no atomic slot migration.")));
     }
 
     private static SlotMover.Outcome move(
@@ -210,8 +227,14 @@ final class MigrationExperiment {
             Optional<MigrationDialect> dialect)
             throws InterruptedException {
         return dialect.isPresent()
-                ? new AtomicSlotMover(connections, topology, dialect.get(), MoveProgress.NONE).move(moves)
-                : new SlotMover(connections, topology, SlotMover.Settings.DEFAULT, MoveProgress.NONE).move(moves);
+                ? new AtomicSlotMover(connections, topology, dialect.get(), MoveProgress.NONE)
+                        .move(moves)
+                : new SlotMover(
+                                connections,
+                                topology,
+                                SlotMover.Settings.DEFAULT,
+                                MoveProgress.NONE)
+                        .move(moves);
     }
 
     private MergedTopology awaitFailover(ClusterConnections connections, ClusterNodesLine victim)
@@ -220,7 +243,8 @@ final class MigrationExperiment {
                 RECOVERY_TIMEOUT,
                 overview ->
                         overview.rows().stream()
-                                .noneMatch(row -> row.isReplica() && row.masterPort() == victim.port()),
+                                .noneMatch(row ->
+                                        row.isReplica() && row.masterPort() == victim.port()),
                 "No replica took over in time");
         return connections.awaitConvergence();
     }
@@ -228,14 +252,20 @@ final class MigrationExperiment {
     private void awaitReplicas() throws InterruptedException {
         cluster.await(
                 RECOVERY_TIMEOUT,
-                overview -> overview.rows().stream().allMatch(row -> row.isHealthy() && (!row.isReplica() || row.lagBytes() == 0)),
+                overview ->
+                        overview.rows().stream()
+                                .allMatch(row ->
+                                        row.isHealthy()
+                                                && (!row.isReplica() || row.lagBytes() == 0)),
                 "The replicas did not catch up in time");
     }
 
     private long countErrors(String code) {
         long count = 0;
         for (var seed : cluster.seeds()) {
-            var field = cluster.fields(seed.port(), "INFO", "errorstats").getOrDefault("errorstat_" + code, "count=0");
+            var field =
+                    cluster.fields(seed.port(), "INFO", "errorstats")
+                            .getOrDefault("errorstat_" + code, "count=0");
             count += Long.parseLong(field.strip().substring("count=".length()));
         }
         return count;
@@ -251,7 +281,12 @@ final class MigrationExperiment {
     }
 
     private LoadGenerator newLoad() throws InterruptedException {
-        return new LoadGenerator(HearsayClient.to(cluster.seeds()), dataSet, rate, "load" + ++loadCount, rng.split());
+        return new LoadGenerator(
+                HearsayClient.to(cluster.seeds()),
+                dataSet,
+                rate,
+                "load" + ++loadCount,
+                rng.split());
     }
 
     private ClusterConnections connect() {

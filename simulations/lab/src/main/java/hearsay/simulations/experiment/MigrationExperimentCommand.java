@@ -66,15 +66,25 @@ final class MigrationExperimentCommand implements Callable<Integer> {
             Optional<MigrationExperiment.Aftermath> aftermath) {}
 
     /// A row of the report, and a field of its JSON form.
-    private record Metric(String label, String field, String format, Function<Run, Optional<? extends Number>> value) {
+    private record Metric(
+            String label,
+            String field,
+            String format,
+            Function<Run, Optional<? extends Number>> value) {
 
         static Metric measured(
-                String label, String field, String format, Function<MigrationExperiment.Measurement, Number> value) {
-            return new Metric(label, field, format, run -> Optional.of(value.apply(run.measurement())));
+                String label,
+                String field,
+                String format,
+                Function<MigrationExperiment.Measurement, Number> value) {
+            return new Metric(
+                    label, field, format, run -> Optional.of(value.apply(run.measurement())));
         }
 
-        static Metric afterCrash(String label, String field, Function<MigrationExperiment.Aftermath, Number> value) {
-            return new Metric("after a crash: " + label, field, "%,d", run -> run.aftermath().map(value));
+        static Metric afterCrash(
+                String label, String field, Function<MigrationExperiment.Aftermath, Number> value) {
+            return new Metric(
+                    "after a crash: " + label, field, "%,d", run -> run.aftermath().map(value));
         }
     }
 
@@ -111,7 +121,8 @@ final class MigrationExperimentCommand implements Callable<Integer> {
             names = "--version",
             paramLabel = "VERSION",
             defaultValue = "valkey-9.1",
-            description = "The version of Hearsay's nodes: valkey-9.0, valkey-9.1 or redis-8.4 (default: ${DEFAULT-VALUE}).")
+            description =
+                    "The version of Hearsay's nodes: valkey-9.0, valkey-9.1 or redis-8.4 (default: ${DEFAULT-VALUE}).")
     private String version = "valkey-9.1";
 
     @Option(
@@ -167,7 +178,9 @@ final class MigrationExperimentCommand implements Callable<Integer> {
         for (WorldKind world : options.worlds()) {
             try (var cluster = new ProcessGroup(out)) {
                 cluster.launch(upArguments(world));
-                var experiment = new MigrationExperiment(cluster, dataSet, slotCount, options.get(RATE), out);
+                var experiment =
+                        new MigrationExperiment(
+                                cluster, dataSet, slotCount, options.get(RATE), out);
                 experiment.loadDataSet();
                 runs.addAll(run(world, experiment, out));
                 cluster.markSucceeded();
@@ -178,11 +191,14 @@ final class MigrationExperimentCommand implements Callable<Integer> {
         out.println();
         out.print(table(runs));
         out.flush();
-        options.writeJson(Map.of("runs", runs.stream().map(MigrationExperimentCommand::toJson).toList()));
+        options.writeJson(
+                Map.of("runs", runs.stream().map(MigrationExperimentCommand::toJson).toList()));
         boolean isClean =
                 runs.stream()
                         .map(Run::measurement)
-                        .allMatch(result -> result.failedRequests() + result.badKeys() + result.badIncrements() == 0);
+                        .allMatch(result ->
+                                result.failedRequests() + result.badKeys() + result.badIncrements()
+                                        == 0);
         return isClean ? 0 : CommandFailedException.FAILED;
     }
 
@@ -191,7 +207,9 @@ final class MigrationExperimentCommand implements Callable<Integer> {
             throws InterruptedException, NodeRequestException {
         var measurements = new LinkedHashMap<MigrationMethod, MigrationExperiment.Measurement>();
         for (var method : methods()) {
-            out.printf("%s: moving %s slots %s times, %s%n", world.displayName(), slotCount, warmUps + times, method.id());
+            out.printf(
+                    "%s: moving %s slots %s times, %s%n",
+                    world.displayName(), slotCount, warmUps + times, method.id());
             out.flush();
             measurements.put(method, experiment.measure(method, warmUps, times));
         }
@@ -199,10 +217,14 @@ final class MigrationExperimentCommand implements Callable<Integer> {
         for (var entry : measurements.entrySet()) {
             Optional<MigrationExperiment.Aftermath> aftermath = Optional.empty();
             if (!victim.equals("none")) {
-                out.printf("%s: killing the %s, %s%n", world.displayName(), victim, entry.getKey().id());
+                out.printf(
+                        "%s: killing the %s, %s%n",
+                        world.displayName(), victim, entry.getKey().id());
                 out.flush();
                 double halfway = entry.getValue().seconds() / 2;
-                aftermath = Optional.of(experiment.crash(entry.getKey(), victim.equals("source"), halfway));
+                aftermath =
+                        Optional.of(
+                                experiment.crash(entry.getKey(), victim.equals("source"), halfway));
             }
             runs.add(new Run(world, entry.getKey(), entry.getValue(), aftermath));
         }
@@ -214,18 +236,28 @@ final class MigrationExperimentCommand implements Callable<Integer> {
             case "both" -> List.of(MigrationMethod.ATOMIC, MigrationMethod.KEY_BY_KEY);
             case "atomic", "key-by-key" -> List.of(MigrationMethod.parse(methodName));
             default ->
-                    throw options.usageError("--method must be atomic, key-by-key or both, but was '" + methodName + "'.");
+                    throw options.usageError(
+                            "--method must be atomic, key-by-key or both, but was '"
+                                    + methodName
+                                    + "'.");
         };
     }
 
     private void validate() {
         boolean needsAtomic = methods().contains(MigrationMethod.ATOMIC);
-        if (!ServerVersion.fromId(version).map(known -> !needsAtomic || known.hasAtomicSlotMigration()).orElse(false))
-            throw options.usageError("--version must be valkey-9.0, valkey-9.1 or redis-8.4, but was '" + version + "'.");
+        if (!ServerVersion.fromId(version)
+                .map(known -> !needsAtomic || known.hasAtomicSlotMigration())
+                .orElse(false))
+            throw options.usageError(
+                    "--version must be valkey-9.0, valkey-9.1 or redis-8.4, but was '"
+                            + version
+                            + "'.");
         if (!List.of("source", "target", "none").contains(victim))
-            throw options.usageError("--crash must be source, target or none, but was '" + victim + "'.");
+            throw options.usageError(
+                    "--crash must be source, target or none, but was '" + victim + "'.");
         if (!victim.equals("none") && options.get(REPLICAS) < 1)
-            throw options.usageError("--crash needs at least one replica per master; add --crash none.");
+            throw options.usageError(
+                    "--crash needs at least one replica per master; add --crash none.");
         checkRange("--keys", keyCount, 1, 100_000_000);
         checkRange("--warm-up", warmUps, 0, 100);
         checkRange("--times", times, 1, 1000);
@@ -244,18 +276,25 @@ final class MigrationExperimentCommand implements Callable<Integer> {
 
     private void checkRange(String option, int value, int min, int max) {
         if (value < min || value > max)
-            throw options.usageError("%s must be from %s to %s, but was %s.".formatted(option, min, max, value));
+            throw options.usageError(
+                    "%s must be from %s to %s, but was %s.".formatted(option, min, max, value));
     }
 
     private UpArguments upArguments(WorldKind world) {
         int replicas = options.get(REPLICAS);
-        int port = new PortRangeAllocator(options.get(PORT)).allocate(MASTER_COUNT * (1 + replicas));
+        int port =
+                new PortRangeAllocator(options.get(PORT)).allocate(MASTER_COUNT * (1 + replicas));
         var up = new UpArguments(world, port, options.get(TIMEOUT)).shards(MASTER_COUNT, replicas);
         if (world == WorldKind.JVMS) {
             up.option("version", version);
-            up.option("heap", keyCount > LARGE_HEAP_KEY_THRESHOLD ? Math.max(768, keyCount / 2_000) + "m" : "256m");
+            up.option(
+                    "heap",
+                    keyCount > LARGE_HEAP_KEY_THRESHOLD
+                            ? Math.max(768, keyCount / 2_000) + "m"
+                            : "256m");
         }
-        return up.directive("cluster-node-timeout", options.get(NODE_TIMEOUT)).directive("enable-debug-command", "yes");
+        return up.directive("cluster-node-timeout", options.get(NODE_TIMEOUT))
+                .directive("enable-debug-command", "yes");
     }
 
     private static Table table(List<Run> runs) {
@@ -265,7 +304,10 @@ final class MigrationExperimentCommand implements Callable<Integer> {
         for (Metric metric : METRICS) {
             List<String> cells = new ArrayList<>(List.of(metric.label()));
             for (Run run : runs)
-                metric.value().apply(run).ifPresent(value -> cells.add(String.format(Locale.ROOT, metric.format(), value)));
+                metric.value()
+                        .apply(run)
+                        .ifPresent(value ->
+                                cells.add(String.format(Locale.ROOT, metric.format(), value)));
             if (cells.size() > 1) table.addRow(cells.toArray(String[]::new));
         }
         return table;
@@ -275,7 +317,8 @@ final class MigrationExperimentCommand implements Callable<Integer> {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("world", run.world().toString());
         fields.put("method", run.method().id());
-        for (Metric metric : METRICS) metric.value().apply(run).ifPresent(value -> fields.put(metric.field(), value));
+        for (Metric metric : METRICS)
+            metric.value().apply(run).ifPresent(value -> fields.put(metric.field(), value));
         return fields;
     }
 }

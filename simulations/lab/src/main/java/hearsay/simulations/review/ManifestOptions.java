@@ -36,7 +36,8 @@ final class ManifestOptions {
     @Option(
             names = "--writes",
             paramLabel = "SIZE",
-            description = "With manifests: a master's peak replication traffic per second, such as 5mb.")
+            description =
+                    "With manifests: a master's peak replication traffic per second, such as 5mb.")
     private Optional<String> writes = Optional.empty();
 
     @Option(
@@ -63,13 +64,15 @@ final class ManifestOptions {
     /// Returns the content of each file, by its name in messages.
     Map<String, String> readFiles() {
         Map<String, String> texts = new LinkedHashMap<>();
-        for (String file : files) texts.put(InventoryReader.sourceName(file), InventoryReader.readText(file));
+        for (String file : files)
+            texts.put(InventoryReader.sourceName(file), InventoryReader.readText(file));
         return texts;
     }
 
     void requireUnused() {
         if (size.isPresent() || writes.isPresent() || !rates.isEmpty() || !assumptions.isEmpty())
-            throw CommandFailedException.usage("--data, --writes, --rates and --assume need Kubernetes manifests, but no input has apiVersion. Add --manifests FILE.");
+            throw CommandFailedException.usage(
+                    "--data, --writes, --rates and --assume need Kubernetes manifests, but no input has apiVersion. Add --manifests FILE.");
     }
 
     Assumptions assumptions() {
@@ -95,8 +98,11 @@ final class ManifestOptions {
                     "--rates takes fork, snapshot, transfer, load and free, but was given %s."
                             .formatted(String.join(", ", unused.keySet())));
         return new DataProfile(
-                size.map(text -> OptionalLong.of(SizeOption.parse("--data", text))).orElse(OptionalLong.empty()),
-                writes.map(text -> OptionalLong.of(text.equals("0") ? 0 : SizeOption.parse("--writes", text)))
+                size.map(text -> OptionalLong.of(SizeOption.parse("--data", text)))
+                        .orElse(OptionalLong.empty()),
+                writes.map(text ->
+                                OptionalLong.of(
+                                        text.equals("0") ? 0 : SizeOption.parse("--writes", text)))
                         .orElse(OptionalLong.empty()),
                 given,
                 rates.keySet().containsAll(List.of("snapshot", "transfer", "load")));

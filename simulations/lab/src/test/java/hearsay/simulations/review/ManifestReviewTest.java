@@ -47,7 +47,8 @@ class ManifestReviewTest {
 
     @Test
     void sound_manifests_are_safe_with_their_servers() throws IOException {
-        CommandResult result = reviewWithServers(read("redis.yaml"), "--data=100mb", "--writes=1mb");
+        CommandResult result =
+                reviewWithServers(read("redis.yaml"), "--data=100mb", "--writes=1mb");
 
         assertThat(result.text())
                 .startsWith("Neither a rolling update nor a drain loses")
@@ -95,7 +96,8 @@ class ManifestReviewTest {
                     maxUnavailable: 1                ¦ minAvailable: 6                ¦ A drain never finishes
                     matchLabels: {app: redis}        ¦ matchLabels: {app: cache}      ¦ no PodDisruptionBudget in the input selects these pods
                     """)
-    void one_flaw_makes_manifests_unsafe(String original, String flaw, String sentence) throws IOException {
+    void one_flaw_makes_manifests_unsafe(String original, String flaw, String sentence)
+            throws IOException {
         CommandResult result = review(change(original, flaw), "--data=2gb", "--writes=1mb", RATES);
 
         assertThat(result.text()).contains(sentence);
@@ -136,9 +138,10 @@ class ManifestReviewTest {
                     replica 1gb 0 0           ¦ replica 48mb 0 0                ¦ too close to call
                     [redis-server, /etc/redis/redis.conf] ¦ [sh, -c, "rm /data/nodes.conf; exec redis-server /etc/redis/redis.conf"] ¦ runs a script, which edits nodes.conf, deletes files
                     """)
-    void unclear_manifests_name_the_field_and_what_to_provide(String original, String change, String sentence)
-            throws IOException {
-        CommandResult result = review(change(original, change), "--data=2gb", "--writes=1mb", RATES);
+    void unclear_manifests_name_the_field_and_what_to_provide(
+            String original, String change, String sentence) throws IOException {
+        CommandResult result =
+                review(change(original, change), "--data=2gb", "--writes=1mb", RATES);
 
         assertThat(result.text()).contains(sentence);
         assertThat(result.exitCode()).isEqualTo(4);
@@ -153,9 +156,10 @@ class ManifestReviewTest {
                     serviceName: redis ¦ updateStrategy: {rollingUpdate: {maxUnavailable: 2}} ¦ ROLLING_UPDATE ¦ a whole shard at once
                     dir /data          ¦ min-replicas-to-write 1 ¦ DRAIN       ¦ too few replicas for min-replicas-to-write 1
                     """)
-    void concurrency_is_checked_against_the_shards(String original, String flaw, Topic topic, String sentence)
-            throws IOException {
-        KubernetesAnswer answer = answer(change(original, flaw), Assumptions.NONE, OptionalLong.empty());
+    void concurrency_is_checked_against_the_shards(
+            String original, String flaw, Topic topic, String sentence) throws IOException {
+        KubernetesAnswer answer =
+                answer(change(original, flaw), Assumptions.NONE, OptionalLong.empty());
 
         assertThat(answer.findings().outcomeOf(topic)).isEqualTo(Outcome.LOSES_AVAILABILITY);
         assertThat(answer.problems()).anyMatch(problem -> problem.contains(sentence));
@@ -194,10 +198,15 @@ class ManifestReviewTest {
                 """;
 
         KubernetesAnswer answer =
-                answer(yaml, servers, new Assumptions(Map.of("scripts", "harmless")), OptionalLong.of(1 << 20));
+                answer(
+                        yaml,
+                        servers,
+                        new Assumptions(Map.of("scripts", "harmless")),
+                        OptionalLong.of(1 << 20));
 
         if (outcome == Outcome.UNKNOWN)
-            assertThat(answer.notices()).anyMatch(notice -> notice.text().contains("stops during the failover"));
+            assertThat(answer.notices())
+                    .anyMatch(notice -> notice.text().contains("stops during the failover"));
         else assertThat(answer.findings().outcomeOf(Topic.ROLLING_UPDATE)).isEqualTo(outcome);
         assertThat(answer.notices().stream().anyMatch(notice -> notice.kind() == Notice.Kind.DOUBT))
                 .isEqualTo(outcome == Outcome.UNKNOWN);
@@ -205,7 +214,10 @@ class ManifestReviewTest {
 
     @Test
     void sentinel_failover_does_not_help_a_cluster() throws IOException {
-        String yaml = change("[sh, /etc/redis/handover.sh]", sentinelHook(30_000, "shop").replace("-p", "-h other -p"));
+        String yaml =
+                change(
+                        "[sh, /etc/redis/handover.sh]",
+                        sentinelHook(30_000, "shop").replace("-p", "-h other -p"));
 
         assertThat(answer(yaml, Assumptions.NONE, OptionalLong.empty()).problems())
                 .anyMatch(problem -> problem.contains("These servers need CLUSTER FAILOVER"));
@@ -213,28 +225,42 @@ class ManifestReviewTest {
 
     @Test
     void failover_on_sigterm_needs_a_grace_period() throws IOException {
-        String yaml = change("preStop", "other").replace("dir /data", "shutdown-on-sigterm failover");
-        String hurried = yaml.replace("      containers:", "      terminationGracePeriodSeconds: 0\n      containers:");
+        String yaml =
+                change("preStop", "other").replace("dir /data", "shutdown-on-sigterm failover");
+        String hurried =
+                yaml.replace(
+                        "      containers:",
+                        "      terminationGracePeriodSeconds: 0\n      containers:");
 
-        assertThat(answer(yaml, Assumptions.NONE, OptionalLong.empty()).findings().outcomeOf(Topic.DRAIN))
+        assertThat(
+                        answer(yaml, Assumptions.NONE, OptionalLong.empty())
+                                .findings()
+                                .outcomeOf(Topic.DRAIN))
                 .isEqualTo(Outcome.OK);
-        assertThat(answer(hurried, Assumptions.NONE, OptionalLong.empty()).findings().outcomeOf(Topic.DRAIN))
+        assertThat(
+                        answer(hurried, Assumptions.NONE, OptionalLong.empty())
+                                .findings()
+                                .outcomeOf(Topic.DRAIN))
                 .isEqualTo(Outcome.UNKNOWN);
     }
 
     @Test
     void unlimited_buffer_without_a_write_rate_leaves_memory_open() throws IOException {
-        assertThat(review(change("1gb 0 0", "0 0 0"), "--data=1gb").text()).containsPattern("memory +cannot tell");
+        assertThat(review(change("1gb 0 0", "0 0 0"), "--data=1gb").text())
+                .containsPattern("memory +cannot tell");
     }
 
     @Test
     void min_ready_seconds_protects_an_update_but_not_a_drain() throws IOException {
         String manifests =
-                change("[sh, /etc/redis/ready.sh]", "[redis-cli, ping]").replace("serviceName: redis", "minReadySeconds: 60");
+                change("[sh, /etc/redis/ready.sh]", "[redis-cli, ping]")
+                        .replace("serviceName: redis", "minReadySeconds: 60");
 
         CommandResult result = review(manifests, "--data=1gb", "--writes=1mb", RATES);
 
-        assertThat(result.text()).startsWith("A drain loses availability").doesNotContain("A rolling update");
+        assertThat(result.text())
+                .startsWith("A drain loses availability")
+                .doesNotContain("A rolling update");
     }
 
     @Test
@@ -254,7 +280,9 @@ class ManifestReviewTest {
         KubernetesAnswer answer =
                 answer(change("preStop", "other"), Assumptions.NONE, OptionalLong.of(100 << 20));
 
-        assertThat(answer.problems()).anyMatch(problem -> problem.contains("of the update, some slots refused writes for"));
+        assertThat(answer.problems())
+                .anyMatch(problem ->
+                        problem.contains("of the update, some slots refused writes for"));
     }
 
     @Test
@@ -262,19 +290,27 @@ class ManifestReviewTest {
         var synced = new Assumptions(Map.of("readinessProbe", "synced"));
         String original = "[sh, /etc/redis/ready.sh]";
 
-        KubernetesAnswer opaque = answer(change(original, "[/check]"), synced, OptionalLong.empty());
-        KubernetesAnswer wrong = answer(change(original, "[redis-cli, ping]"), synced, OptionalLong.empty());
+        KubernetesAnswer opaque =
+                answer(change(original, "[/check]"), synced, OptionalLong.empty());
+        KubernetesAnswer wrong =
+                answer(change(original, "[redis-cli, ping]"), synced, OptionalLong.empty());
 
-        assertThat(opaque.notices()).noneMatch(notice -> notice.text().contains("cannot be interpreted"));
+        assertThat(opaque.notices())
+                .noneMatch(notice -> notice.text().contains("cannot be interpreted"));
         assertThat(opaque.isSafe()).isTrue();
         assertThat(wrong.isSafe()).isFalse();
     }
 
     @Test
     void members_outside_the_statefulset_prevent_safe() throws IOException {
-        KubernetesAnswer answer = answer(change("replicas: 6", "replicas: 5"), Assumptions.NONE, OptionalLong.empty());
+        KubernetesAnswer answer =
+                answer(
+                        change("replicas: 6", "replicas: 5"),
+                        Assumptions.NONE,
+                        OptionalLong.empty());
 
-        assertThat(answer.notices()).anyMatch(notice -> notice.text().contains("is known to run redis-5"));
+        assertThat(answer.notices())
+                .anyMatch(notice -> notice.text().contains("is known to run redis-5"));
     }
 
     @Test
@@ -290,12 +326,18 @@ class ManifestReviewTest {
 
     @Test
     void pod_names_are_accepted_and_printed() throws IOException {
-        String[] servers = {write("nodes", read("nodes.txt")), "--places", write("pods", read("pods.txt"))};
+        String[] servers = {
+            write("nodes", read("nodes.txt")), "--places", write("pods", read("pods.txt"))
+        };
 
         assertThat(execute(List.of(servers), "--ok-to-stop=redis-3").text()).startsWith("Yes:");
-        assertThat(execute(List.of(servers), "--ok-to-stop=pod/redis-0").text()).startsWith("No: redis-0 is a master");
+        assertThat(execute(List.of(servers), "--ok-to-stop=pod/redis-0").text())
+                .startsWith("No: redis-0 is a master");
         assertThat(execute(List.of(servers), "--ok-to-stop=redis-3", "--json").text())
-                .contains("\"name\": \"10.4.0.13:6379\"", "\"pod\": \"redis-3\"", "\"master\": \"10.4.0.10:6379\"");
+                .contains(
+                        "\"name\": \"10.4.0.13:6379\"",
+                        "\"pod\": \"redis-3\"",
+                        "\"master\": \"10.4.0.10:6379\"");
     }
 
     @ParameterizedTest
@@ -318,19 +360,26 @@ class ManifestReviewTest {
                 .formatted(pauseMillis, name);
     }
 
-    private static KubernetesAnswer answer(String yaml, Assumptions assumptions, OptionalLong size) throws IOException {
+    private static KubernetesAnswer answer(String yaml, Assumptions assumptions, OptionalLong size)
+            throws IOException {
         return answer(yaml, read("nodes.txt"), assumptions, size);
     }
 
-    private static KubernetesAnswer answer(String yaml, String servers, Assumptions assumptions, OptionalLong size)
+    private static KubernetesAnswer answer(
+            String yaml, String servers, Assumptions assumptions, OptionalLong size)
             throws IOException {
         Manifests manifests = ManifestReader.read(Map.of("redis.yaml", yaml), assumptions);
         List<Deployment> deployments =
-                InventoryReader.read(servers, "nodes", Optional.of(PlacesFile.parse(read("pods.txt"), "pods")))
+                InventoryReader.read(
+                                servers,
+                                "nodes",
+                                Optional.of(PlacesFile.parse(read("pods.txt"), "pods")))
                         .mapDeployments(deployment -> ManifestSettings.apply(deployment, manifests))
                         .deployments();
         return KubernetesReviewer.review(
-                manifests, deployments, new DataProfile(size, OptionalLong.of(0), DataRates.DEFAULT, false));
+                manifests,
+                deployments,
+                new DataProfile(size, OptionalLong.of(0), DataRates.DEFAULT, false));
     }
 
     private static String change(String original, String replacement) throws IOException {
@@ -353,7 +402,8 @@ class ManifestReviewTest {
         return execute(List.of(write("redis.yaml", manifests)), options);
     }
 
-    private CommandResult reviewWithServers(String manifests, String... options) throws IOException {
+    private CommandResult reviewWithServers(String manifests, String... options)
+            throws IOException {
         return execute(
                 List.of(
                         write("nodes", read("nodes.txt")),

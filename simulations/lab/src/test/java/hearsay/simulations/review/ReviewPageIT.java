@@ -43,13 +43,21 @@ class ReviewPageIT {
     }
 
     @Test
-    void each_shard_has_a_colour_and_a_line_to_its_replica(@TempDir Path directory) throws Exception {
+    void each_shard_has_a_colour_and_a_line_to_its_replica(@TempDir Path directory)
+            throws Exception {
         Path page = directory.resolve("review.html");
-        Path nodes = Files.writeString(directory.resolve("nodes"), ManifestReviewTest.read("nodes.txt"));
-        Path pods = Files.writeString(directory.resolve("pods"), ManifestReviewTest.read("pods.txt"));
+        Path nodes =
+                Files.writeString(directory.resolve("nodes"), ManifestReviewTest.read("nodes.txt"));
+        Path pods =
+                Files.writeString(directory.resolve("pods"), ManifestReviewTest.read("pods.txt"));
         CommandLines.of(new ReviewCommand())
                 .setOut(new PrintWriter(new StringWriter()))
-                .execute(nodes.toString(), "--places=" + pods, "--node-timeout=1000", "--report", page.toString());
+                .execute(
+                        nodes.toString(),
+                        "--places=" + pods,
+                        "--node-timeout=1000",
+                        "--report",
+                        page.toString());
 
         try (Browser browser = Browser.start()) {
             browser.open(page.toUri());
@@ -61,8 +69,10 @@ class ReviewPageIT {
             String drawnLinks =
                     "return '' + [...document.querySelectorAll('svg.links path')].filter(path => path.getTotalLength() > 50).length";
 
-            assertThat(browser.executeScript(podsByColour)).isEqualTo("redis-0+redis-3 redis-1+redis-4 redis-2+redis-5");
-            assertThat(browser.texts("button.replica")).anyMatch(text -> text.contains("replica of redis-0"));
+            assertThat(browser.executeScript(podsByColour))
+                    .isEqualTo("redis-0+redis-3 redis-1+redis-4 redis-2+redis-5");
+            assertThat(browser.texts("button.replica"))
+                    .anyMatch(text -> text.contains("replica of redis-0"));
             Eventually.holds(() -> assertThat(browser.executeScript(drawnLinks)).isEqualTo("3"));
         }
     }

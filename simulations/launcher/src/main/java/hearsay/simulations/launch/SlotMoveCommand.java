@@ -135,7 +135,8 @@ abstract class SlotMoveCommand implements Callable<Integer> {
         listener.onPlanned(moves.size());
         try (var bar = new MigrationProgressBar("moving", moves.size(), listener)) {
             var mover = new SlotMover(connections, topology, settings(), bar);
-            var atomicMover = dialect.map(found -> new AtomicSlotMover(connections, topology, found, bar));
+            var atomicMover =
+                    dialect.map(found -> new AtomicSlotMover(connections, topology, found, bar));
             var done = new java.util.concurrent.CountDownLatch(1);
             var shutdownHook =
                     new Thread(() -> {
@@ -161,11 +162,13 @@ abstract class SlotMoveCommand implements Callable<Integer> {
             throws InterruptedException {
         if (atomicMover.isPresent()) {
             var outcome = atomicMover.get().move(moves);
-            if (method == MigrationMethod.ATOMIC || !AtomicSlotMover.failedToAuthenticate(outcome)) {
+            if (method == MigrationMethod.ATOMIC
+                    || !AtomicSlotMover.failedToAuthenticate(outcome)) {
                 JsonReport.put(out(), "method", MigrationMethod.ATOMIC.id());
                 return outcome;
             }
-            out().println("The nodes cannot log in to each other with masterauth, so slots move key by key.");
+            out().println(
+                            "The nodes cannot log in to each other with masterauth, so slots move key by key.");
         }
         JsonReport.put(out(), "method", MigrationMethod.KEY_BY_KEY.id());
         return mover.move(moves);

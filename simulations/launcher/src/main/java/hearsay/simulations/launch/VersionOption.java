@@ -51,11 +51,9 @@ final class VersionOption {
 
     private static ServerVersion resolve(String name) {
         return ServerVersion.fromId(name)
-                        .orElseThrow(() ->
-                                CommandFailedException.usage(
-                                        "Unknown version '%s'; expected one of %s."
-                                                .formatted(
-                                                        name,
-                                                        String.join(", ", ServerVersion.ids()))));
+                .orElseThrow(() ->
+                        CommandFailedException.usage(
+                                "Unknown version '%s'; expected one of %s."
+                                        .formatted(name, String.join(", ", ServerVersion.ids()))));
     }
 }

@@ -31,8 +31,7 @@ final class AdviceCollector {
     void onFailover(FailoverTimeline failover, List<Outage> outages) {
         long durationNanos = failover.electedNanos() - failover.failedNanos();
         if (failover.detectedNanos() - failover.failedNanos() > durationNanos / 2)
-            suggestions.add(
-                    SHORTER_TIMEOUT + Durations.formatNanos(world.nodeTimeout().toNanos()));
+            suggestions.add(SHORTER_TIMEOUT + Durations.formatNanos(world.nodeTimeout().toNanos()));
         boolean requiresFullCoverage =
                 world.directives()
                         .getOrDefault("cluster-require-full-coverage", "yes")

@@ -45,7 +45,7 @@ final class DisruptionDetector implements MechanismDetector {
             refused.remove(node.name);
             var cause = NodeStatuses.causeOf(entry);
             if (cause != Cause.DELETION && node.isMaster) checkReadiness(node, cause);
-        if (cause == Cause.DRAIN) checkShard(node);
+            if (cause == Cause.DRAIN) checkShard(node);
         }
         // Only at its exit is it known that a master has not handed over.
         if (NodeStatuses.isExit(entry) && isEvictedMaster(node) && world.isCluster())

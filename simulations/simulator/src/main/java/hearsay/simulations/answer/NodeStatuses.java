@@ -29,7 +29,9 @@ final class NodeStatuses {
     static final class Status {
 
         final String name;
-        /// The index of the shard's initial master. It changes when a replica of a cluster migrates.
+
+        /// The index of the shard's initial master. It changes when a replica of a cluster
+        /// migrates.
         int shard;
 
         boolean isUp = true;

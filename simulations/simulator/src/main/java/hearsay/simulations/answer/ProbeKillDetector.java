@@ -34,6 +34,7 @@ final class ProbeKillDetector implements MechanismDetector {
     private final Platform platform;
     private final NodeStatuses nodes;
     private final Map<Reason, Map<String, Integer>> kills = new LinkedHashMap<>();
+
     /// The nodes killed at the end of their grace period, with the nanoseconds that they had.
     private final Map<String, Long> killedWhileSaving = new TreeMap<>();
 
@@ -101,7 +102,10 @@ final class ProbeKillDetector implements MechanismDetector {
         return "At the end of the grace period, the kubelet killed "
                 + Mechanism.list(
                         killed.entrySet().stream()
-                                .map(kill -> kill.getKey() + " after " + Durations.formatNanos(kill.getValue()))
+                                .map(kill ->
+                                        kill.getKey()
+                                                + " after "
+                                                + Durations.formatNanos(kill.getValue()))
                                 .toList());
     }
 
@@ -135,7 +139,8 @@ final class ProbeKillDetector implements MechanismDetector {
         if (!isLoading || platform.data().isEmpty()) return "";
         var data = platform.data().get();
         var probe =
-                Objects.requireNonNull(platform.kubernetes().orElseThrow().probes().get(reason.probe));
+                Objects.requireNonNull(
+                        platform.kubernetes().orElseThrow().probes().get(reason.probe));
         var allowed = probe.period().multipliedBy(probe.failures() - 1);
         if (reason.situation == Situation.LOADING_FROM_DISK)
             allowed = allowed.plus(probe.initialDelay());

@@ -61,18 +61,18 @@ final class ReplacedPodDetector implements MechanismDetector {
 
     private void onCreated(NodeStatuses.Status node, EventLogEntry entry) {
         if (PlatformEvents.has(entry, PlatformEvents.HAS_NEW_ADDRESS, true)) moved.add(node.name);
-        if (PlatformEvents.has(entry, PlatformEvents.HAS_EMPTY_VOLUME, true)) emptied.add(node.name);
+        if (PlatformEvents.has(entry, PlatformEvents.HAS_EMPTY_VOLUME, true))
+            emptied.add(node.name);
         ownerByAddress.put(
                 PlatformEvents.detail(entry, PlatformEvents.ADDRESS, String.class).orElseThrow(),
                 node.name);
         PlatformEvents.detail(entry, PlatformEvents.FORMER_OWNER, Integer.class)
                 .map(port -> nodes.get(port.toString()))
-                .ifPresent(
-                        former -> {
-                            String text = node.name + " got the former address of " + former.name;
-                            reuses.put(node.shard, text);
-                            reuses.put(former.shard, text);
-                        });
+                .ifPresent(former -> {
+                    String text = node.name + " got the former address of " + former.name;
+                    reuses.put(node.shard, text);
+                    reuses.put(former.shard, text);
+                });
     }
 
     private void onFullSync(NodeStatuses.Status replica) {
@@ -136,8 +136,11 @@ final class ReplacedPodDetector implements MechanismDetector {
 
     private void addStaleAddresses() {
         String subject =
-                moved.size() == world.nodeCount() ? "All " + moved.size() + " nodes" : Mechanism.list(moved);
-        subject += moved.size() == 1 ? " came back at a new address" : " came back at new addresses";
+                moved.size() == world.nodeCount()
+                        ? "All " + moved.size() + " nodes"
+                        : Mechanism.list(moved);
+        subject +=
+                moved.size() == 1 ? " came back at a new address" : " came back at new addresses";
         if (world.isCluster() && moved.size() < world.nodeCount())
             add(Mechanism.Kind.STALE_ADDRESSES, subject + " that no other node learned.", "");
         else if (world.isCluster())

@@ -48,7 +48,9 @@ final class StaleNameDetector implements MechanismDetector {
     public void onEntry(EventLogEntry entry) {
         if (!entry.is(PlatformEvents.STALE_NAME)) return;
         long now = entry.nanos();
-        if (outages.stream().noneMatch(outage -> outage.fromNanos() <= now && now <= outage.fromNanos() + outage.nanos()))
+        if (outages.stream()
+                .noneMatch(outage ->
+                        outage.fromNanos() <= now && now <= outage.fromNanos() + outage.nanos()))
             return;
         String name = PlatformEvents.detail(entry, PlatformEvents.NAME, String.class).orElseThrow();
         var last = current.get(name);

@@ -46,7 +46,9 @@ final class StallFailoverDetector implements MechanismDetector {
         // A master that answers BUSY still counts as down for Sentinels.
         else if (entry.is(WorldEvent.RESUME) && last != null && !isScriptUnderSentinels(last))
             end(node.shard, last, entry.nanos());
-        else if (entry.is(WorldEvent.FAULT) && last != null && entry.text().endsWith("over: answers BUSY"))
+        else if (entry.is(WorldEvent.FAULT)
+                && last != null
+                && entry.text().endsWith("over: answers BUSY"))
             end(node.shard, last, entry.nanos());
         else if (NodeStatuses.isExit(entry) || entry.is(EventNames.HANDS_OVER))
             lastByShard.remove(node.shard);

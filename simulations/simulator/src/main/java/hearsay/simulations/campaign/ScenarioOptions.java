@@ -43,7 +43,8 @@ final class ScenarioOptions {
         Scenario scenario = ScenarioCatalogue.find(nameOrFile, settings());
         Scenario adjusted = applyOverrides(scenario);
         return scenario.fix()
-                .map(fix -> new Fix(fix.description(), fix.settings(), applyOverrides(fix.scenario())))
+                .map(fix ->
+                        new Fix(fix.description(), fix.settings(), applyOverrides(fix.scenario())))
                 .map(adjusted::withFix)
                 .orElse(adjusted);
     }

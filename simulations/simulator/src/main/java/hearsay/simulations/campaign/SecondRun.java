@@ -44,6 +44,7 @@ record SecondRun(Fix fix, RunResult first, RunResult result) {
     String format(boolean showAll) {
         return String.join("\n", sentences())
                 + "\n\n"
-                + ResultFormatter.comparisonTable("first run", first, "second run", result, showAll);
+                + ResultFormatter.comparisonTable(
+                        "first run", first, "second run", result, showAll);
     }
 }

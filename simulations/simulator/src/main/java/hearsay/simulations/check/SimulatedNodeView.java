@@ -162,7 +162,9 @@ record SimulatedNodeView(Host host) implements InspectedNode {
                         && components.server().commandStatistics().of(restore.number()).calls() > 0;
         var migrations = components.slotMigrations();
         if (migrations != null)
-            hasImported |= migrations.statuses().stream().anyMatch(status -> status.job() instanceof ImportJob);
+            hasImported |=
+                    migrations.statuses().stream()
+                            .anyMatch(status -> status.job() instanceof ImportJob);
         return hasImported ? Optional.of(data()) : Optional.empty();
     }
 

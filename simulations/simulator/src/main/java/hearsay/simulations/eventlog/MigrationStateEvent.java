@@ -19,14 +19,18 @@ public record MigrationStateEvent(boolean isExport, String slots, String state, 
 
     /// The event types, one for each state: `migration-snapshotting`.
     static final List<String> TYPES =
-            Stream.of(MigrationState.values()).map(state -> TYPE_PREFIX + state.id()).distinct().toList();
+            Stream.of(MigrationState.values())
+                    .map(state -> TYPE_PREFIX + state.id())
+                    .distinct()
+                    .toList();
 
     private static final Pattern LINE =
             Pattern.compile(
                     "(?:Connecting s|New s|S)lot (?:migration|import job created:) \\{name: \\S+ operation: (export|import),.*? slots: ([-\\d ]+)\\}(.*)",
                     Pattern.DOTALL);
     private static final Pattern TRANSITION = Pattern.compile(" state transition: \\S+ -> (\\S+)");
-    private static final Pattern END = Pattern.compile(" finished\\. State: (\\S+), Message: (.*)", Pattern.DOTALL);
+    private static final Pattern END =
+            Pattern.compile(" finished\\. State: (\\S+), Message: (.*)", Pattern.DOTALL);
 
     /// Returns the event that a log line reports, or empty if it reports none.
     public static Optional<MigrationStateEvent> parse(String line) {
@@ -37,7 +41,8 @@ public record MigrationStateEvent(boolean isExport, String slots, String state, 
         var end = END.matcher(job.group(3));
         if (end.matches()) {
             var reason = end.group(2).equals("none") ? "" : end.group(2).strip();
-            return Optional.of(new MigrationStateEvent(isExport, job.group(2), end.group(1), reason));
+            return Optional.of(
+                    new MigrationStateEvent(isExport, job.group(2), end.group(1), reason));
         }
         return enteredState(line, job.group(3))
                 .map(state -> new MigrationStateEvent(isExport, job.group(2), state, ""));
@@ -48,7 +53,10 @@ public record MigrationStateEvent(boolean isExport, String slots, String state, 
         if (line.startsWith("Connecting")) return Optional.of(MigrationState.CONNECTING.id());
         if (line.startsWith("New")) {
             boolean isMirrored = line.contains("source_node_id: unknown");
-            var first = isMirrored ? MigrationState.OCCURRING_ON_PRIMARY : MigrationState.WAITING_FOR_ACK;
+            var first =
+                    isMirrored
+                            ? MigrationState.OCCURRING_ON_PRIMARY
+                            : MigrationState.WAITING_FOR_ACK;
             return Optional.of(first.id());
         }
         var transition = TRANSITION.matcher(rest);
@@ -67,11 +75,17 @@ public record MigrationStateEvent(boolean isExport, String slots, String state, 
     @Override
     public String text() {
         return "%s of slots %s: %s%s"
-                .formatted(isExport ? "export" : "import", slots, state, reason.isEmpty() ? "" : " (" + reason + ")");
+                .formatted(
+                        isExport ? "export" : "import",
+                        slots,
+                        state,
+                        reason.isEmpty() ? "" : " (" + reason + ")");
     }
 
     @Override
     public List<Detail> details() {
-        return List.of(new Detail("operation", isExport ? "export" : "import"), new Detail("slots", slots));
+        return List.of(
+                new Detail("operation", isExport ? "export" : "import"),
+                new Detail("slots", slots));
     }
 }

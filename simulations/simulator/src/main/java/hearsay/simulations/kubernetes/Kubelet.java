@@ -113,12 +113,11 @@ public final class Kubelet {
         startedNanos = nowNanos;
         List<ProbeWorker> workers = new ArrayList<>();
         plan.probes()
-                .forEach(
-                        (kind, probe) -> {
-                            long firstNanos = nowNanos + rng.nextLong(probe.period().toNanos());
-                            if (kind != Probe.Kind.STARTUP)
-                                workers.add(new ProbeWorker(kind, probe, firstNanos));
-                        });
+                .forEach((kind, probe) -> {
+                    long firstNanos = nowNanos + rng.nextLong(probe.period().toNanos());
+                    if (kind != Probe.Kind.STARTUP)
+                        workers.add(new ProbeWorker(kind, probe, firstNanos));
+                });
         phase = new Phase.Running(workers);
     }
 

@@ -58,13 +58,12 @@ public record KubernetesPlan(
                     "name must be up to 52 lower-case letters, digits and hyphens, start with a letter and not be '%s', but was '%s'"
                             .formatted(SENTINEL_NAME, name));
         probes = Collections.unmodifiableMap(new TreeMap<>(probes));
-        probes.forEach(
-                (kind, probe) -> {
-                    if (kind != Probe.Kind.READINESS && probe.successes() != 1)
-                        throw new IllegalArgumentException(
-                                "successes of a %s probe must be 1, as in Kubernetes, but was %s"
-                                        .formatted(kind.keyword(), probe.successes()));
-                });
+        probes.forEach((kind, probe) -> {
+            if (kind != Probe.Kind.READINESS && probe.successes() != 1)
+                throw new IllegalArgumentException(
+                        "successes of a %s probe must be 1, as in Kubernetes, but was %s"
+                                .formatted(kind.keyword(), probe.successes()));
+        });
         ArgumentChecks.requireNonNegative("grace-period", gracePeriod);
         ArgumentChecks.requireNonNegative("min-ready", minReady);
         ArgumentChecks.requireNonNegative("start-delay", startDelay);

@@ -11,8 +11,8 @@ import java.util.TreeSet;
 /// identified by ordinal, and start out ready.
 ///
 /// With `OrderedReady`, a pod is created only when all lower ones are available, and updated only
-/// when all are. With `Parallel`, missing pods are created at once, and an update waits only for the
-/// higher ones. An update never consults a disruption budget.
+/// when all are. With `Parallel`, missing pods are created at once, and an update waits only for
+/// the higher ones. An update never consults a disruption budget.
 ///
 /// Source: Kubernetes documentation, "StatefulSets".
 public final class StatefulSetController {

@@ -58,7 +58,9 @@ final class AtomicResharding {
         for (var host : world.hosts()) {
             var components = host.components();
             if (components == null) continue;
-            dialects.add(MigrationDialect.of(components.server().settings().server().version().differences()));
+            dialects.add(
+                    MigrationDialect.of(
+                            components.server().settings().server().version().differences()));
         }
         return dialects.size() == 1 ? dialects.getFirst() : Optional.empty();
     }
@@ -80,7 +82,11 @@ final class AtomicResharding {
                         MigrationState.READING_AUTH_RESPONSE,
                         MigrationState.CLEANING_UP));
         var state = hold.state().orElseGet(() -> choices.get(rng.nextInt(choices.size())));
-        log("the migration will be held in the state " + state.id() + " for " + Quantities.of(hold.length()));
+        log(
+                "the migration will be held in the state "
+                        + state.id()
+                        + " for "
+                        + Quantities.of(hold.length()));
         setHeld(state, true);
         var unused = world.eventQueue().after(hold.length().toNanos(), () -> setHeld(state, false));
     }
@@ -139,13 +145,18 @@ final class AtomicResharding {
             case RUNNING -> after(POLL_NANOS, () -> poll(driver, started, slots));
             case FAILED -> {
                 if (dialect == MigrationDialect.VALKEY) retry(report.error());
-                else connections.send(driver, cancelled -> retry(report.error()), dialect.cancelCommand(started));
+                else
+                    connections.send(
+                            driver,
+                            cancelled -> retry(report.error()),
+                            dialect.cancelCommand(started));
             }
         }
     }
 
     private void retry(String reason) {
-        if (!reason.equals(lastError)) log("slots " + spec.slots() + " have not all moved yet: " + reason);
+        if (!reason.equals(lastError))
+            log("slots " + spec.slots() + " have not all moved yet: " + reason);
         lastError = reason;
         if (++attempts < MAX_ATTEMPTS) after(RETRY_DELAY_NANOS, this::migrateNext);
         else log("slots " + spec.slots() + " are not moved");

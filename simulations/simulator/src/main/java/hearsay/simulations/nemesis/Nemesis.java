@@ -286,10 +286,8 @@ public final class Nemesis {
             case Fault.Pause f -> applyToEach(targets, hostFaults::pause);
             case Fault.Busy(var kind) -> applyToEach(targets, host -> hostFaults.busy(host, kind));
             case Fault.OnPods request ->
-                    runOnce(
-                            () ->
-                                    Objects.requireNonNull(world.controlPlane())
-                                            .apply(request, targets));
+                    runOnce(() ->
+                            Objects.requireNonNull(world.controlPlane()).apply(request, targets));
             case Fault.PauseWorker f -> throw new IllegalStateException("a worker is not a node");
             case Fault.ClockJump jump ->
                     applyToEach(targets, host -> hostFaults.jumpClock(host, jump));

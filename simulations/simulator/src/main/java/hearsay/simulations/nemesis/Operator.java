@@ -37,7 +37,8 @@ final class Operator {
         if (spec.method() != MigrationMethod.KEY_BY_KEY && dialect.isPresent()) {
             new AtomicResharding(world, roles, links, spec, destination, dialect.get()).begin(rng);
         } else if (spec.method() == MigrationMethod.ATOMIC) {
-            var text = "slots " + spec.slots() + " are not moved: not all nodes have atomic migration";
+            var text =
+                    "slots " + spec.slots() + " are not moved: not all nodes have atomic migration";
             world.eventLog().note(destination.name(), WorldEvent.of(WorldEvent.OPERATOR, text));
         } else {
             new Resharding(world, roles, links, spec, destination).begin();

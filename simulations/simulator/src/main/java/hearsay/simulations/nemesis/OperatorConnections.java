@@ -57,7 +57,8 @@ final class OperatorConnections {
         var unused =
                 connecting.whenComplete((opened, failure) -> {
                     if (opened == null) {
-                        onFailure.accept(host + ": " + Objects.requireNonNull(failure).getMessage());
+                        onFailure.accept(
+                                host + ": " + Objects.requireNonNull(failure).getMessage());
                         return;
                     }
                     connections.put(host, opened);

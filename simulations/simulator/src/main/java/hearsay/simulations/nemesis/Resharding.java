@@ -82,7 +82,9 @@ final class Resharding {
                 reply -> {
                     var keys = reply.items().stream().map(Reply::text).toList();
                     if (keys.isEmpty()) close(from, to);
-                    else connections.send(from, migrateReply -> moveKeys(from, to), migrateCommand(to, keys));
+                    else
+                        connections.send(
+                                from, migrateReply -> moveKeys(from, to), migrateCommand(to, keys));
                 },
                 "CLUSTER",
                 "GETKEYSINSLOT",
@@ -93,7 +95,11 @@ final class Resharding {
     private static String[] migrateCommand(Host to, List<String> keys) {
         var args = new ArrayList<String>();
         args.addAll(List.of("MIGRATE", to.address().ip(), Integer.toString(to.port()), "", "0"));
-        args.addAll(List.of(Integer.toString(OperatorConnections.TIMEOUT_MILLIS / 2), "REPLACE", "KEYS"));
+        args.addAll(
+                List.of(
+                        Integer.toString(OperatorConnections.TIMEOUT_MILLIS / 2),
+                        "REPLACE",
+                        "KEYS"));
         args.addAll(keys);
         return args.toArray(String[]::new);
     }

@@ -20,8 +20,8 @@ public final class Dns {
         void onStaleAnswer(String name, @Nullable String answer, boolean isFromClientCache);
     }
 
-    /// The host that stands for a name without an address. The endpoint reports the failure, because
-    /// it knows whether the process is still there to hear of it.
+    /// The host that stands for a name without an address. The endpoint reports the failure,
+    /// because it knows whether the process is still there to hear of it.
     static final String UNRESOLVED = "?unresolved";
 
     private record CacheEntry(@Nullable String ip, long expiresNanos) {}
@@ -117,7 +117,8 @@ public final class Dns {
                                 String ip = resolve(host);
                                 long expiresNanos = eventQueue.nanos() + ttl.toNanos();
                                 ownCache.put(host, new CacheEntry(ip, expiresNanos));
-                                links.open(ip == null ? UNRESOLVED : ip, port, timeoutMillis, client);
+                                links.open(
+                                        ip == null ? UNRESOLVED : ip, port, timeoutMillis, client);
                             });
         }
     }

@@ -13,7 +13,8 @@ public record DnsPlan(Duration ttl, Duration clientTtl, Duration delay, Duration
 
     /// The TTL is that of CoreDNS as kubeadm configures it.
     public static final DnsPlan DEFAULT =
-            new DnsPlan(Duration.ofSeconds(30), Duration.ZERO, Duration.ZERO, Duration.ofSeconds(1));
+            new DnsPlan(
+                    Duration.ofSeconds(30), Duration.ZERO, Duration.ZERO, Duration.ofSeconds(1));
 
     public DnsPlan {
         ArgumentChecks.requireNonNegative("ttl", ttl);

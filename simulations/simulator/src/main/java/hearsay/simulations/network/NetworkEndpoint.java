@@ -32,10 +32,9 @@ public final class NetworkEndpoint {
     public Links links(@Nullable Dns dns) {
         Links links = links();
         if (dns == null) return links;
-        return dns.forServer(
-                (host, port, timeoutMillis, listener) -> {
-                    if (kernel.isAttached()) links.open(host, port, timeoutMillis, listener);
-                });
+        return dns.forServer((host, port, timeoutMillis, listener) -> {
+            if (kernel.isAttached()) links.open(host, port, timeoutMillis, listener);
+        });
     }
 
     /// Returns the connector for outgoing streams. Hosts are numeric IPs; `localhost` and

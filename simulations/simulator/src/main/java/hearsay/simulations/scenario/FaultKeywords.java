@@ -115,8 +115,7 @@ final class FaultKeywords {
                 s ->
                         new Fault.ManualFailover(
                                 s.enumValue("kind", Fault.ManualFailover.Kind.NORMAL)));
-        parsers.put(
-                "reshard", s -> parseReshard(s, MigrationMethod.KEY_BY_KEY));
+        parsers.put("reshard", s -> parseReshard(s, MigrationMethod.KEY_BY_KEY));
         parsers.put("move-slots", s -> parseReshard(s, MigrationMethod.AUTO));
         parsers.put(
                 "send", s -> new Fault.Order(s.required("command", "PING", Function.identity())));
@@ -168,10 +167,13 @@ final class FaultKeywords {
                                     name.equals("any")
                                             ? Optional.empty()
                                             : Optional.of(MigrationState.parseHoldable(name)));
-            var length = section.required("hold-for", Duration.ofSeconds(1), Quantities::parseDuration);
+            var length =
+                    section.required("hold-for", Duration.ofSeconds(1), Quantities::parseDuration);
             hold = Optional.of(new Fault.Reshard.MigrationHold(state, length));
         }
-        var method = section.enumValue("method", hold.isPresent() ? MigrationMethod.ATOMIC : defaultMethod);
+        var method =
+                section.enumValue(
+                        "method", hold.isPresent() ? MigrationMethod.ATOMIC : defaultMethod);
         return new Fault.Reshard(slots.first(), slots.last(), method, hold);
     }
 

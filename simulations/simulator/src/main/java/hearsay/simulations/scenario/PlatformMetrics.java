@@ -49,7 +49,9 @@ final class PlatformMetrics {
                             MetricId.REFUSED_EVICTIONS,
                             MetricId.MOST_PODS_UNAVAILABLE)) metrics.values.put(id, 0.0);
         var entries = world.eventLog().entries();
-        for (var entry : entries) if (entry.nanos() > world.beginNanos() || !entry.is(LogLine.TYPE)) metrics.onEntry(entry);
+        for (var entry : entries)
+            if (entry.nanos() > world.beginNanos() || !entry.is(LogLine.TYPE))
+                metrics.onEntry(entry);
         var rollouts = Rollout.of(entries);
         metrics.addRollouts(MetricId.ROLLING_UPDATE, Cause.ROLLING_UPDATE, rollouts);
         metrics.addRollouts(MetricId.DRAIN, Cause.DRAIN, rollouts);

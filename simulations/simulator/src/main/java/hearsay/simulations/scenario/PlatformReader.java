@@ -56,8 +56,8 @@ final class PlatformReader {
         long load = bytes(data, "load", defaults.load());
         long free = bytes(data, "free", defaults.free());
         data.close();
-        return data.build(
-                () -> new DataPlan(size, writes, new DataRates(fork, snapshot, transfer, load, free)));
+        return data.build(() ->
+                new DataPlan(size, writes, new DataRates(fork, snapshot, transfer, load, free)));
     }
 
     private static long bytes(ScenarioSection section, String key, long defaultValue) {
@@ -91,25 +91,24 @@ final class PlatformReader {
             section.errors()
                     .add(section.originOf("post-start"), "post-start: meet needs a cluster");
         var plan =
-                section.build(
-                        () ->
-                                new KubernetesPlan(
-                                        section.text("name", defaults.name()),
-                                        probes,
-                                        section.duration("grace-period", defaults.gracePeriod()),
-                                        section.read(
-                                                "pre-stop",
-                                                defaults.preStop(),
-                                                PlatformReader::parsePreStop),
-                                        meetsOnStart,
-                                        section.duration("min-ready", defaults.minReady()),
-                                        !isSecond(section, "pod-management", "ordered", "parallel"),
-                                        section.duration("start-delay", defaults.startDelay()),
-                                        !isSecond(section, "volume", "kept", "lost"),
-                                        isSecond(section, "address", "new", "kept"),
-                                        isSecond(section, "announce", "ip", "hostname"),
-                                        section.flag("publish-not-ready", false),
-                                        budget));
+                section.build(() ->
+                        new KubernetesPlan(
+                                section.text("name", defaults.name()),
+                                probes,
+                                section.duration("grace-period", defaults.gracePeriod()),
+                                section.read(
+                                        "pre-stop",
+                                        defaults.preStop(),
+                                        PlatformReader::parsePreStop),
+                                meetsOnStart,
+                                section.duration("min-ready", defaults.minReady()),
+                                !isSecond(section, "pod-management", "ordered", "parallel"),
+                                section.duration("start-delay", defaults.startDelay()),
+                                !isSecond(section, "volume", "kept", "lost"),
+                                isSecond(section, "address", "new", "kept"),
+                                isSecond(section, "announce", "ip", "hostname"),
+                                section.flag("publish-not-ready", false),
+                                budget));
         section.close();
         return plan.or(() -> Optional.of(defaults));
     }
@@ -163,13 +162,12 @@ final class PlatformReader {
                         .toList();
         var scope = section.enumValue("scope", DisruptionBudget.Scope.ALL);
         section.close();
-        return section.build(
-                () -> {
-                    if (limits.size() != 1)
-                        throw new IllegalArgumentException(
-                                "a budget must have either max-unavailable or min-available");
-                    int pods = section.integer(ScenarioSection.keyword(limits.getFirst()), 0);
-                    return new DisruptionBudget(limits.getFirst(), pods, scope);
-                });
+        return section.build(() -> {
+            if (limits.size() != 1)
+                throw new IllegalArgumentException(
+                        "a budget must have either max-unavailable or min-available");
+            int pods = section.integer(ScenarioSection.keyword(limits.getFirst()), 0);
+            return new DisruptionBudget(limits.getFirst(), pods, scope);
+        });
     }
 }

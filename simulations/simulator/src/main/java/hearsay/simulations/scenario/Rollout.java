@@ -17,7 +17,8 @@ public record Rollout(Cause kind, long startNanos, OptionalLong endNanos) {
         List<Rollout> rollouts = new ArrayList<>();
         for (var entry : entries) {
             if (!entry.is(PlatformEvents.ROLLOUT)) continue;
-            var kind = PlatformEvents.detail(entry, PlatformEvents.CAUSE, Cause.class).orElseThrow();
+            var kind =
+                    PlatformEvents.detail(entry, PlatformEvents.CAUSE, Cause.class).orElseThrow();
             if (PlatformEvents.has(entry, PlatformEvents.IS_COMPLETE, false)) {
                 rollouts.add(new Rollout(kind, entry.nanos(), OptionalLong.empty()));
                 continue;

@@ -185,7 +185,10 @@ public final class ControlPlane {
 
         void update(List<Host> targets) {
             var ordinals =
-                    targets.stream().map(host -> ordinalOf(host.port())).filter(i -> i >= 0).toList();
+                    targets.stream()
+                            .map(host -> ordinalOf(host.port()))
+                            .filter(i -> i >= 0)
+                            .toList();
             if (ordinals.isEmpty()) return;
             if (!isUpdating) logRollout(Cause.ROLLING_UPDATE, false);
             isUpdating = true;

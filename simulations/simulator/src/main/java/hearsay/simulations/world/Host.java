@@ -135,7 +135,9 @@ public final class Host {
     /// Returns whether the process is a running node that regards itself as a master.
     boolean isMaster() {
         var components = components();
-        return components != null && !components.isSentinel() && components.replication().isMaster();
+        return components != null
+                && !components.isSentinel()
+                && components.replication().isMaster();
     }
 
     public VirtualClock clock() {

@@ -22,6 +22,7 @@ public final class ManagedService {
 
     public static final String RELAY_IP = ClientAddresses.RELAY_IP;
     public static final String MONITOR_IP = "10.2.0.2";
+
     /// The name that resolves to the master, if the service [uses DNS][ManagedPlan#usesDns].
     public static final String PRIMARY_NAME = "primary";
 

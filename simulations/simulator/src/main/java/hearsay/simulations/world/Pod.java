@@ -75,7 +75,9 @@ final class Pod implements Host.Supervisor {
         host.logEvent(
                 event(
                                 PlatformEvents.POD_DELETED,
-                                cause == Cause.DELETION ? "is deleted" : "is deleted by the " + cause)
+                                cause == Cause.DELETION
+                                        ? "is deleted"
+                                        : "is deleted by the " + cause)
                         .withDetail(PlatformEvents.CAUSE, cause));
         post(new Kubelet.Event.PodDeleted(request.gracePeriod().orElse(plan.gracePeriod())));
     }

@@ -50,7 +50,13 @@ final class PodAddresses {
 
     void assignFresh(Host host) {
         freshCount++;
-        assign(host, "10.%s.%s.%s".formatted(128 + (freshCount >> 16), (freshCount >> 8) & 0xff, freshCount & 0xff));
+        assign(
+                host,
+                "10.%s.%s.%s"
+                        .formatted(
+                                128 + (freshCount >> 16),
+                                (freshCount >> 8) & 0xff,
+                                freshCount & 0xff));
     }
 
     private void assign(Host host, String address) {

@@ -94,7 +94,8 @@ public final class World implements AutoCloseable {
         directives = formatDirectives(plan.directives());
         dns =
                 plan.hasNames()
-                        ? new Dns(plan.platform().dns(), eventQueue(), new StaleNameLogger(eventLog))
+                        ? new Dns(
+                                plan.platform().dns(), eventQueue(), new StaleNameLogger(eventLog))
                         : null;
         // Not split from the simulation's generator, which would change the history of every seed.
         clientFaults =
@@ -112,12 +113,7 @@ public final class World implements AutoCloseable {
                 plan.managed()
                         .map(managed ->
                                 new ManagedService(
-                                        managed,
-                                                hosts(),
-                                                network,
-                                                dns,
-                                                eventQueue(),
-                                                eventLog))
+                                        managed, hosts(), network, dns, eventQueue(), eventLog))
                         .orElse(null);
         parsedLines.clear();
         initialNodesConfs = null;
@@ -203,7 +199,8 @@ public final class World implements AutoCloseable {
             planned.masterPort()
                     .map(World::addressOf)
                     .ifPresent(master ->
-                            conf.append("replicaof %s %s\n"
+                            conf.append(
+                                    "replicaof %s %s\n"
                                             .formatted(
                                                     infrastructure.configuredHost(master),
                                                     master.port())));

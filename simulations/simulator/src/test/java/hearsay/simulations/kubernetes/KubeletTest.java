@@ -26,13 +26,20 @@ class KubeletTest {
     private void configure(String settings) {
         String text = "about = test, world.kubernetes { " + settings + " }";
         var world = ScenarioFile.read(text, "test.conf", new TreeMap<>()).world();
-        kubelet = new Kubelet(world.platform().kubernetes().orElseThrow(), 0, new SplittableRandom(1));
+        kubelet =
+                new Kubelet(
+                        world.platform().kubernetes().orElseThrow(), 0, new SplittableRandom(1));
     }
 
     private void send(Kubelet.Event event) {
         for (var effect : kubelet.on(event, now)) {
             String name = effect.getClass().getSimpleName();
-            log.add(now / SECOND + " " + (effect instanceof Kubelet.Effect.SetReady(var ready) ? "ready " + ready : name));
+            log.add(
+                    now / SECOND
+                            + " "
+                            + (effect instanceof Kubelet.Effect.SetReady(var ready)
+                                    ? "ready " + ready
+                                    : name));
             if (effect instanceof Kubelet.Effect.RunProbe probe && answer != null)
                 send(new Kubelet.Event.ProbeAnswered(probe.attempt(), answer, ""));
             if (effect instanceof Kubelet.Effect.SendSigkill
@@ -159,7 +166,11 @@ class KubeletTest {
         runUntil(100);
         assertThat(log)
                 .containsExactly(
-                        "0 ready false", "0 RunPreStop", "20 SendSigterm", "30 SendSigkill", "30 RemovePod");
+                        "0 ready false",
+                        "0 RunPreStop",
+                        "20 SendSigterm",
+                        "30 SendSigkill",
+                        "30 RemovePod");
     }
 
     @Test

@@ -16,7 +16,8 @@ class NodeDrainTest {
     void the_next_machine_starts_when_all_pods_of_one_are_gone() {
         var drain = new NodeDrain(List.of(List.of(1, 2), List.of(3)), 1);
         assertThat(drain.on(new Event.Started()))
-                .containsExactly(new Effect.Evict(1, Duration.ZERO), new Effect.Evict(2, Duration.ZERO));
+                .containsExactly(
+                        new Effect.Evict(1, Duration.ZERO), new Effect.Evict(2, Duration.ZERO));
         assertThat(drain.on(new Event.EvictionRefused(2)))
                 .containsExactly(new Effect.Evict(2, Duration.ofSeconds(5)));
         assertThat(drain.on(new Event.PodRemoved(1))).isEmpty();
@@ -36,7 +37,11 @@ class NodeDrainTest {
         "MIN_AVAILABLE,   4, 4, true,  false"
     })
     void a_budget_of_six_pods_decides_an_eviction(
-            DisruptionBudget.Limit limit, int pods, int healthy, boolean isHealthy, boolean allowed) {
+            DisruptionBudget.Limit limit,
+            int pods,
+            int healthy,
+            boolean isHealthy,
+            boolean allowed) {
         var budget = new DisruptionBudget(limit, pods, DisruptionBudget.Scope.ALL);
         assertThat(budget.allowsEviction(6, healthy, isHealthy)).isEqualTo(allowed);
     }

@@ -56,6 +56,7 @@ class StatefulSetControllerTest {
 
         var parallel = controller("pod-management = parallel");
         parallel.on(new Event.ReadinessChanged(0, false), 0);
-        assertThat(parallel.on(new Event.PodRemoved(2), 0)).containsExactly(new Effect.CreatePod(2));
+        assertThat(parallel.on(new Event.PodRemoved(2), 0))
+                .containsExactly(new Effect.CreatePod(2));
     }
 }

@@ -15,9 +15,14 @@ class DnsTest {
     private final List<String> connections = new ArrayList<>();
     private final Dns dns =
             new Dns(
-                    new DnsPlan(Duration.ofSeconds(30), Duration.ofSeconds(100), Duration.ofSeconds(2), Duration.ofSeconds(1)),
+                    new DnsPlan(
+                            Duration.ofSeconds(30),
+                            Duration.ofSeconds(100),
+                            Duration.ofSeconds(2),
+                            Duration.ofSeconds(1)),
                     eventQueue,
-                    (name, answer, isFromClientCache) -> stale.add(answer + " " + isFromClientCache));
+                    (name, answer, isFromClientCache) ->
+                            stale.add(answer + " " + isFromClientCache));
 
     private void at(int seconds, Runnable action) {
         var unused = eventQueue.at(seconds * 1_000_000_000L, action);
@@ -47,9 +52,8 @@ class DnsTest {
     @Test
     void a_client_waits_for_a_lookup_and_then_uses_its_own_cache() {
         var links =
-                dns.forClient(
-                        (host, port, timeoutMillis, listener) ->
-                                connections.add(eventQueue.nanos() / 1_000_000_000 + " " + host));
+                dns.forClient((host, port, timeoutMillis, listener) ->
+                        connections.add(eventQueue.nanos() / 1_000_000_000 + " " + host));
         dns.publish("pod", "10.0.0.1");
         at(0, () -> links.open("pod", 6379, 1000, null));
         dns.publish("pod", "10.0.0.2");

@@ -25,7 +25,10 @@ class DeclaredDataTest {
                 lasts = 30s, settles = 1s
                 faults = [%s]
                 """
-                        .formatted(data.contains("free") ? data : "free = 1000gb, " + data, directives, faults));
+                        .formatted(
+                                data.contains("free") ? data : "free = 1000gb, " + data,
+                                directives,
+                                faults));
     }
 
     private static void assertMillis(MetricId id, RunResult result, double expected) {
@@ -33,7 +36,9 @@ class DeclaredDataTest {
     }
 
     private static long count(RunResult result, String text) {
-        return result.eventLog().entries().stream().filter(entry -> entry.text().contains(text)).count();
+        return result.eventLog().entries().stream()
+                .filter(entry -> entry.text().contains(text))
+                .count();
     }
 
     @ParameterizedTest
@@ -45,7 +50,8 @@ class DeclaredDataTest {
     void a_full_sync_takes_the_time_of_its_phases(String directive, double millis) {
         var result = run("", directive, CRASH_REPLICA);
         // Through a file, the snapshot is saved before it is sent.
-        assertMillis(MetricId.LONGEST_FULL_SYNC, result, millis + (directive.endsWith("no") ? 2000 : 0));
+        assertMillis(
+                MetricId.LONGEST_FULL_SYNC, result, millis + (directive.endsWith("no") ? 2000 : 0));
         assertMillis(MetricId.LONGEST_LOAD, result, 5000);
         assertThat(ScenarioFixture.metric(MetricId.LONGEST_FORK, result)).isEqualTo(100);
         assertThat(ScenarioFixture.metric(MetricId.FULL_SYNCS, result)).isEqualTo(1);
@@ -65,7 +71,8 @@ class DeclaredDataTest {
     void a_master_without_persistence_returns_empty_and_empties_its_replica() {
         var result = run("", "", "{ at = 1s, crash = 7000, for = 1s }");
         assertThat(ScenarioFixture.metric(MetricId.EMPTIED_SHARDS, result)).isEqualTo(1);
-        assertThat(ScenarioFixture.answer(result)).contains("One shard has lost all its declared data.");
+        assertThat(ScenarioFixture.answer(result))
+                .contains("One shard has lost all its declared data.");
     }
 
     @Test
@@ -82,7 +89,11 @@ class DeclaredDataTest {
 
     @Test
     void a_transfer_stands_still_during_a_partition() {
-        var result = run("", "", CRASH_REPLICA + ", { on = syncing, after = 1s, hold = 7001, for = 6s }");
+        var result =
+                run(
+                        "",
+                        "",
+                        CRASH_REPLICA + ", { on = syncing, after = 1s, hold = 7001, for = 6s }");
         assertMillis(MetricId.LONGEST_FULL_SYNC, result, 9000 + 5800);
     }
 
@@ -99,9 +110,13 @@ class DeclaredDataTest {
 
     @ParameterizedTest
     @CsvSource({"80mb, true", "100mb, false"})
-    void declared_writes_of_a_whole_sync_must_fit_the_output_buffer(String limit, boolean overflows) {
+    void declared_writes_of_a_whole_sync_must_fit_the_output_buffer(
+            String limit, boolean overflows) {
         var result =
-                run("writes = 10mb", "client-output-buffer-limit = replica " + limit + " 0 0", CRASH_REPLICA);
+                run(
+                        "writes = 10mb",
+                        "client-output-buffer-limit = replica " + limit + " 0 0",
+                        CRASH_REPLICA);
         assertThat(count(result, "overcoming of output buffer limits") > 0).isEqualTo(overflows);
         // A replica that is dropped while it loads finishes the load first, as Redis does.
         assertMillis(MetricId.LONGEST_LOAD, result, 5000);
@@ -119,8 +134,17 @@ class DeclaredDataTest {
                         { at = 7s, send = 7000, command = PING }
                         """);
         var entries = result.eventLog().entries();
-        long start = entries.stream().filter(e -> e.is(WorldEvent.PAUSE)).findFirst().orElseThrow().nanos();
-        var busy = entries.stream().filter(e -> e.text().startsWith("ECHO early")).findFirst().orElseThrow();
+        long start =
+                entries.stream()
+                        .filter(e -> e.is(WorldEvent.PAUSE))
+                        .findFirst()
+                        .orElseThrow()
+                        .nanos();
+        var busy =
+                entries.stream()
+                        .filter(e -> e.text().startsWith("ECHO early"))
+                        .findFirst()
+                        .orElseThrow();
         assertThat(busy.text()).contains("-BUSY");
         assertThat((busy.nanos() - start) / 100_000_000).isEqualTo(20);
         assertThat(count(result, "PING: +PONG")).isEqualTo(1);

@@ -42,7 +42,7 @@ class InvalidScenarioExceptionTest {
                         + " redis-7.2, redis-7.4, redis-8.4, valkey-8.0, valkey-8.1, valkey-9.0,"
                         + " valkey-9.1, redis-7.2.6, redis-7.2.11, redis-7.4.7, valkey-8.0.1, valkey-8.0.9,"
                         + " valkey-8.1.7, valkey-9.0.3, valkey-9.1.0");
-        }
+    }
 
     @Test
     void reports_all_errors_together() {

@@ -46,7 +46,8 @@ class KubernetesScenarioIT {
 
     @ParameterizedTest
     @CsvSource({"3s, true", "10s, false"})
-    void a_save_that_outlasts_the_grace_period_leaves_the_old_snapshot(String grace, boolean isKilled) {
+    void a_save_that_outlasts_the_grace_period_leaves_the_old_snapshot(
+            String grace, boolean isKilled) {
         var result =
                 ScenarioFixture.run(
                         """
@@ -68,7 +69,8 @@ class KubernetesScenarioIT {
 
     @ParameterizedTest
     @CsvSource({"no, 1", "yes, 0"})
-    void a_probe_that_accepts_loading_still_kills_a_replica_that_frees_its_data(String lazy, int kills) {
+    void a_probe_that_accepts_loading_still_kills_a_replica_that_frees_its_data(
+            String lazy, int kills) {
         var result =
                 ScenarioFixture.run(
                         """
@@ -83,7 +85,8 @@ class KubernetesScenarioIT {
                         """
                                 .formatted(lazy));
         assertThat(ScenarioFixture.metric(MetricId.PROBE_KILLS, result)).isEqualTo(kills);
-        assertThat(ScenarioFixture.answer(result).contains("replica-lazy-flush yes")).isEqualTo(kills > 0);
+        assertThat(ScenarioFixture.answer(result).contains("replica-lazy-flush yes"))
+                .isEqualTo(kills > 0);
     }
 
     @Test
@@ -138,7 +141,8 @@ class KubernetesScenarioIT {
                         """);
         var times =
                 result.eventLog().entries().stream()
-                        .filter(entry -> entry.is(WorldEvent.POWER_CUT) || entry.is(WorldEvent.START))
+                        .filter(entry ->
+                                entry.is(WorldEvent.POWER_CUT) || entry.is(WorldEvent.START))
                         .map(EventLogEntry::nanos)
                         .toList();
         assertThat(times).containsExactly(times.getFirst(), times.getFirst() + 5_000_000_000L);
@@ -147,7 +151,8 @@ class KubernetesScenarioIT {
     @Test
     void a_fix_is_the_scenario_with_other_parameters() {
         var fix = ScenarioCatalogue.scenario("k8s-empty-volume").fix().orElseThrow();
-        assertThat(fix.scenario().world().platform().kubernetes().orElseThrow().keepsVolume()).isTrue();
+        assertThat(fix.scenario().world().platform().kubernetes().orElseThrow().keepsVolume())
+                .isTrue();
         assertThat(ScenarioCatalogue.scenario("k8s-empty-volume", fix.settings()).fix()).isEmpty();
     }
 
@@ -175,6 +180,7 @@ class KubernetesScenarioIT {
                     """)
     void bad_input_names_its_cause(String text, String message) {
         assertThatThrownBy(() -> ScenarioFixture.parse(text))
-                .isInstanceOfSatisfying(BadStory.class, e -> assertThat(e.text()).contains(message));
+                .isInstanceOfSatisfying(
+                        BadStory.class, e -> assertThat(e.text()).contains(message));
     }
 }

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// An atomic slot migration in an [EmbeddedCluster], driven by the operator's commands and held with
-/// DEBUG SLOTMIGRATION.
+/// An atomic slot migration in an [EmbeddedCluster], driven by the operator's commands and held
+/// with DEBUG SLOTMIGRATION.
 final class EmbeddedAtomicMove implements ClusterGroup.AtomicMove {
 
     /// A state in which a node holds its migrations.
@@ -69,17 +69,19 @@ final class EmbeddedAtomicMove implements ClusterGroup.AtomicMove {
 
     private boolean hasEnded(EmbeddedNode node) {
         var state = stateOn(node.port());
-        return Stream.of(MigrationState.values()).anyMatch(known -> known.isFinal() && known.id().equals(state));
+        return Stream.of(MigrationState.values())
+                .anyMatch(known -> known.isFinal() && known.id().equals(state));
     }
 
     @Override
     public String stateOn(int port) {
         var node = group.node(port);
         if (startReply == null || !node.isResponsive()) return "";
-        
+
         var ranges = new MigrationSpec("", slots.ranges()).rangesText();
         for (var job : jobsOn(node))
-            if (job.getFirst().equals(ranges) && !earlierJobs.contains(job.get(1))) return job.getLast();
+            if (job.getFirst().equals(ranges) && !earlierJobs.contains(job.get(1)))
+                return job.getLast();
         return "";
     }
 
@@ -89,7 +91,9 @@ final class EmbeddedAtomicMove implements ClusterGroup.AtomicMove {
     }
 
     private static List<List<String>> rowsOf(Reply reply) {
-        return reply.items().stream().map(row -> row.items().stream().map(Reply::text).toList()).toList();
+        return reply.items().stream()
+                .map(row -> row.items().stream().map(Reply::text).toList())
+                .toList();
     }
 
     @Override
@@ -98,7 +102,9 @@ final class EmbeddedAtomicMove implements ClusterGroup.AtomicMove {
         start();
         var driver = dialect.driver(source, target);
         if (!driver.isResponsive()) return driver + " is down or paused";
-        group.await(() -> report().outcome() != MigrationDialect.Outcome.RUNNING, "the migration has ended");
+        group.await(
+                () -> report().outcome() != MigrationDialect.Outcome.RUNNING,
+                "the migration has ended");
         var report = report();
         if (report.outcome() == MigrationDialect.Outcome.SUCCEEDED) return "";
         if (dialect == MigrationDialect.REDIS) cancel();
@@ -120,7 +126,9 @@ final class EmbeddedAtomicMove implements ClusterGroup.AtomicMove {
             if (node.isResponsive()) for (var job : jobsOn(node)) earlierJobs.add(job.get(1));
         startReply =
                 group.operator()
-                        .callOrThrow(dialect.driver(source, target), dialect.startCommand(slots, target.id().hex()))
+                        .callOrThrow(
+                                dialect.driver(source, target),
+                                dialect.startCommand(slots, target.id().hex()))
                         .text();
     }
 
@@ -145,7 +153,13 @@ final class EmbeddedAtomicMove implements ClusterGroup.AtomicMove {
     private void setHeld(Hold hold, boolean isHeld) {
         staleHolds.remove(hold);
         if (hold.node().isResponsive())
-            group.operator().callOrThrow(hold.node(), "DEBUG", "SLOTMIGRATION", hold.state().id(), isHeld ? "1" : "0");
+            group.operator()
+                    .callOrThrow(
+                            hold.node(),
+                            "DEBUG",
+                            "SLOTMIGRATION",
+                            hold.state().id(),
+                            isHeld ? "1" : "0");
         else if (!isHeld) staleHolds.add(hold);
     }
 

@@ -226,8 +226,10 @@ final class EmbeddedCluster extends Group implements ClusterGroup {
 
     private Optional<MigrationDialect> dialect() {
         var node = nodes().stream().filter(EmbeddedNode::isResponsive).findFirst().orElseThrow();
-        var version = operator().callOrThrow(node, "CONFIG", "GET", "hearsay-version").items().getLast();
-        return MigrationDialect.of(ServerVersion.fromId(version.text()).orElseThrow().differences());
+        var version =
+                operator().callOrThrow(node, "CONFIG", "GET", "hearsay-version").items().getLast();
+        return MigrationDialect.of(
+                ServerVersion.fromId(version.text()).orElseThrow().differences());
     }
 
     @Override
@@ -239,7 +241,8 @@ final class EmbeddedCluster extends Group implements ClusterGroup {
                                 new IllegalStateException(
                                         "this version has no atomic slot migration; use valkey-9.0, valkey-9.1 or redis-8.4"));
         var slots = SlotSet.range(firstSlot, lastSlot);
-        return new EmbeddedAtomicMove(this, dialect, slots, roles.master(firstSlot), node(to), staleHolds);
+        return new EmbeddedAtomicMove(
+                this, dialect, slots, roles.master(firstSlot), node(to), staleHolds);
     }
 
     @Override

@@ -28,7 +28,8 @@ public final class AtomicMigration {
     private final ClusterNode from;
     private final ClusterNode to;
 
-    AtomicMigration(ClusterGroup group, int firstSlot, int lastSlot, ClusterNode from, ClusterNode to) {
+    AtomicMigration(
+            ClusterGroup group, int firstSlot, int lastSlot, ClusterNode from, ClusterNode to) {
         if (from == to)
             throw new IllegalArgumentException("slot " + firstSlot + " is already served by " + to);
         this.group = group;
@@ -69,7 +70,8 @@ public final class AtomicMigration {
     public void finish() {
         String error = Nodes.translateTimeout(move::finish);
         if (!error.isEmpty())
-            throw new IllegalStateException("the migration from " + from + " to " + to + " failed: " + error);
+            throw new IllegalStateException(
+                    "the migration from " + from + " to " + to + " failed: " + error);
         Nodes.translateTimeout(() -> group.awaitOwner(firstSlot, to.port()));
     }
 

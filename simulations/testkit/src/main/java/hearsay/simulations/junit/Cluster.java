@@ -235,7 +235,8 @@ public final class Cluster extends NodeSet<ClusterNode> {
 
     private static void checkRange(int firstSlot, int lastSlot) {
         if (checkSlot(firstSlot) > checkSlot(lastSlot))
-            throw new IllegalArgumentException("the first slot " + firstSlot + " is greater than the last, " + lastSlot);
+            throw new IllegalArgumentException(
+                    "the first slot " + firstSlot + " is greater than the last, " + lastSlot);
     }
 
     // ---- Waiting. ----

@@ -16,7 +16,8 @@ class AtomicMigrationIT {
     private static final int SLOT = Cluster.slot("b");
 
     private static Cluster start(String version) {
-        return Cluster.start(new ClusterOptions(3, 1, 2_000, RedisConfLines.of(version, new String[0])));
+        return Cluster.start(
+                new ClusterOptions(3, 1, 2_000, RedisConfLines.of(version, new String[0])));
     }
 
     @ParameterizedTest
@@ -30,16 +31,29 @@ class AtomicMigrationIT {
             var migration = cluster.migrateAtomically(SLOT, SLOT + 99, target);
             for (var state :
                     List.of(
-                            "connecting", "sending-establish-command", "reading-establish-response",
-                            "waiting-to-snapshot", "snapshotting", "replicating", "waiting-to-pause", "failover-paused"))
+                            "connecting",
+                            "sending-establish-command",
+                            "reading-establish-response",
+                            "waiting-to-snapshot",
+                            "snapshotting",
+                            "replicating",
+                            "waiting-to-pause",
+                            "failover-paused"))
                 assertThat(migration.holdIn(state).stateOn(source)).isEqualTo(state);
             migration.cancel();
             assertThat(source.call("APPEND", "b", "!").text()).isEqualTo("6");
-            Eventually.holds(() -> assertThat(target.call("CLUSTER", "COUNTKEYSINSLOT", "" + SLOT).text()).isEqualTo("0"));
+            Eventually.holds(() ->
+                    assertThat(target.call("CLUSTER", "COUNTKEYSINSLOT", "" + SLOT).text())
+                            .isEqualTo("0"));
 
             var second = cluster.migrateAtomically(SLOT, SLOT + 99, target);
             for (var state :
-                    List.of("waiting-for-ack", "receiving-snapshot", "waiting-for-paused", "failover-requested", "failover-granted"))
+                    List.of(
+                            "waiting-for-ack",
+                            "receiving-snapshot",
+                            "waiting-for-paused",
+                            "failover-requested",
+                            "failover-granted"))
                 assertThat(second.holdIn(state).stateOn(target)).isEqualTo(state);
             second.finish();
             assertThat(target.call("GET", "b").text()).isEqualTo("value!");
@@ -55,7 +69,8 @@ class AtomicMigrationIT {
             var target = cluster.master(16_383);
             cluster.master(SLOT).call("SET", "b", "value");
 
-            assertThatThrownBy(() -> cluster.migrateAtomically(SLOT, SLOT, target)).hasMessageContaining("use valkey-9.0");
+            assertThatThrownBy(() -> cluster.migrateAtomically(SLOT, SLOT, target))
+                    .hasMessageContaining("use valkey-9.0");
             cluster.moveSlots(SLOT, SLOT + 1, target);
 
             assertThat(target.call("GET", "b").text()).isEqualTo("value");

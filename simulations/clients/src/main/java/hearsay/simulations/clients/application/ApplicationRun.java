@@ -44,8 +44,15 @@ public final class ApplicationRun implements Audience, AutoCloseable {
     private boolean hasSeenApplication;
 
     /// Starts the servers.
-    public ApplicationRun(Topology topology, Servers.Factory factory, Duration watch) throws IOException, InterruptedException {
-        world = new World(topology, topology == Topology.CLUSTER ? 3 : 1, 1, topology == Topology.SENTINEL ? 3 : 0, FAILURE_TIMEOUT);
+    public ApplicationRun(Topology topology, Servers.Factory factory, Duration watch)
+            throws IOException, InterruptedException {
+        world =
+                new World(
+                        topology,
+                        topology == Topology.CLUSTER ? 3 : 1,
+                        1,
+                        topology == Topology.SENTINEL ? 3 : 0,
+                        FAILURE_TIMEOUT);
         this.watch = watch;
         servers = factory.start(world, List.of());
         operator = new Operator(servers, world);
@@ -53,10 +60,14 @@ public final class ApplicationRun implements Audience, AutoCloseable {
 
     /// Returns what the application must be configured with.
     public String describeAddresses() {
-        String addresses = operator.seeds().stream().map(port -> Servers.HOST + ":" + port).collect(Collectors.joining(","));
+        String addresses =
+                operator.seeds().stream()
+                        .map(port -> Servers.HOST + ":" + port)
+                        .collect(Collectors.joining(","));
         return switch (world.topology()) {
             case CLUSTER -> "the cluster at " + addresses;
-            case SENTINEL -> "the master '" + World.MASTER_NAME + "' of the Sentinels at " + addresses;
+            case SENTINEL ->
+                    "the master '" + World.MASTER_NAME + "' of the Sentinels at " + addresses;
             case MANAGED -> "the primary at " + addresses;
         };
     }
@@ -64,7 +75,10 @@ public final class ApplicationRun implements Audience, AutoCloseable {
     public ServerView run(Situation situation) throws IOException, InterruptedException {
         operator.awaitHealthy(slot);
         servers.clearLog();
-        if (!awaitApplication()) return ServerView.notMeasured(situation.name(), "the application sent no command with a key; restart it if it has not recovered");
+        if (!awaitApplication())
+            return ServerView.notMeasured(
+                    situation.name(),
+                    "the application sent no command with a key; restart it if it has not recovered");
         Set<String> subscriptions = subscriptions();
         var nemesis = new Nemesis(situation, servers, operator, this, operator.awaitHealthy(slot));
         try {
@@ -76,23 +90,33 @@ public final class ApplicationRun implements Audience, AutoCloseable {
 
     /// The gate: waits for work, and finds the busiest slot.
     private boolean awaitApplication() throws InterruptedException {
-        long deadline = System.currentTimeMillis() + (hasSeenApplication ? watch : FIRST_CONTACT_TIMEOUT).toMillis();
+        long deadline =
+                System.currentTimeMillis()
+                        + (hasSeenApplication ? watch : FIRST_CONTACT_TIMEOUT).toMillis();
         hasSeenApplication = true;
         while (keysOfWork().isEmpty()) {
             if (System.currentTimeMillis() > deadline) return false;
             Thread.sleep(TICK_MILLIS);
         }
         Thread.sleep(LEAD_MILLIS);
-        Map<Integer, Long> counts = keysOfWork().stream().collect(Collectors.groupingBy(key -> HashSlot.of(key), Collectors.counting()));
+        Map<Integer, Long> counts =
+                keysOfWork().stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        key -> HashSlot.of(key), Collectors.counting()));
         slot = Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey();
         return true;
     }
 
     private List<String> keysOfWork() {
-        return servers.log().stream().filter(ServerView::isWork).flatMap(entry -> entry.keys().stream()).toList();
+        return servers.log().stream()
+                .filter(ServerView::isWork)
+                .flatMap(entry -> entry.keys().stream())
+                .toList();
     }
 
-    private ServerView observe(Situation situation, Nemesis nemesis, Set<String> subscriptions) throws IOException, InterruptedException {
+    private ServerView observe(Situation situation, Nemesis nemesis, Set<String> subscriptions)
+            throws IOException, InterruptedException {
         long hitAt = Long.MAX_VALUE;
         while (true) {
             nemesis.advance();
@@ -103,13 +127,32 @@ public final class ApplicationRun implements Audience, AutoCloseable {
                 OptionalLong recovery = findRecovery(log, nemesis);
                 var lost = new TreeSet<>(subscriptions);
                 lost.removeAll(subscriptions());
-                boolean hasLasted = now - hitAt >= Math.max(MIN_WATCH_MILLIS, situation.lasts().toMillis());
-                if ((hasLasted && recovery.isPresent() && lost.isEmpty()) || now - nemesis.readyAt() > watch.toMillis()) {
-                    if (!nemesis.hasHit(0)) return ServerView.notMeasured(situation.name(), "the fault matched none of the application's commands");
-                    long refusedPerSecond = 1000 * nemesis.refusedConnections() / Math.max(1000, nemesis.readyAt() - nemesis.startedAt());
-                    long peak = Math.max(refusedPerSecond, ServerView.peakConnectionsPerSecond(log, nemesis.startedAt(), Long.MAX_VALUE));
+                boolean hasLasted =
+                        now - hitAt >= Math.max(MIN_WATCH_MILLIS, situation.lasts().toMillis());
+                if ((hasLasted && recovery.isPresent() && lost.isEmpty())
+                        || now - nemesis.readyAt() > watch.toMillis()) {
+                    if (!nemesis.hasHit(0))
+                        return ServerView.notMeasured(
+                                situation.name(),
+                                "the fault matched none of the application's commands");
+                    long refusedPerSecond =
+                            1000
+                                    * nemesis.refusedConnections()
+                                    / Math.max(1000, nemesis.readyAt() - nemesis.startedAt());
+                    long peak =
+                            Math.max(
+                                    refusedPerSecond,
+                                    ServerView.peakConnectionsPerSecond(
+                                            log, nemesis.startedAt(), Long.MAX_VALUE));
                     long usual = ServerView.peakConnectionsPerSecond(log, 0, nemesis.startedAt());
-                    return new ServerView(situation.name(), recovery, peak, usual, List.copyOf(lost), ServerView.findRepeats(log), "");
+                    return new ServerView(
+                            situation.name(),
+                            recovery,
+                            peak,
+                            usual,
+                            List.copyOf(lost),
+                            ServerView.findRepeats(log),
+                            "");
                 }
             }
             Thread.sleep(TICK_MILLIS);
@@ -118,11 +161,20 @@ public final class ApplicationRun implements Audience, AutoCloseable {
 
     /// Finds the first work on the current master after the last command that a fault hit.
     private OptionalLong findRecovery(List<LoggedCommand> log, Nemesis nemesis) {
-        long lastHit = log.stream().filter(entry -> entry.faultId() != 0).mapToLong(LoggedCommand::sequence).max().orElse(0);
+        long lastHit =
+                log.stream()
+                        .filter(entry -> entry.faultId() != 0)
+                        .mapToLong(LoggedCommand::sequence)
+                        .max()
+                        .orElse(0);
         int master = servers.clientPort(nemesis.master());
         return log.stream()
-                .filter(entry -> entry.sequence() > lastHit && entry.timeMillis() >= nemesis.readyAt())
-                .filter(entry -> entry.node() == master && !entry.keys().isEmpty() && ServerView.isWork(entry))
+                .filter(entry ->
+                        entry.sequence() > lastHit && entry.timeMillis() >= nemesis.readyAt())
+                .filter(entry ->
+                        entry.node() == master
+                                && !entry.keys().isEmpty()
+                                && ServerView.isWork(entry))
                 .mapToLong(entry -> entry.timeMillis() - nemesis.readyAt())
                 .findFirst();
     }
@@ -142,7 +194,10 @@ public final class ApplicationRun implements Audience, AutoCloseable {
     @Override
     public List<Map<String, String>> narrow(Map<String, String> options) {
         var widened = new TreeMap<>(options);
-        widened.computeIfPresent("command", (name, commands) -> commands.contains("INCRBY") ? "@write,EVAL,EVALSHA,FCALL" : commands);
+        widened.computeIfPresent(
+                "command",
+                (name, commands) ->
+                        commands.contains("INCRBY") ? "@write,EVAL,EVALSHA,FCALL" : commands);
         return List.of(widened);
     }
 

@@ -16,12 +16,18 @@ import java.util.stream.Collectors;
 /// @param recoveryMillis from the moment when the servers were ready to the first command that the
 ///   master executed; empty if there was none
 /// @param usualConnectionsPerSecond the peak before the faults
-/// @param lostSubscriptions the channels that had a subscriber before the faults, and none at the end
+/// @param lostSubscriptions the channels that had a subscriber before the faults, and none at the
+///   end
 /// @param repeats the writes that ran again after their reply had been lost or delayed
 /// @param remark why the situation shows nothing; otherwise empty
 public record ServerView(
-        String situation, OptionalLong recoveryMillis, long peakConnectionsPerSecond, long usualConnectionsPerSecond, List<String> lostSubscriptions,
-        List<String> repeats, String remark) {
+        String situation,
+        OptionalLong recoveryMillis,
+        long peakConnectionsPerSecond,
+        long usualConnectionsPerSecond,
+        List<String> lostSubscriptions,
+        List<String> repeats,
+        String remark) {
 
     static ServerView notMeasured(String situation, String remark) {
         return new ServerView(situation, OptionalLong.empty(), 0, 0, List.of(), List.of(), remark);
@@ -29,28 +35,48 @@ public record ServerView(
 
     /// Returns whether the entry is work of the application, as opposed to a handshake or a probe.
     static boolean isWork(LoggedCommand entry) {
-        return entry.outcome() == Outcome.EXECUTED && (!entry.keys().isEmpty() || entry.command().matches("publish|p?subscribe"));
+        return entry.outcome() == Outcome.EXECUTED
+                && (!entry.keys().isEmpty() || entry.command().matches("publish|p?subscribe"));
     }
 
     static long peakConnectionsPerSecond(List<LoggedCommand> log, long since, long until) {
-        return new ConnectionStates(log).firstCommands().stream()
-                .filter(entry -> entry.timeMillis() >= since && entry.timeMillis() < until)
-                .collect(Collectors.groupingBy(entry -> (entry.timeMillis() - since) / 1000, Collectors.counting()))
-                .values().stream()
-                .reduce(0L, Math::max);
+        return new ConnectionStates(log)
+                .firstCommands().stream()
+                        .filter(entry -> entry.timeMillis() >= since && entry.timeMillis() < until)
+                        .collect(
+                                Collectors.groupingBy(
+                                        entry -> (entry.timeMillis() - since) / 1000,
+                                        Collectors.counting()))
+                        .values()
+                        .stream()
+                        .reduce(0L, Math::max);
     }
 
-    /// Finds the commands that a fault hit after they ran, and that then ran with the same arguments
-    /// on another connection. An application that sends such a command all the time may have meant both.
+    /// Finds the commands that a fault hit after they ran, and that then ran with the same
+    /// arguments on another connection. An application that sends such a command all the time may
+    /// have meant both.
     static List<String> findRepeats(List<LoggedCommand> log) {
         var repeats = new ArrayList<String>();
         for (LoggedCommand hit : log) {
-            if (hit.faultId() == 0 || hit.outcome() != Outcome.EXECUTED || hit.keys().isEmpty()) continue;
-            List<LoggedCommand> same = log.stream().filter(entry -> entry.outcome() == Outcome.EXECUTED && entry.args().equals(hit.args())).toList();
+            if (hit.faultId() == 0 || hit.outcome() != Outcome.EXECUTED || hit.keys().isEmpty())
+                continue;
+            List<LoggedCommand> same =
+                    log.stream()
+                            .filter(entry ->
+                                    entry.outcome() == Outcome.EXECUTED
+                                            && entry.args().equals(hit.args()))
+                            .toList();
             String connection = ConnectionStates.connectionOf(hit);
-            if (same.stream().noneMatch(entry -> entry.sequence() > hit.sequence() && !ConnectionStates.connectionOf(entry).equals(connection))) continue;
+            if (same.stream()
+                    .noneMatch(entry ->
+                            entry.sequence() > hit.sequence()
+                                    && !ConnectionStates.connectionOf(entry).equals(connection)))
+                continue;
             String command = String.join(" ", hit.args()).replaceAll("\\p{Cc}", " ");
-            repeats.add(same.size() == 2 ? command : command + " (uncertain: it ran " + same.size() + " times in all)");
+            repeats.add(
+                    same.size() == 2
+                            ? command
+                            : command + " (uncertain: it ran " + same.size() + " times in all)");
         }
         return repeats;
     }
@@ -61,21 +87,31 @@ public record ServerView(
 
     /// An application may open a connection for each request even without a fault.
     private boolean isStorm() {
-        return peakConnectionsPerSecond > Math.max(Judge.MAX_CONNECTIONS_PER_SECOND, 3 * usualConnectionsPerSecond);
+        return peakConnectionsPerSecond
+                > Math.max(Judge.MAX_CONNECTIONS_PER_SECOND, 3 * usualConnectionsPerSecond);
     }
 
     public boolean hasProblem() {
         return isMeasured()
-                && (recoveryMillis.isEmpty() || isStorm() || !lostSubscriptions.isEmpty() || !repeats.isEmpty());
+                && (recoveryMillis.isEmpty()
+                        || isStorm()
+                        || !lostSubscriptions.isEmpty()
+                        || !repeats.isEmpty());
     }
 
     public String describe() {
         if (!isMeasured()) return situation + ": not measured, " + remark;
         var text = new StringBuilder(situation + ": ");
-        text.append(recoveryMillis.isPresent() ? "worked again after " + Durations.formatMillis((double) recoveryMillis.getAsLong()) : "DID NOT RECOVER");
+        text.append(
+                recoveryMillis.isPresent()
+                        ? "worked again after "
+                                + Durations.formatMillis((double) recoveryMillis.getAsLong())
+                        : "DID NOT RECOVER");
         text.append("; at most %s new connections per second".formatted(peakConnectionsPerSecond));
         if (isStorm()) text.append(", a CONNECTION STORM");
-        for (String channel : lostSubscriptions) text.append("\n  subscription not renewed: ").append(channel.replaceAll("\\p{Cc}", " "));
+        for (String channel : lostSubscriptions)
+            text.append("\n  subscription not renewed: ")
+                    .append(channel.replaceAll("\\p{Cc}", " "));
         for (String command : repeats) text.append("\n  looks repeated: ").append(command);
         return text.toString();
     }

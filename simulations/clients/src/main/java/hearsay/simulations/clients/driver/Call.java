@@ -48,7 +48,8 @@ public record Call(Order order, long sentAt, @Nullable Answer answer, List<Messa
     public boolean succeeded() {
         if (answer == null || answer.kind() != Kind.VALUE) return false;
         if (is(Order.Op.POP)) return answer.value() != null && !answer.value().equals(false);
-        return IntStream.range(0, order.writes().size()).allMatch(index -> result(index).isPresent());
+        return IntStream.range(0, order.writes().size())
+                .allMatch(index -> result(index).isPresent());
     }
 
     /// Returns the value that the application got for a write, or empty if it failed. Libraries
@@ -57,7 +58,10 @@ public record Call(Order order, long sentAt, @Nullable Answer answer, List<Messa
         if (answer == null || answer.kind() != Kind.VALUE) return Optional.empty();
         Object value = answer.value();
         if (order.isBatch()) {
-            value = value instanceof List<?> items && index < items.size() ? items.get(index) : null;
+            value =
+                    value instanceof List<?> items && index < items.size()
+                            ? items.get(index)
+                            : null;
             if (!String.valueOf(value).matches("-?[0-9]+(\\.0+)?")) return Optional.empty();
         }
         if (value == null || value.equals(false)) return Optional.empty();

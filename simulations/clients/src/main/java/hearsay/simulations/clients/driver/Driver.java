@@ -36,7 +36,8 @@ public final class Driver implements AutoCloseable {
         return new Session(process, ++sessionCount, manifest.isShared());
     }
 
-    /// Prepares a shell in the driver's directory, with the versions and the JDK in its environment.
+    /// Prepares a shell in the driver's directory, with the versions and the JDK in its
+    /// environment.
     ProcessBuilder shell(String script) {
         var builder = new ProcessBuilder("sh", "-c", script).directory(directory.toFile());
         Map<String, String> environment = builder.environment();
@@ -45,19 +46,27 @@ public final class Driver implements AutoCloseable {
         environment.put("JAVA", jdk + "/bin/java");
         environment.put("JAVAC", jdk + "/bin/javac");
         environment.put("VERSION", manifest.version());
-        manifest.packages().forEach((name, version) ->
-                environment.put(name.toUpperCase(Locale.ROOT).replace('-', '_') + "_VERSION", version));
+        manifest.packages()
+                .forEach((name, version) ->
+                        environment.put(
+                                name.toUpperCase(Locale.ROOT).replace('-', '_') + "_VERSION",
+                                version));
         return builder;
     }
 
     /// Finds a JDK with a compiler, which the runtime of a release lacks.
     static Optional<Path> findJdk() {
-        var homes = List.of(System.getProperty("java.home"), System.getenv().getOrDefault("JAVA_HOME", ""));
+        var homes =
+                List.of(
+                        System.getProperty("java.home"),
+                        System.getenv().getOrDefault("JAVA_HOME", ""));
         var directories = new ArrayList<>(homes.stream().map(home -> home + "/bin").toList());
-        directories.addAll(List.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1)));
+        directories.addAll(
+                List.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1)));
         for (String directory : directories) {
             try {
-                return Optional.of(Path.of(directory, "javac").toRealPath().resolveSibling("..").normalize());
+                return Optional.of(
+                        Path.of(directory, "javac").toRealPath().resolveSibling("..").normalize());
             } catch (IOException e) {
                 // There is no compiler in this directory.
             }

@@ -33,7 +33,8 @@ final class DriverProcess implements AutoCloseable {
 
     private final ChildProcess child;
     private final BlockingQueue<String> orders = new LinkedBlockingQueue<>();
-    private final Map<Long, Consumer<Map<String, @Nullable Object>>> listeners = new ConcurrentHashMap<>();
+    private final Map<Long, Consumer<Map<String, @Nullable Object>>> listeners =
+            new ConcurrentHashMap<>();
     private final AtomicLong lastId = new AtomicLong();
     private final StringBuilder errorOutput = new StringBuilder();
     private final Thread writer;
@@ -102,13 +103,18 @@ final class DriverProcess implements AutoCloseable {
                     line.reset();
                 } else {
                     line.write(next);
-                    if (line.size() > MAX_LINE_BYTES) throw new IllegalArgumentException("a line of more than 1 MB");
+                    if (line.size() > MAX_LINE_BYTES)
+                        throw new IllegalArgumentException("a line of more than 1 MB");
                 }
             }
             failure = describeExit();
         } catch (IllegalArgumentException e) {
             String text = line.toString(UTF_8);
-            failure = "the driver printed %s: %s".formatted(e.getMessage(), text.substring(0, Math.min(text.length(), MAX_QUOTED_CHARS)));
+            failure =
+                    "the driver printed %s: %s"
+                            .formatted(
+                                    e.getMessage(),
+                                    text.substring(0, Math.min(text.length(), MAX_QUOTED_CHARS)));
         } catch (IOException | InterruptedException e) {
             failure = "the driver's output cannot be read: " + e.getMessage();
         }
@@ -123,8 +129,10 @@ final class DriverProcess implements AutoCloseable {
         } catch (ApiException e) {
             throw new IllegalArgumentException("a line that is not a JSON object", e);
         }
-        var listener = members.get("id") instanceof BigDecimal id ? listeners.get(id.longValue()) : null;
-        if (listener == null) throw new IllegalArgumentException("a line without the id of an order");
+        var listener =
+                members.get("id") instanceof BigDecimal id ? listeners.get(id.longValue()) : null;
+        if (listener == null)
+            throw new IllegalArgumentException("a line without the id of an order");
         listener.accept(members);
     }
 

@@ -23,9 +23,23 @@ import java.util.regex.Pattern;
 /// @param run the shell command that starts the driver
 /// @param settings the code of the tuned configuration
 public record Manifest(
-        String name, List<String> arguments, String title, boolean isQueue, String version, Map<String, String> packages,
-        Map<String, String> files, Set<Topology> topologies, boolean isShared, boolean isBlocking, List<Need> needs,
-        String install, String run, Map<Topology, String> settings, List<Note> tradeOffs, List<Note> causes, List<KnownBug> bugs) {
+        String name,
+        List<String> arguments,
+        String title,
+        boolean isQueue,
+        String version,
+        Map<String, String> packages,
+        Map<String, String> files,
+        Set<Topology> topologies,
+        boolean isShared,
+        boolean isBlocking,
+        List<Need> needs,
+        String install,
+        String run,
+        Map<Topology, String> settings,
+        List<Note> tradeOffs,
+        List<Note> causes,
+        List<KnownBug> bugs) {
 
     private static final Pattern VERSION = Pattern.compile("[0-9A-Za-z][0-9A-Za-z._+-]{0,63}");
 
@@ -35,20 +49,50 @@ public record Manifest(
     /// The documented price or the traced cause of a finding.
     ///
     /// @param situations glob patterns
-    public record Note(Finding finding, List<String> situations, Set<Settings> settings, String text, String source) {
+    public record Note(
+            Finding finding,
+            List<String> situations,
+            Set<Settings> settings,
+            String text,
+            String source) {
 
         boolean appliesTo(Finding found, String situation, Settings used) {
-            return finding == found && settings.contains(used) && Keywords.matchesAny(situations, situation);
+            return finding == found
+                    && settings.contains(used)
+                    && Keywords.matchesAny(situations, situation);
         }
     }
 
     /// A public bug, which a situation shows in one version and not in another.
-    public record KnownBug(String title, String link, String situation, Finding finding, String affected, String fixed, Settings settings) {}
+    public record KnownBug(
+            String title,
+            String link,
+            String situation,
+            Finding finding,
+            String affected,
+            String fixed,
+            Settings settings) {}
 
     /// Describes a driver of which only the command is known.
     public static Manifest ofCommand(String name, String command) {
-        return new Manifest(name, List.of("--driver", command), name, false, "", Map.of(), Map.of(),
-                Set.of(Topology.values()), false, false, List.of(), "", command, Map.of(), List.of(), List.of(), List.of());
+        return new Manifest(
+                name,
+                List.of("--driver", command),
+                name,
+                false,
+                "",
+                Map.of(),
+                Map.of(),
+                Set.of(Topology.values()),
+                false,
+                false,
+                List.of(),
+                "",
+                command,
+                Map.of(),
+                List.of(),
+                List.of(),
+                List.of());
     }
 
     /// Returns this driver with another version of its library. The traced causes are dropped,
@@ -75,19 +119,42 @@ public record Manifest(
         return with(name, selecting, version, versions);
     }
 
-    private Manifest with(String newName, List<String> newArguments, String newVersion, Map<String, String> newPackages) {
-        return new Manifest(newName, newArguments, title, isQueue, newVersion, newPackages, files, topologies, isShared,
-                isBlocking, needs, install, run, settings, tradeOffs, List.of(), bugs);
+    private Manifest with(
+            String newName,
+            List<String> newArguments,
+            String newVersion,
+            Map<String, String> newPackages) {
+        return new Manifest(
+                newName,
+                newArguments,
+                title,
+                isQueue,
+                newVersion,
+                newPackages,
+                files,
+                topologies,
+                isShared,
+                isBlocking,
+                needs,
+                install,
+                run,
+                settings,
+                tradeOffs,
+                List.of(),
+                bugs);
     }
 
     /// Versions become part of paths and of shell commands.
     static String checkVersion(String text) {
         if (VERSION.matcher(text).matches()) return text;
-        throw new IllegalArgumentException("expected a version such as 5.3.2, but was '" + text + "'");
+        throw new IllegalArgumentException(
+                "expected a version such as 5.3.2, but was '" + text + "'");
     }
 
     public Optional<Note> tradeOff(Finding finding, String situation, Settings used) {
-        return tradeOffs.stream().filter(note -> note.appliesTo(finding, situation, used)).findFirst();
+        return tradeOffs.stream()
+                .filter(note -> note.appliesTo(finding, situation, used))
+                .findFirst();
     }
 
     public Optional<Note> cause(Finding finding, String situation, Settings used) {

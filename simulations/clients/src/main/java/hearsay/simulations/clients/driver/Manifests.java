@@ -38,8 +38,10 @@ public final class Manifests {
 
     public static Manifest builtIn(String name) {
         if (!builtInNames(true).contains(name))
-            throw new InputException(name,
-                    "is not a known client; expected one of %s, or --driver COMMAND".formatted(String.join(", ", builtInNames(true))));
+            throw new InputException(
+                    name,
+                    "is not a known client; expected one of %s, or --driver COMMAND"
+                            .formatted(String.join(", ", builtInNames(true))));
         String directory = DIRECTORY + "/" + name + "/";
         var manifest = Section.parse(Resources.read(directory + FILE_NAME), directory + FILE_NAME);
         return read(name, List.of(name), manifest, file -> Resources.read(directory + file));
@@ -50,46 +52,66 @@ public final class Manifests {
     public static Manifest ofFile(Path file) {
         var manifest = Section.parse(TextFileReader.readHocon(file), file.toString());
         Path absolute = file.toAbsolutePath().normalize();
-        Path named = absolute.endsWith(FILE_NAME) ? Objects.requireNonNull(absolute.getParent()) : absolute;
-        String name = String.valueOf(named.getFileName()).replaceFirst("\\.conf$", "").replaceAll("[^\\w.-]", "_");
-        return read(name, List.of("--driver", file.toString()), manifest, each -> readFile(file.resolveSibling(each)));
+        Path named =
+                absolute.endsWith(FILE_NAME)
+                        ? Objects.requireNonNull(absolute.getParent())
+                        : absolute;
+        String name =
+                String.valueOf(named.getFileName())
+                        .replaceFirst("\\.conf$", "")
+                        .replaceAll("[^\\w.-]", "_");
+        return read(
+                name,
+                List.of("--driver", file.toString()),
+                manifest,
+                each -> readFile(file.resolveSibling(each)));
     }
 
     private static String readFile(Path file) {
         try {
             return Files.readString(file);
         } catch (IOException e) {
-            throw new InputException(file.toString(), "is listed in the manifest, but is not a readable UTF-8 file");
+            throw new InputException(
+                    file.toString(), "is listed in the manifest, but is not a readable UTF-8 file");
         }
     }
 
-    private static Manifest read(String name, List<String> arguments, Section file, UnaryOperator<String> reader) {
+    private static Manifest read(
+            String name, List<String> arguments, Section file, UnaryOperator<String> reader) {
         var files = new TreeMap<String, String>();
-        for (String path : file.texts("files")) files.put(path.substring(path.lastIndexOf('/') + 1), reader.apply(path));
+        for (String path : file.texts("files"))
+            files.put(path.substring(path.lastIndexOf('/') + 1), reader.apply(path));
         var settings = new EnumMap<Topology, String>(Topology.class);
         Section blocks = file.section("settings");
         for (Topology topology : Topology.values())
             if (blocks.has(Keywords.of(topology)))
-                settings.put(topology, blocks.text(Keywords.of(topology)).stripTrailing().stripIndent().strip());
+                settings.put(
+                        topology,
+                        blocks.text(Keywords.of(topology)).stripTrailing().stripIndent().strip());
         blocks.rejectUnknown();
-        var manifest = new Manifest(
-                name,
-                arguments,
-                file.text("title", name),
-                file.has("kind") && file.choice("kind", Kind.class) == Kind.QUEUE,
-                file.has("version") ? readVersion(file, "version") : "",
-                file.section("packages").remaining(),
-                files,
-                file.has("topologies") ? Set.copyOf(file.choices("topologies", Topology.class)) : Set.of(Topology.values()),
-                file.flag("shared", false),
-                file.flag("blocking", false),
-                file.sections("needs").stream().map(Manifests::readNeed).toList(),
-                file.text("install", ""),
-                file.text("run"),
-                settings,
-                file.sections("trade-offs").stream().map(Manifests::readTradeOff).toList(),
-                file.sections("causes").stream().map(each -> readNote(each, "cause")).toList(),
-                file.sections("bugs").stream().map(Manifests::readBug).toList());
+        var manifest =
+                new Manifest(
+                        name,
+                        arguments,
+                        file.text("title", name),
+                        file.has("kind") && file.choice("kind", Kind.class) == Kind.QUEUE,
+                        file.has("version") ? readVersion(file, "version") : "",
+                        file.section("packages").remaining(),
+                        files,
+                        file.has("topologies")
+                                ? Set.copyOf(file.choices("topologies", Topology.class))
+                                : Set.of(Topology.values()),
+                        file.flag("shared", false),
+                        file.flag("blocking", false),
+                        file.sections("needs").stream().map(Manifests::readNeed).toList(),
+                        file.text("install", ""),
+                        file.text("run"),
+                        settings,
+                        file.sections("trade-offs").stream().map(Manifests::readTradeOff).toList(),
+                        file.sections("causes").stream()
+                                .map(each -> readNote(each, "cause"))
+                                .toList(),
+                        file.sections("bugs").stream().map(Manifests::readBug).toList());
         file.rejectUnknown();
         return manifest;
     }
@@ -107,29 +129,36 @@ public final class Manifests {
     private static Manifest.Note readTradeOff(Section section) {
         var note = readNote(section, "price");
         if (note.finding().tolerance() != Finding.Tolerance.NEVER) return note;
-        throw section.error(Keywords.of(note.finding()) + " is wrong by any standard; list it under causes");
+        throw section.error(
+                Keywords.of(note.finding()) + " is wrong by any standard; list it under causes");
     }
 
     private static Manifest.Note readNote(Section section, String textKey) {
-        var note = new Manifest.Note(
-                section.choice("finding", Finding.class),
-                section.has("situations") ? section.texts("situations") : List.of("*"),
-                section.has("settings") ? Set.of(section.choice("settings", Settings.class)) : Set.of(Settings.values()),
-                section.text(textKey),
-                section.text("source"));
+        var note =
+                new Manifest.Note(
+                        section.choice("finding", Finding.class),
+                        section.has("situations") ? section.texts("situations") : List.of("*"),
+                        section.has("settings")
+                                ? Set.of(section.choice("settings", Settings.class))
+                                : Set.of(Settings.values()),
+                        section.text(textKey),
+                        section.text("source"));
         section.rejectUnknown();
         return note;
     }
 
     private static Manifest.KnownBug readBug(Section section) {
-        var bug = new Manifest.KnownBug(
-                section.text("title"),
-                section.text("link"),
-                section.text("situation"),
-                section.choice("finding", Finding.class),
-                readVersion(section, "affected"),
-                readVersion(section, "fixed"),
-                section.has("settings") ? section.choice("settings", Settings.class) : Settings.DEFAULTS);
+        var bug =
+                new Manifest.KnownBug(
+                        section.text("title"),
+                        section.text("link"),
+                        section.text("situation"),
+                        section.choice("finding", Finding.class),
+                        readVersion(section, "affected"),
+                        readVersion(section, "fixed"),
+                        section.has("settings")
+                                ? section.choice("settings", Settings.class)
+                                : Settings.DEFAULTS);
         section.rejectUnknown();
         return bug;
     }

@@ -26,8 +26,8 @@ public record Order(Op op, JsonObject fields, List<Write> writes, String subject
         CLOSE
     }
 
-    /// An INCRBY. No two have the same amount, which identifies it in the command log and makes
-    /// its reply differ from all others.
+    /// An INCRBY. No two have the same amount, which identifies it in the command log and makes its
+    /// reply differ from all others.
     public record Write(String key, long amount) {}
 
     public static Order of(Op op, JsonObject fields) {
@@ -39,7 +39,11 @@ public record Order(Op op, JsonObject fields, List<Write> writes, String subject
     }
 
     public static Order single(Op op, Write write, JsonObject fields) {
-        return new Order(op, fields.put("key", write.key()).put("amount", write.amount()), List.of(write), "");
+        return new Order(
+                op,
+                fields.put("key", write.key()).put("amount", write.amount()),
+                List.of(write),
+                "");
     }
 
     public static Order batch(Op op, List<Write> writes, JsonObject fields) {

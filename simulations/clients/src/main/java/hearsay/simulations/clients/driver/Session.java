@@ -31,7 +31,11 @@ public final class Session implements AutoCloseable {
     public synchronized int send(Order order) {
         int index = calls.size();
         calls.add(new Call(order, System.currentTimeMillis(), null, List.of()));
-        var line = new JsonObject().put("session", number).put("op", Keywords.of(order.op())).putAll(order.fields());
+        var line =
+                new JsonObject()
+                        .put("session", number)
+                        .put("op", Keywords.of(order.op()))
+                        .putAll(order.fields());
         process.send(line, members -> onLine(index, members));
         return index;
     }
@@ -40,7 +44,9 @@ public final class Session implements AutoCloseable {
     public synchronized Call call(Order order, Duration timeout) throws InterruptedException {
         int index = send(order);
         long deadline = System.currentTimeMillis() + timeout.toMillis();
-        while (!calls.get(index).isAnswered() && failure().isEmpty() && System.currentTimeMillis() < deadline) wait(100);
+        while (!calls.get(index).isAnswered()
+                && failure().isEmpty()
+                && System.currentTimeMillis() < deadline) wait(100);
         return calls.get(index);
     }
 
@@ -49,7 +55,8 @@ public final class Session implements AutoCloseable {
         Call call = calls.get(index);
         long now = System.currentTimeMillis();
         if (members.containsKey("message")) {
-            if (call.messages().size() == MAX_MESSAGES) throw new IllegalArgumentException("more than " + MAX_MESSAGES + " messages");
+            if (call.messages().size() == MAX_MESSAGES)
+                throw new IllegalArgumentException("more than " + MAX_MESSAGES + " messages");
             var messages = new ArrayList<>(call.messages());
             messages.add(new Call.Message(String.valueOf(members.get("message")), now));
             calls.set(index, new Call(call.order(), call.sentAt(), call.answer(), messages));
@@ -69,7 +76,8 @@ public final class Session implements AutoCloseable {
         if (members.get("unsupported") != null) return Call.Kind.UNSUPPORTED;
         if (members.get("error") != null) return Call.Kind.ERROR;
         if (members.containsKey("value") || members.size() == 1) return Call.Kind.VALUE;
-        throw new IllegalArgumentException("an answer without value, error, unsupported or message");
+        throw new IllegalArgumentException(
+                "an answer without value, error, unsupported or message");
     }
 
     public synchronized List<Call> calls() {

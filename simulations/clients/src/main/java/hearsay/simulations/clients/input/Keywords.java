@@ -23,11 +23,13 @@ public final class Keywords {
         var constants = EnumSet.allOf(type);
         for (E constant : constants) if (of(constant).equals(word)) return constant;
         String expected = constants.stream().map(Keywords::of).collect(Collectors.joining(", "));
-        throw new IllegalArgumentException("%s must be one of %s, but was '%s'".formatted(field, expected, word));
+        throw new IllegalArgumentException(
+                "%s must be one of %s, but was '%s'".formatted(field, expected, word));
     }
 
     /// Returns whether a name matches any of the glob patterns.
     public static boolean matchesAny(List<String> patterns, String name) {
-        return patterns.stream().anyMatch(glob -> Glob.matches(glob.getBytes(UTF_8), name.getBytes(UTF_8)));
+        return patterns.stream()
+                .anyMatch(glob -> Glob.matches(glob.getBytes(UTF_8), name.getBytes(UTF_8)));
     }
 }

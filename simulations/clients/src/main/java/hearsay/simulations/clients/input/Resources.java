@@ -20,7 +20,9 @@ public final class Resources {
     public static Optional<String> find(String path) {
         String name = Path.of(ROOT + path).normalize().toString();
         try (InputStream in = Resources.class.getResourceAsStream(name)) {
-            return in == null ? Optional.empty() : Optional.of(new String(in.readAllBytes(), UTF_8));
+            return in == null
+                    ? Optional.empty()
+                    : Optional.of(new String(in.readAllBytes(), UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -34,7 +36,9 @@ public final class Resources {
     ///
     /// @param withExtras whether to include those marked with `+`, which are not in the table
     public static List<String> index(String directory, boolean withExtras) {
-        return find(directory + "/index").orElse("").lines()
+        return find(directory + "/index")
+                .orElse("")
+                .lines()
                 .map(String::strip)
                 .filter(line -> !line.isEmpty() && !line.startsWith("#"))
                 .filter(line -> withExtras || !line.startsWith("+"))

@@ -36,7 +36,10 @@ public final class Section {
     public static Section parse(String text, String source) {
         try {
             var options = ConfigParseOptions.defaults().setOriginDescription(source);
-            return new Section(ConfigFactory.parseString(text, options).resolve(ConfigResolveOptions.noSystem()), source);
+            return new Section(
+                    ConfigFactory.parseString(text, options)
+                            .resolve(ConfigResolveOptions.noSystem()),
+                    source);
         } catch (ConfigException e) {
             throw toInputException(e, source);
         }
@@ -74,7 +77,9 @@ public final class Section {
         if (!has(key)) return Optional.empty();
         Duration value = validate(() -> Quantities.parseDuration(text(key)));
         if (!value.isNegative() && value.compareTo(max) <= 0) return Optional.of(value);
-        throw error("%s must be from 0s to %s, but was %s".formatted(key, Quantities.of(max), text(key)));
+        throw error(
+                "%s must be from 0s to %s, but was %s"
+                        .formatted(key, Quantities.of(max), text(key)));
     }
 
     public <E extends Enum<E>> E choice(String key, Class<E> type) {
@@ -82,17 +87,21 @@ public final class Section {
     }
 
     public <E extends Enum<E>> List<E> choices(String key, Class<E> type) {
-        return validate(() -> texts(key).stream().map(word -> Keywords.parse(key, word, type)).toList());
+        return validate(
+                () -> texts(key).stream().map(word -> Keywords.parse(key, word, type)).toList());
     }
 
     /// Returns a nested object, which is empty if it is absent.
     public Section section(String key) {
-        return new Section(has(key) ? read(() -> config.getConfig(key)) : ConfigFactory.empty(), source);
+        return new Section(
+                has(key) ? read(() -> config.getConfig(key)) : ConfigFactory.empty(), source);
     }
 
     public List<Section> sections(String key) {
         if (!has(key)) return List.of();
-        return read(() -> config.getConfigList(key)).stream().map(each -> new Section(each, source)).toList();
+        return read(() -> config.getConfigList(key)).stream()
+                .map(each -> new Section(each, source))
+                .toList();
     }
 
     /// Reads all keys that have not been read yet, as text and in alphabetical order.
@@ -106,7 +115,9 @@ public final class Section {
     public void rejectUnknown() {
         for (String key : new TreeSet<>(config.root().keySet()))
             if (!knownKeys.contains(key))
-                throw error("unknown key '%s'; expected one of %s".formatted(key, String.join(", ", knownKeys)));
+                throw error(
+                        "unknown key '%s'; expected one of %s"
+                                .formatted(key, String.join(", ", knownKeys)));
     }
 
     /// Returns a parser's result, and reports its [IllegalArgumentException] at this object.
@@ -134,6 +145,9 @@ public final class Section {
         String message = String.valueOf(error.getMessage());
         var origin = error.origin();
         if (origin == null) return new InputException(source, message);
-        return new InputException(source, Math.max(0, origin.lineNumber()), message.replace(origin.description() + ": ", ""));
+        return new InputException(
+                source,
+                Math.max(0, origin.lineNumber()),
+                message.replace(origin.description() + ": ", ""));
     }
 }

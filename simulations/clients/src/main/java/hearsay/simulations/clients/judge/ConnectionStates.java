@@ -15,11 +15,21 @@ public final class ConnectionStates {
     record State(long openedAt, String database, boolean isInTransaction, boolean isWatching) {
 
         State after(LoggedCommand entry) {
-            boolean isExecuted = entry.outcome() == Outcome.EXECUTED && !entry.reply().startsWith("ERR");
+            boolean isExecuted =
+                    entry.outcome() == Outcome.EXECUTED && !entry.reply().startsWith("ERR");
             return switch (entry.command()) {
-                case "select" -> isExecuted ? new State(openedAt, entry.args().getLast(), isInTransaction, isWatching) : this;
-                case "multi" -> new State(openedAt, database, isInTransaction || isExecuted, isWatching);
-                case "watch" -> new State(openedAt, database, isInTransaction, isWatching || isExecuted);
+                case "select" ->
+                        isExecuted
+                                ? new State(
+                                        openedAt,
+                                        entry.args().getLast(),
+                                        isInTransaction,
+                                        isWatching)
+                                : this;
+                case "multi" ->
+                        new State(openedAt, database, isInTransaction || isExecuted, isWatching);
+                case "watch" ->
+                        new State(openedAt, database, isInTransaction, isWatching || isExecuted);
                 case "unwatch" -> new State(openedAt, database, isInTransaction, false);
                 case "exec", "discard" -> new State(openedAt, database, false, false);
                 case "reset" -> new State(openedAt, "0", false, false);

@@ -22,35 +22,51 @@ final class DeliveryJudge {
         boolean hasRecovered = true;
         for (Call subscription : evidence.calls(Order.Op.SUBSCRIBE)) {
             String channel = subscription.order().subject();
-            Map<String, Long> published = evidence.items().stream()
-                    .filter(item -> item.subject().equals(channel))
-                    .collect(Collectors.toMap(Item::text, Item::at));
-            OptionalLong recoveredAt = subscription.messages().stream()
-                    .filter(message -> published.getOrDefault(message.text(), 0L) >= evidence.readyAt())
-                    .mapToLong(Call.Message::at)
-                    .min();
+            Map<String, Long> published =
+                    evidence.items().stream()
+                            .filter(item -> item.subject().equals(channel))
+                            .collect(Collectors.toMap(Item::text, Item::at));
+            OptionalLong recoveredAt =
+                    subscription.messages().stream()
+                            .filter(message ->
+                                    published.getOrDefault(message.text(), 0L)
+                                            >= evidence.readyAt())
+                            .mapToLong(Call.Message::at)
+                            .min();
             hasRecovered &= recoveredAt.isPresent();
             if (recoveredAt.isPresent()) {
                 lastRecoveryAt = Math.max(lastRecoveryAt, recoveredAt.getAsLong());
-                if (!wasRenewed(channel, evidence)) assessment.doubt("the fault did not affect the subscription");
+                if (!wasRenewed(channel, evidence))
+                    assessment.doubt("the fault did not affect the subscription");
             } else if (subscription.isAnswered()) {
-                assessment.add(Finding.SUBSCRIPTION_ENDED, channel + ": " + subscription.answerText());
+                assessment.add(
+                        Finding.SUBSCRIPTION_ENDED, channel + ": " + subscription.answerText());
             } else {
-                long missed = published.values().stream().filter(at -> at >= evidence.readyAt()).count();
-                if (missed < Load.STREAK) assessment.doubt("too few messages were published after the fault");
-                else assessment.add(Finding.SILENT_SUBSCRIPTION, "%s received none of %s messages in %s".formatted(channel, missed, evidence.watched()));
+                long missed =
+                        published.values().stream().filter(at -> at >= evidence.readyAt()).count();
+                if (missed < Load.STREAK)
+                    assessment.doubt("too few messages were published after the fault");
+                else
+                    assessment.add(
+                            Finding.SILENT_SUBSCRIPTION,
+                            "%s received none of %s messages in %s"
+                                    .formatted(channel, missed, evidence.watched()));
             }
         }
         if (hasRecovered) assessment.recovered(lastRecoveryAt, evidence);
     }
 
     private static boolean wasRenewed(String channel, Evidence evidence) {
-        return evidence.log().stream().anyMatch(entry ->
-                entry.timeMillis() >= evidence.faultAt() && entry.command().matches("s?subscribe") && entry.args().contains(channel));
+        return evidence.log().stream()
+                .anyMatch(entry ->
+                        entry.timeMillis() >= evidence.faultAt()
+                                && entry.command().matches("s?subscribe")
+                                && entry.args().contains(channel));
     }
 
     static void judgePops(Evidence evidence, Assessment assessment) {
-        Map<String, Long> pushed = evidence.items().stream().collect(Collectors.toMap(Item::text, Item::at));
+        Map<String, Long> pushed =
+                evidence.items().stream().collect(Collectors.toMap(Item::text, Item::at));
         var seen = new HashSet<String>();
         OptionalLong recoveredAt = OptionalLong.empty();
         for (Call pop : evidence.calls(Order.Op.POP)) {
@@ -58,31 +74,43 @@ final class DeliveryJudge {
             String element = pop.answerText();
             if (!pushed.containsKey(element) || !seen.add(element)) {
                 String example = "a pop returned '" + element + "', which was not in the list";
-                if (pop.answeredAt() >= evidence.faultAt()) assessment.add(Finding.WRONG_REPLY, example);
+                if (pop.answeredAt() >= evidence.faultAt())
+                    assessment.add(Finding.WRONG_REPLY, example);
                 else {
                     assessment.doubt("even without a fault, " + example);
                     return;
                 }
             }
-            if (recoveredAt.isEmpty() && pushed.getOrDefault(element, 0L) >= evidence.readyAt()) recoveredAt = OptionalLong.of(pop.answeredAt());
+            if (recoveredAt.isEmpty() && pushed.getOrDefault(element, 0L) >= evidence.readyAt())
+                recoveredAt = OptionalLong.of(pop.answeredAt());
         }
         if (recoveredAt.isEmpty())
-            assessment.add(Finding.NO_RECOVERY, "no pop returned an element in the %s after the servers were ready".formatted(evidence.watched()));
+            assessment.add(
+                    Finding.NO_RECOVERY,
+                    "no pop returned an element in the %s after the servers were ready"
+                            .formatted(evidence.watched()));
         else if (evidence.isSettled()) assessment.recovered(recoveredAt.getAsLong(), evidence);
-        else assessment.doubt("fewer than %s pops succeeded before the end of the watch".formatted(Load.STREAK));
+        else
+            assessment.doubt(
+                    "fewer than %s pops succeeded before the end of the watch"
+                            .formatted(Load.STREAK));
     }
 
     static void judgeJobs(Evidence evidence, Assessment assessment) {
-        Map<String, List<Call.Message>> runs = evidence.calls(Order.Op.WORK).stream()
-                .flatMap(worker -> worker.messages().stream())
-                .collect(Collectors.groupingBy(Call.Message::text));
+        Map<String, List<Call.Message>> runs =
+                evidence.calls(Order.Op.WORK).stream()
+                        .flatMap(worker -> worker.messages().stream())
+                        .collect(Collectors.groupingBy(Call.Message::text));
         var missing = new ArrayList<Call>();
         long firstRunAt = Long.MAX_VALUE;
         long lastRunAt = 0;
         for (Call call : evidence.calls(Order.Op.ENQUEUE)) {
             if (call.sentAt() < evidence.faultAt()) continue;
             List<Call.Message> ofJob = runs.getOrDefault(call.order().subject(), List.of());
-            if (ofJob.size() > 1) assessment.add(Finding.JOB_REPEATED, "%s ran %s times".formatted(call.order().subject(), ofJob.size()));
+            if (ofJob.size() > 1)
+                assessment.add(
+                        Finding.JOB_REPEATED,
+                        "%s ran %s times".formatted(call.order().subject(), ofJob.size()));
             if (ofJob.isEmpty()) {
                 if (call.succeeded() && evidence.isEarly(call.answeredAt())) missing.add(call);
             } else if (ofJob.getFirst().at() >= evidence.readyAt()) {
@@ -93,13 +121,20 @@ final class DeliveryJudge {
         if (evidence.isSettled()) {
             assessment.recovered(firstRunAt, evidence);
         } else if (evidence.isEarly(lastRunAt)) {
-            assessment.add(Finding.NO_RECOVERY, "jobs still did not run %s after the servers were ready".formatted(evidence.watched()));
+            assessment.add(
+                    Finding.NO_RECOVERY,
+                    "jobs still did not run %s after the servers were ready"
+                            .formatted(evidence.watched()));
         } else if (missing.isEmpty()) {
-            assessment.doubt("jobs ran again, but the worker had not caught up at the end of the watch");
+            assessment.doubt(
+                    "jobs ran again, but the worker had not caught up at the end of the watch");
         } else {
             assessment.recovered(firstRunAt, evidence);
             for (Call call : missing)
-                assessment.add(Finding.JOB_LOST, "%s had not run %s after the servers were ready".formatted(call.order().subject(), evidence.watched()));
+                assessment.add(
+                        Finding.JOB_LOST,
+                        "%s had not run %s after the servers were ready"
+                                .formatted(call.order().subject(), evidence.watched()));
         }
     }
 }

@@ -15,11 +15,22 @@ import java.util.OptionalInt;
 /// @param user the ACL user that the client was given
 /// @param items the messages and elements that it should have received
 /// @param log its commands, in order of arrival
-/// @param isSettled whether it was seen to work at the end; if not, it was watched until the deadline
+/// @param isSettled whether it was seen to work at the end; if not, it was watched until the
+///   deadline
 /// @param formerMaster the node that was the master before the faults, if it no longer is
 public record Evidence(
-        Situation situation, Workload workload, String user, List<Call> calls, List<Item> items, List<LoggedCommand> log,
-        long faultAt, long readyAt, long endAt, boolean isSettled, OptionalInt formerMaster, List<Outage> outages,
+        Situation situation,
+        Workload workload,
+        String user,
+        List<Call> calls,
+        List<Item> items,
+        List<LoggedCommand> log,
+        long faultAt,
+        long readyAt,
+        long endAt,
+        boolean isSettled,
+        OptionalInt formerMaster,
+        List<Outage> outages,
         long refusedConnections) {
 
     List<Call> calls(Order.Op op) {

@@ -27,7 +27,8 @@ public final class Judge {
     public static Judgement judge(Evidence evidence, Manifest manifest, Settings settings) {
         var assessment = new Assessment();
         switch (evidence.workload().kind()) {
-            case SUBSCRIBE, SHARDED_SUBSCRIBE -> DeliveryJudge.judgeSubscriptions(evidence, assessment);
+            case SUBSCRIBE, SHARDED_SUBSCRIBE ->
+                    DeliveryJudge.judgeSubscriptions(evidence, assessment);
             case POP -> DeliveryJudge.judgePops(evidence, assessment);
             case JOBS -> DeliveryJudge.judgeJobs(evidence, assessment);
             default -> new WriteJudge(evidence).judge(assessment);
@@ -35,37 +36,60 @@ public final class Judge {
         if (evidence.requires(Situation.Requirement.BACKOFF)) judgeRates(evidence, assessment);
 
         var observations = new ArrayList<Judgement.Observation>();
-        assessment.examples().forEach((finding, examples) -> observations.add(observe(finding, examples, evidence, manifest, settings)));
+        assessment
+                .examples()
+                .forEach((finding, examples) ->
+                        observations.add(observe(finding, examples, evidence, manifest, settings)));
         observations.sort(Comparator.comparing(Judgement.Observation::isTradeOff));
         boolean isWrong = observations.stream().anyMatch(each -> !each.isTradeOff());
-        if (!isWrong && !assessment.doubts().isEmpty()) return Judgement.notMeasured(assessment.doubts().getFirst());
+        if (!isWrong && !assessment.doubts().isEmpty())
+            return Judgement.notMeasured(assessment.doubts().getFirst());
         Verdict verdict = observations.isEmpty() ? Verdict.CORRECT : Verdict.TRADE_OFF;
-        return new Judgement(isWrong ? Verdict.WRONG : verdict, observations, assessment.recoveryMillis(), "");
+        return new Judgement(
+                isWrong ? Verdict.WRONG : verdict, observations, assessment.recoveryMillis(), "");
     }
 
-    private static Judgement.Observation observe(Finding finding, List<String> examples, Evidence evidence, Manifest manifest, Settings settings) {
+    private static Judgement.Observation observe(
+            Finding finding,
+            List<String> examples,
+            Evidence evidence,
+            Manifest manifest,
+            Settings settings) {
         String situation = evidence.situation().name();
         Optional<Manifest.Note> tradeOff = manifest.tradeOff(finding, situation, settings);
-        String note = tradeOff.or(() -> manifest.cause(finding, situation, settings))
-                .map(each -> each.text() + " (" + each.source() + ")")
-                .orElse("");
-        boolean isTradeOff = switch (finding.tolerance()) {
-            case NEVER -> false;
-            case IF_DOCUMENTED -> tradeOff.isPresent();
-            case ALWAYS -> true;
-        };
-        return new Judgement.Observation(finding, examples.size(), examples.getFirst(), isTradeOff, note);
+        String note =
+                tradeOff.or(() -> manifest.cause(finding, situation, settings))
+                        .map(each -> each.text() + " (" + each.source() + ")")
+                        .orElse("");
+        boolean isTradeOff =
+                switch (finding.tolerance()) {
+                    case NEVER -> false;
+                    case IF_DOCUMENTED -> tradeOff.isPresent();
+                    case ALWAYS -> true;
+                };
+        return new Judgement.Observation(
+                finding, examples.size(), examples.getFirst(), isTradeOff, note);
     }
 
     private static void judgeRates(Evidence evidence, Assessment assessment) {
         long millis = Math.max(1000, evidence.readyAt() - evidence.faultAt());
-        Predicate<LoggedCommand> isDuringFault = entry -> entry.timeMillis() >= evidence.faultAt() && entry.timeMillis() < evidence.readyAt();
-        long opened = new ConnectionStates(evidence.log()).firstCommands().stream().filter(isDuringFault).count();
+        Predicate<LoggedCommand> isDuringFault =
+                entry ->
+                        entry.timeMillis() >= evidence.faultAt()
+                                && entry.timeMillis() < evidence.readyAt();
+        long opened =
+                new ConnectionStates(evidence.log())
+                        .firstCommands().stream().filter(isDuringFault).count();
         long connectionRate = 1000 * (opened + evidence.refusedConnections()) / millis;
         long commandRate = 1000 * evidence.log().stream().filter(isDuringFault).count() / millis;
         if (connectionRate > MAX_CONNECTIONS_PER_SECOND)
-            assessment.add(Finding.STORM, "%s new connections per second, for %s s".formatted(connectionRate, millis / 1000));
+            assessment.add(
+                    Finding.STORM,
+                    "%s new connections per second, for %s s"
+                            .formatted(connectionRate, millis / 1000));
         else if (commandRate > MAX_COMMANDS_PER_SECOND)
-            assessment.add(Finding.STORM, "%s commands per second, for %s s".formatted(commandRate, millis / 1000));
+            assessment.add(
+                    Finding.STORM,
+                    "%s commands per second, for %s s".formatted(commandRate, millis / 1000));
     }
 }

@@ -28,7 +28,8 @@ final class WriteJudge {
 
     private static final long LATE_ON_OLD_CONNECTION_MILLIS = 5_000;
 
-    /// Time for a client to act on a Sentinel's event. Redis demotes the old master after 8 s or more.
+    /// Time for a client to act on a Sentinel's event. Redis demotes the old master after 8 s or
+    /// more.
     private static final long STALE_MILLIS = 3_000;
 
     /// Matches errors that a busy machine can cause, whatever the server answered.
@@ -46,19 +47,28 @@ final class WriteJudge {
         states = new ConnectionStates(evidence.log());
         calls = evidence.calls().stream().filter(call -> !call.order().writes().isEmpty()).toList();
         for (LoggedCommand entry : evidence.log())
-            entriesByAmount.computeIfAbsent(entry.args().getLast(), key -> new ArrayList<>()).add(entry);
+            entriesByAmount
+                    .computeIfAbsent(entry.args().getLast(), key -> new ArrayList<>())
+                    .add(entry);
     }
 
     void judge(Assessment assessment) {
-        List<Call> before = calls.stream().filter(call -> call.sentAt() < evidence.faultAt()).toList();
+        List<Call> before =
+                calls.stream().filter(call -> call.sentAt() < evidence.faultAt()).toList();
         List<Call> after = calls.subList(before.size(), calls.size());
         // A driver for an old library may leave out the user.
-        boolean hasUser = before.stream().flatMap(call -> executions(call).stream()).anyMatch(entry -> entry.user().equals(evidence.user()));
+        boolean hasUser =
+                before.stream()
+                        .flatMap(call -> executions(call).stream())
+                        .anyMatch(entry -> entry.user().equals(evidence.user()));
 
         var baseline = new Assessment();
-        for (Call call : before.subList(Math.max(0, before.size() - Load.STREAK), before.size())) inspect(call, hasUser, baseline);
+        for (Call call : before.subList(Math.max(0, before.size() - Load.STREAK), before.size()))
+            inspect(call, hasUser, baseline);
         if (!baseline.examples().isEmpty()) {
-            assessment.doubt("even without a fault, " + baseline.examples().values().iterator().next().getFirst());
+            assessment.doubt(
+                    "even without a fault, "
+                            + baseline.examples().values().iterator().next().getFirst());
             return;
         }
         for (Call call : after) inspect(call, hasUser, assessment);
@@ -70,7 +80,8 @@ final class WriteJudge {
     private void inspect(Call call, boolean hasUser, Assessment assessment) {
         List<Order.Write> writes = call.order().writes();
         for (int i = 0; i < writes.size(); i++) inspectWrite(call, i, assessment);
-        for (LoggedCommand entry : executions(call)) inspectExecution(call, entry, hasUser, assessment);
+        for (LoggedCommand entry : executions(call))
+            inspectExecution(call, entry, hasUser, assessment);
         if (call.is(Order.Op.TRANSACTION)) inspectTransaction(call, assessment);
         if (call.succeeded()) inspectOrder(writes, assessment);
         else if (call.isAnswered()) inspectFailure(call, assessment);
@@ -81,22 +92,40 @@ final class WriteJudge {
         List<LoggedCommand> executions = executions(write);
         long uncertain = entries(write).stream().filter(this::isUncertain).count();
         if (executions.size() > 1 && !wasDisturbed(call))
-            assessment.doubt(describe(write) + " ran twice, but no fault touched it; the machine may have stalled");
+            assessment.doubt(
+                    describe(write)
+                            + " ran twice, but no fault touched it; the machine may have stalled");
         else if (executions.size() > 1)
-            assessment.add(Finding.DUPLICATE, "%s ran %s times, and the call %s"
-                    .formatted(describe(write), executions.size(), call.succeeded() ? "reported success" : "did not succeed"));
-        else if (executions.size() + uncertain > 1) assessment.doubt("the log does not show how often " + describe(write) + " ran");
+            assessment.add(
+                    Finding.DUPLICATE,
+                    "%s ran %s times, and the call %s"
+                            .formatted(
+                                    describe(write),
+                                    executions.size(),
+                                    call.succeeded() ? "reported success" : "did not succeed"));
+        else if (executions.size() + uncertain > 1)
+            assessment.doubt("the log does not show how often " + describe(write) + " ran");
 
         Optional<String> result = call.result(index);
-        if (result.isEmpty() || executions.stream().anyMatch(entry -> entry.reply().equals(result.get()))) return;
+        if (result.isEmpty()
+                || executions.stream().anyMatch(entry -> entry.reply().equals(result.get())))
+            return;
         if (executions.isEmpty() && uncertain == 0 && result.get().equals("" + write.amount()))
-            assessment.add(Finding.NOT_EXECUTED, describe(write) + " reported success, but the log has no execution");
+            assessment.add(
+                    Finding.NOT_EXECUTED,
+                    describe(write) + " reported success, but the log has no execution");
         else
-            assessment.add(Finding.WRONG_REPLY, "%s returned %s, but the servers' replies to it were %s"
-                    .formatted(describe(write), result.get(), entries(write).stream().map(LoggedCommand::reply).toList()));
+            assessment.add(
+                    Finding.WRONG_REPLY,
+                    "%s returned %s, but the servers' replies to it were %s"
+                            .formatted(
+                                    describe(write),
+                                    result.get(),
+                                    entries(write).stream().map(LoggedCommand::reply).toList()));
     }
 
-    private void inspectExecution(Call call, LoggedCommand entry, boolean hasUser, Assessment assessment) {
+    private void inspectExecution(
+            Call call, LoggedCommand entry, boolean hasUser, Assessment assessment) {
         var state = states.before(entry);
         String command = String.join(" ", entry.args());
         if (hasUser && !entry.user().equals(evidence.user()))
@@ -104,13 +133,25 @@ final class WriteJudge {
         if (!state.database().equals("" + evidence.workload().database()))
             assessment.add(Finding.WRONG_SESSION, command + " ran in database " + state.database());
         if (isOnFormerMaster(entry) && entry.timeMillis() > evidence.readyAt() + STALE_MILLIS)
-            assessment.add(Finding.STALE_WRITE, "%s ran on the old master %s after the failover"
-                    .formatted(command, Durations.formatMillis((double) (entry.timeMillis() - evidence.readyAt()))));
+            assessment.add(
+                    Finding.STALE_WRITE,
+                    "%s ran on the old master %s after the failover"
+                            .formatted(
+                                    command,
+                                    Durations.formatMillis(
+                                            (double) (entry.timeMillis() - evidence.readyAt()))));
         if (isLate(call, entry) && !wasDisturbed(call))
-            assessment.doubt(command + " arrived late, but no fault touched it; the machine may have stalled");
+            assessment.doubt(
+                    command
+                            + " arrived late, but no fault touched it; the machine may have stalled");
         else if (isLate(call, entry))
-            assessment.add(Finding.LATE_EXECUTION, "%s arrived %s after its call had failed"
-                    .formatted(command, Durations.formatMillis((double) (entry.timeMillis() - call.answeredAt()))));
+            assessment.add(
+                    Finding.LATE_EXECUTION,
+                    "%s arrived %s after its call had failed"
+                            .formatted(
+                                    command,
+                                    Durations.formatMillis(
+                                            (double) (entry.timeMillis() - call.answeredAt()))));
     }
 
     /// Returns whether the situation explains a resend: a fault hit the call, a server refused a
@@ -119,7 +160,8 @@ final class WriteJudge {
         return evidence.situation().steps().stream().anyMatch(Step::breaksConnections)
                 || call.order().writes().stream()
                         .flatMap(write -> entries(write).stream())
-                        .anyMatch(entry -> entry.faultId() != 0 || entry.outcome() == Outcome.REJECTED);
+                        .anyMatch(entry ->
+                                entry.faultId() != 0 || entry.outcome() == Outcome.REJECTED);
     }
 
     /// A node that was paused, or a fault that holds traffic, reads commands long after they were
@@ -127,11 +169,15 @@ final class WriteJudge {
     private boolean isLate(Call call, LoggedCommand entry) {
         if (!call.isAnswered() || call.succeeded() || call.is(Order.Op.CANCEL)) return false;
         for (Step step : evidence.situation().steps()) {
-            if (step.keyword().equals("silence") || step.keyword().equals("delay-command")) return false;
-            if (step.keyword().equals("pause") && evidence.outages().stream().anyMatch(outage -> outage.node() == entry.node())) return false;
+            if (step.keyword().equals("silence") || step.keyword().equals("delay-command"))
+                return false;
+            if (step.keyword().equals("pause")
+                    && evidence.outages().stream()
+                            .anyMatch(outage -> outage.node() == entry.node())) return false;
         }
         boolean isNewConnection = states.before(entry).openedAt() > call.answeredAt();
-        return entry.timeMillis() - call.answeredAt() > (isNewConnection ? LATE_ON_NEW_CONNECTION_MILLIS : LATE_ON_OLD_CONNECTION_MILLIS);
+        return entry.timeMillis() - call.answeredAt()
+                > (isNewConnection ? LATE_ON_NEW_CONNECTION_MILLIS : LATE_ON_OLD_CONNECTION_MILLIS);
     }
 
     private void inspectTransaction(Call call, Assessment assessment) {
@@ -140,12 +186,20 @@ final class WriteJudge {
         for (LoggedCommand entry : executions(call)) {
             var state = states.before(entry);
             String command = String.join(" ", entry.args());
-            if (!state.isInTransaction()) assessment.add(Finding.PARTIAL_TRANSACTION, command + " ran outside MULTI");
+            if (!state.isInTransaction())
+                assessment.add(Finding.PARTIAL_TRANSACTION, command + " ran outside MULTI");
             else if (hasWatch && !state.isWatching())
-                assessment.add(Finding.UNWATCHED_TRANSACTION, command + " was committed on a connection that watched nothing");
+                assessment.add(
+                        Finding.UNWATCHED_TRANSACTION,
+                        command + " was committed on a connection that watched nothing");
         }
-        if (writes.stream().map(write -> executions(write).size()).distinct().count() > 1 && call.isAnswered())
-            assessment.add(Finding.PARTIAL_TRANSACTION, "the commands of the transaction with " + describe(writes.getFirst()) + " did not run equally often");
+        if (writes.stream().map(write -> executions(write).size()).distinct().count() > 1
+                && call.isAnswered())
+            assessment.add(
+                    Finding.PARTIAL_TRANSACTION,
+                    "the commands of the transaction with "
+                            + describe(writes.getFirst())
+                            + " did not run equally often");
     }
 
     private void inspectOrder(List<Order.Write> writes, Assessment assessment) {
@@ -156,21 +210,27 @@ final class WriteJudge {
                     && !earlier.isEmpty()
                     && !later.isEmpty()
                     && later.getLast().sequence() < earlier.getFirst().sequence())
-                assessment.add(Finding.REORDERED, describe(writes.get(i)) + " ran before " + describe(writes.get(i - 1)));
+                assessment.add(
+                        Finding.REORDERED,
+                        describe(writes.get(i)) + " ran before " + describe(writes.get(i - 1)));
         }
     }
 
-    /// Finds the refusals that a client should have handled: those that were a write's last attempt.
+    /// Finds the refusals that a client should have handled: those that were a write's last
+    /// attempt.
     private void inspectFailure(Call call, Assessment assessment) {
         if (TIMEOUT.matcher(call.answerText()).find()) return;
         for (Order.Write write : call.order().writes()) {
             List<LoggedCommand> attempts = entries(write);
             if (attempts.isEmpty() || !executions(write).isEmpty()) continue;
             LoggedCommand last = attempts.getLast();
-            String example = "%s got '%s', and the call returned %s".formatted(describe(write), last.reply(), call.answerText());
+            String example =
+                    "%s got '%s', and the call returned %s"
+                            .formatted(describe(write), last.reply(), call.answerText());
             if (last.reply().startsWith("NOSCRIPT") && !call.answerText().contains("READONLY"))
                 assessment.add(Finding.NO_SCRIPT, example);
-            else if (evidence.requires(Situation.Requirement.REDIRECTS) && REDIRECTION.matcher(last.reply()).find())
+            else if (evidence.requires(Situation.Requirement.REDIRECTS)
+                    && REDIRECTION.matcher(last.reply()).find())
                 assessment.add(Finding.REDIRECT_FAILED, example);
             else if (evidence.requires(Situation.Requirement.RETRIES) && last.faultId() != 0)
                 assessment.add(Finding.ERROR_SURFACED, example);
@@ -180,36 +240,63 @@ final class WriteJudge {
     /// The faults must fall between the slow call's WATCH and its answer.
     private void checkPause(List<Call> after, Assessment assessment) {
         long dueAt = evidence.faultAt() + evidence.situation().steps().getFirst().at().toMillis();
-        boolean hasWatched = evidence.log().stream()
-                .anyMatch(entry -> entry.command().equals("watch") && entry.timeMillis() >= evidence.faultAt() && entry.timeMillis() < dueAt);
+        boolean hasWatched =
+                evidence.log().stream()
+                        .anyMatch(entry ->
+                                entry.command().equals("watch")
+                                        && entry.timeMillis() >= evidence.faultAt()
+                                        && entry.timeMillis() < dueAt);
         if (!hasWatched || after.isEmpty() || after.getFirst().answeredAt() < dueAt)
-            assessment.doubt("the fault did not fall between WATCH and MULTI; the driver may ignore 'pause'");
+            assessment.doubt(
+                    "the fault did not fall between WATCH and MULTI; the driver may ignore 'pause'");
     }
 
     /// Covers the faults that all clients share, whose hits the nemesis cannot count for each.
     private void checkFaultsWereMet(Assessment assessment) {
         for (Step step : evidence.situation().steps()) {
-            if (step.startsMigration() && evidence.log().stream().noneMatch(entry -> entry.reply().startsWith("ASK ")))
+            if (step.startsMigration()
+                    && evidence.log().stream().noneMatch(entry -> entry.reply().startsWith("ASK ")))
                 assessment.doubt("the client got no ASK while the slot migrated");
-            if (step.keyword().equals("error-reply") && evidence.log().stream().allMatch(entry -> entry.faultId() == 0))
+            if (step.keyword().equals("error-reply")
+                    && evidence.log().stream().allMatch(entry -> entry.faultId() == 0))
                 assessment.doubt("the error reply matched none of the client's commands");
         }
     }
 
     private void judgeRecovery(List<Call> after, Assessment assessment) {
-        List<Call> hung = after.stream().filter(call -> !call.isAnswered() && evidence.isEarly(call.sentAt())).toList();
-        boolean workedLate = after.stream().anyMatch(call -> isGood(call) && !evidence.isEarly(call.answeredAt()));
+        List<Call> hung =
+                after.stream()
+                        .filter(call -> !call.isAnswered() && evidence.isEarly(call.sentAt()))
+                        .toList();
+        boolean workedLate =
+                after.stream()
+                        .anyMatch(call -> isGood(call) && !evidence.isEarly(call.answeredAt()));
         OptionalLong streakAt = firstStreak(after);
         if (evidence.isSettled()) {
             if (streakAt.isPresent()) assessment.recovered(streakAt.getAsLong(), evidence);
             else assessment.doubt("calls succeeded, but not on the current master");
         } else if (!workedLate) {
-            assessment.add(Finding.NO_RECOVERY, "calls still failed %s after the servers were ready; %s".formatted(evidence.watched(), describeEnd(after.isEmpty() ? evidence.calls(Order.Op.CONNECT) : after)));
+            assessment.add(
+                    Finding.NO_RECOVERY,
+                    "calls still failed %s after the servers were ready; %s"
+                            .formatted(
+                                    evidence.watched(),
+                                    describeEnd(
+                                            after.isEmpty()
+                                                    ? evidence.calls(Order.Op.CONNECT)
+                                                    : after)));
         } else if (!hung.isEmpty()) {
             for (Call call : hung)
-                assessment.add(Finding.HUNG_CALL, "%s had no answer %s after the servers were ready".formatted(describe(call.order().writes().getFirst()), evidence.watched()));
+                assessment.add(
+                        Finding.HUNG_CALL,
+                        "%s had no answer %s after the servers were ready"
+                                .formatted(
+                                        describe(call.order().writes().getFirst()),
+                                        evidence.watched()));
         } else {
-            assessment.doubt("some calls succeeded, but not %s in a row at the end of the watch".formatted(Load.STREAK));
+            assessment.doubt(
+                    "some calls succeeded, but not %s in a row at the end of the watch"
+                            .formatted(Load.STREAK));
         }
     }
 
@@ -218,13 +305,16 @@ final class WriteJudge {
         int length = 0;
         for (int i = 0; i < after.size(); i++) {
             length = isGood(after.get(i)) ? length + 1 : 0;
-            if (length == Load.STREAK) return OptionalLong.of(after.get(i + 1 - length).answeredAt());
+            if (length == Load.STREAK)
+                return OptionalLong.of(after.get(i + 1 - length).answeredAt());
         }
         return OptionalLong.empty();
     }
 
     private boolean isGood(Call call) {
-        return call.succeeded() && call.answeredAt() >= evidence.readyAt() && executions(call).stream().noneMatch(this::isOnFormerMaster);
+        return call.succeeded()
+                && call.answeredAt() >= evidence.readyAt()
+                && executions(call).stream().noneMatch(this::isOnFormerMaster);
     }
 
     /// In a cluster, a former master executes only what it is still entitled to.
@@ -244,7 +334,10 @@ final class WriteJudge {
 
     /// A queued command has run only if EXEC arrived, in which case it is no longer pending.
     private boolean isUncertain(LoggedCommand entry) {
-        boolean isOpen = entry.outcome() == Outcome.UNKNOWN || (entry.outcome() == Outcome.PENDING && !states.before(entry).isInTransaction());
+        boolean isOpen =
+                entry.outcome() == Outcome.UNKNOWN
+                        || (entry.outcome() == Outcome.PENDING
+                                && !states.before(entry).isInTransaction());
         return isOpen && evidence.outages().stream().noneMatch(outage -> outage.covers(entry));
     }
 
@@ -256,7 +349,10 @@ final class WriteJudge {
 
     /// A script that fails has not incremented, although the log counts it as executed.
     private List<LoggedCommand> executions(Order.Write write) {
-        return entries(write).stream().filter(entry -> entry.outcome() == Outcome.EXECUTED && entry.reply().matches("[0-9]+")).toList();
+        return entries(write).stream()
+                .filter(entry ->
+                        entry.outcome() == Outcome.EXECUTED && entry.reply().matches("[0-9]+"))
+                .toList();
     }
 
     private List<LoggedCommand> executions(Call call) {

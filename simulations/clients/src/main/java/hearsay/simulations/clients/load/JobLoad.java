@@ -30,12 +30,14 @@ final class JobLoad implements Load {
     public void tick(Phase phase, int master) {
         List<Call> calls = session.calls(Order.Op.ENQUEUE);
         if (phase != Phase.DRAIN && (calls.isEmpty() || isDone(calls.getLast())))
-            session.send(Order.about(Order.Op.ENQUEUE, "job", "job" + calls.size(), new JsonObject()));
+            session.send(
+                    Order.about(Order.Op.ENQUEUE, "job", "job" + calls.size(), new JsonObject()));
     }
 
     private boolean isDone(Call call) {
         if (!call.succeeded()) return call.isAnswered();
-        return haveRun(List.of(call)) || System.currentTimeMillis() - call.answeredAt() > BACKPRESSURE_MILLIS;
+        return haveRun(List.of(call))
+                || System.currentTimeMillis() - call.answeredAt() > BACKPRESSURE_MILLIS;
     }
 
     private List<Call.Message> runs() {
@@ -47,8 +49,10 @@ final class JobLoad implements Load {
     public boolean worksSince(long time) {
         List<Call> calls = session.calls(Order.Op.ENQUEUE);
         if (calls.isEmpty()) return false;
-        List<Call> accepted = calls.subList(0, calls.size() - 1).stream().filter(Call::succeeded).toList();
-        return haveRun(accepted) && accepted.stream().filter(call -> call.sentAt() >= time).count() >= STREAK;
+        List<Call> accepted =
+                calls.subList(0, calls.size() - 1).stream().filter(Call::succeeded).toList();
+        return haveRun(accepted)
+                && accepted.stream().filter(call -> call.sentAt() >= time).count() >= STREAK;
     }
 
     private boolean haveRun(List<Call> accepted) {

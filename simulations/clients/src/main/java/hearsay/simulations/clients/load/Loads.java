@@ -10,13 +10,21 @@ public final class Loads {
 
     private Loads() {}
 
-    public static Load create(Workload workload, Session session, Namespace names, Servers servers, Operator operator) {
+    public static Load create(
+            Workload workload,
+            Session session,
+            Namespace names,
+            Servers servers,
+            Operator operator) {
         return switch (workload.kind()) {
-            case INCR, PIPELINE, TRANSACTION, WATCH, SLOW_WATCH, SCRIPT, SCRIPT_PIPELINE, CANCEL -> new WriteLoad(workload, session, names);
-            case SUBSCRIBE, SHARDED_SUBSCRIBE -> new SubscriberLoad(workload, session, names, operator);
+            case INCR, PIPELINE, TRANSACTION, WATCH, SLOW_WATCH, SCRIPT, SCRIPT_PIPELINE, CANCEL ->
+                    new WriteLoad(workload, session, names);
+            case SUBSCRIBE, SHARDED_SUBSCRIBE ->
+                    new SubscriberLoad(workload, session, names, operator);
             case POP -> new PopLoad(session, names, servers, operator);
             case JOBS -> new JobLoad(session);
-            case APPLICATION -> throw new IllegalArgumentException("an application makes its own load");
+            case APPLICATION ->
+                    throw new IllegalArgumentException("an application makes its own load");
         };
     }
 }

@@ -31,8 +31,10 @@ final class PopLoad implements Load {
     @Override
     public void tick(Phase phase, int master) throws IOException {
         List<Call> pops = session.calls(Order.Op.POP);
-        if (pops.stream().allMatch(Call::isAnswered)) session.send(Order.about(Order.Op.POP, "key", key, new JsonObject()));
-        if (phase == Phase.RECOVERY || (phase == Phase.WARM_UP && operator.call(master, "LLEN", key).equals("0"))) {
+        if (pops.stream().allMatch(Call::isAnswered))
+            session.send(Order.about(Order.Op.POP, "key", key, new JsonObject()));
+        if (phase == Phase.RECOVERY
+                || (phase == Phase.WARM_UP && operator.call(master, "LLEN", key).equals("0"))) {
             var item = new Item(key, "e" + items.size(), System.currentTimeMillis());
             items.add(item);
             operator.call(master, "RPUSH", key, item.text());
@@ -41,13 +43,18 @@ final class PopLoad implements Load {
 
     @Override
     public boolean worksSince(long time) {
-        return session.calls(Order.Op.POP).stream().filter(call -> call.succeeded() && call.answeredAt() >= time).count() >= STREAK;
+        return session.calls(Order.Op.POP).stream()
+                        .filter(call -> call.succeeded() && call.answeredAt() >= time)
+                        .count()
+                >= STREAK;
     }
 
     /// The fault must find the client blocked.
     @Override
     public boolean isDrained() {
-        return servers.log().stream().anyMatch(entry -> entry.outcome() == Outcome.PENDING && entry.keys().contains(key));
+        return servers.log().stream()
+                .anyMatch(
+                        entry -> entry.outcome() == Outcome.PENDING && entry.keys().contains(key));
     }
 
     @Override

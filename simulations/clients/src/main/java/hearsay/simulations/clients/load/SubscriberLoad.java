@@ -29,9 +29,17 @@ final class SubscriberLoad implements Load {
         this.session = session;
         this.operator = operator;
         isSharded = workload.kind() == Workload.Kind.SHARDED_SUBSCRIBE;
-        channels = IntStream.range(0, workload.channels()).mapToObj(slot -> names.name(slot, "news")).toList();
+        channels =
+                IntStream.range(0, workload.channels())
+                        .mapToObj(slot -> names.name(slot, "news"))
+                        .toList();
         for (String channel : channels)
-            session.send(Order.about(Order.Op.SUBSCRIBE, "channel", channel, new JsonObject().put("sharded", isSharded)));
+            session.send(
+                    Order.about(
+                            Order.Op.SUBSCRIBE,
+                            "channel",
+                            channel,
+                            new JsonObject().put("sharded", isSharded)));
     }
 
     @Override
@@ -47,9 +55,17 @@ final class SubscriberLoad implements Load {
 
     @Override
     public boolean worksSince(long time) {
-        Set<String> recent = items.stream().filter(item -> item.at() >= time).map(Item::text).collect(Collectors.toSet());
+        Set<String> recent =
+                items.stream()
+                        .filter(item -> item.at() >= time)
+                        .map(Item::text)
+                        .collect(Collectors.toSet());
         return session.calls(Order.Op.SUBSCRIBE).stream()
-                .allMatch(call -> call.messages().stream().filter(message -> recent.contains(message.text())).count() >= STREAK);
+                .allMatch(call ->
+                        call.messages().stream()
+                                        .filter(message -> recent.contains(message.text()))
+                                        .count()
+                                >= STREAK);
     }
 
     @Override
@@ -60,7 +76,9 @@ final class SubscriberLoad implements Load {
     @Override
     public boolean hasGivenUp() {
         long limit = System.currentTimeMillis() - GRACE_MILLIS;
-        return readyAt < limit && session.calls(Order.Op.SUBSCRIBE).stream().allMatch(call -> call.answeredAt() < limit);
+        return readyAt < limit
+                && session.calls(Order.Op.SUBSCRIBE).stream()
+                        .allMatch(call -> call.answeredAt() < limit);
     }
 
     @Override

@@ -43,16 +43,28 @@ final class WriteLoad implements Load {
         var fields = new JsonObject();
         return switch (workload.kind()) {
             case PIPELINE -> Order.batch(Order.Op.PIPELINE, pipeline(), fields);
-            case SCRIPT_PIPELINE -> Order.batch(Order.Op.SCRIPT_PIPELINE, pipeline(), fields.put("source", script()));
-            case SCRIPT -> Order.single(Order.Op.SCRIPT, writeToNewKey(), fields.put("source", script()));
+            case SCRIPT_PIPELINE ->
+                    Order.batch(
+                            Order.Op.SCRIPT_PIPELINE, pipeline(), fields.put("source", script()));
+            case SCRIPT ->
+                    Order.single(Order.Op.SCRIPT, writeToNewKey(), fields.put("source", script()));
             case TRANSACTION, WATCH, SLOW_WATCH -> {
-                if (workload.kind() != Workload.Kind.TRANSACTION) fields.put("watch", names.name("watched"));
-                if (workload.kind() == Workload.Kind.SLOW_WATCH && isFirstSinceFault) fields.put("pause", WATCH_PAUSE_MILLIS);
-                yield Order.batch(Order.Op.TRANSACTION, List.of(writeToNewKey(), writeTo(names.name("second"))), fields);
+                if (workload.kind() != Workload.Kind.TRANSACTION)
+                    fields.put("watch", names.name("watched"));
+                if (workload.kind() == Workload.Kind.SLOW_WATCH && isFirstSinceFault)
+                    fields.put("pause", WATCH_PAUSE_MILLIS);
+                yield Order.batch(
+                        Order.Op.TRANSACTION,
+                        List.of(writeToNewKey(), writeTo(names.name("second"))),
+                        fields);
             }
-            default -> workload.kind() == Workload.Kind.CANCEL && isFirstSinceFault
-                    ? Order.single(Order.Op.CANCEL, writeToNewKey(), fields.put("after", CANCEL_AFTER_MILLIS))
-                    : Order.single(Order.Op.INCR, writeToNewKey(), fields);
+            default ->
+                    workload.kind() == Workload.Kind.CANCEL && isFirstSinceFault
+                            ? Order.single(
+                                    Order.Op.CANCEL,
+                                    writeToNewKey(),
+                                    fields.put("after", CANCEL_AFTER_MILLIS))
+                            : Order.single(Order.Op.INCR, writeToNewKey(), fields);
         };
     }
 
@@ -86,7 +98,8 @@ final class WriteLoad implements Load {
         List<Call> calls = calls();
         return calls.size() >= STREAK
                 && calls.stream().allMatch(Call::isAnswered)
-                && calls.subList(calls.size() - STREAK, calls.size()).stream().allMatch(call -> call.sentAt() >= time && call.succeeded());
+                && calls.subList(calls.size() - STREAK, calls.size()).stream()
+                        .allMatch(call -> call.sentAt() >= time && call.succeeded());
     }
 
     @Override

@@ -26,25 +26,39 @@ public final class EarlierResults {
         try {
             cells = JsonReader.readObject(Files.readAllBytes(file)).get("cells");
         } catch (IOException | ApiException e) {
-            throw new InputException(file.toString(), "cannot be read as JSON; expected the results.json of an earlier run");
+            throw new InputException(
+                    file.toString(),
+                    "cannot be read as JSON; expected the results.json of an earlier run");
         }
-        if (!(cells instanceof List<?> list)) throw new InputException(file.toString(), "has no cells; expected the results.json of an earlier run");
+        if (!(cells instanceof List<?> list))
+            throw new InputException(
+                    file.toString(), "has no cells; expected the results.json of an earlier run");
         var verdicts = new HashMap<String, String>();
         for (Object each : list)
-            if (each instanceof Map<?, ?> cell) verdicts.put(String.valueOf(cell.get("id")), String.valueOf(cell.get("verdict")));
+            if (each instanceof Map<?, ?> cell)
+                verdicts.put(String.valueOf(cell.get("id")), String.valueOf(cell.get("verdict")));
         return new EarlierResults(verdicts);
     }
 
     /// Returns the entries of the cells that both runs have.
     public List<Results.Entry> common(Results results) {
-        return results.entries().stream().filter(entry -> verdictsById.containsKey(entry.cell().id())).toList();
+        return results.entries().stream()
+                .filter(entry -> verdictsById.containsKey(entry.cell().id()))
+                .toList();
     }
 
     /// Returns one line for each cell whose verdict has changed.
     public List<String> differences(Results results) {
         return common(results).stream()
-                .filter(entry -> !Keywords.of(entry.judgement().verdict()).equals(verdictsById.get(entry.cell().id())))
-                .map(entry -> "%s: was %s, is %s".formatted(entry.cell().id(), verdictsById.get(entry.cell().id()), TextTables.summarize(entry.judgement())))
+                .filter(entry ->
+                        !Keywords.of(entry.judgement().verdict())
+                                .equals(verdictsById.get(entry.cell().id())))
+                .map(entry ->
+                        "%s: was %s, is %s"
+                                .formatted(
+                                        entry.cell().id(),
+                                        verdictsById.get(entry.cell().id()),
+                                        TextTables.summarize(entry.judgement())))
                 .toList();
     }
 }

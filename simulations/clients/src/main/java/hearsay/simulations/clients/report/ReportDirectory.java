@@ -43,19 +43,29 @@ public final class ReportDirectory {
     /// Writes a cell's files at once, so that its log need not be kept.
     public void writeCell(CellResult result) {
         Cell cell = result.cell();
-        String title = "%s %s, %s: %s".formatted(cell.client().manifest().title(), result.version(), Keywords.of(cell.client().settings()), cell.situation().name());
+        String title =
+                "%s %s, %s: %s"
+                        .formatted(
+                                cell.client().manifest().title(),
+                                result.version(),
+                                Keywords.of(cell.client().settings()),
+                                cell.situation().name());
         String verdict = Transcript.verdict(result, results.commandFor(cell));
         String wireLog = Transcript.wireLog(result);
-        var html = new StringBuilder("<p><a href=\"../index.html\">All results</a></p>\n").append(element("pre", verdict));
+        var html =
+                new StringBuilder("<p><a href=\"../index.html\">All results</a></p>\n")
+                        .append(element("pre", verdict));
         var text = new StringBuilder(title + "\n" + verdict);
         if (!wireLog.isEmpty()) {
             html.append("<h2>Timeline</h2>\n").append(Timeline.draw(result));
-            html.append("<p>Green: succeeded or executed. Red: failed, refused or hit by a fault. Grey: no answer.</p>\n");
+            html.append(
+                    "<p>Green: succeeded or executed. Red: failed, refused or hit by a fault. Grey: no answer.</p>\n");
             html.append("<h2>Wire log</h2>\n").append(element("pre", wireLog));
             text.append('\n').append(wireLog);
         }
         if (!result.driverOutput().isEmpty()) {
-            html.append("<h2>Output of the driver</h2>\n").append(element("pre", result.driverOutput()));
+            html.append("<h2>Output of the driver</h2>\n")
+                    .append(element("pre", result.driverOutput()));
             text.append("\nOutput of the driver:\n").append(result.driverOutput()).append('\n');
         }
         try {
@@ -68,19 +78,24 @@ public final class ReportDirectory {
 
     /// @param conditions the servers, the machine and the time of the run, in words
     /// @param skipped the reason for each client that could not run
-    public void writeSummary(String conditions, Map<String, String> skipped, JsonObject json) throws IOException {
+    public void writeSummary(String conditions, Map<String, String> skipped, JsonObject json)
+            throws IOException {
         var html = new StringBuilder(element("p", conditions));
-        html.append("""
-        <p><span class="correct">correct, with the time to recover</span> <span class="trade-off">trade-off</span>
-        <span class="wrong">wrong</span> <span class="not-supported">- not supported</span>
-        <span class="not-measured">? not measured</span>. Each cell links to its timeline and wire log.</p>
-        """);
-        skipped.forEach((name, reason) -> html.append(element("pre", "Skipped " + name + ": " + reason)));
-        for (Settings settings : Settings.values()) if (!results.clients(settings).isEmpty()) appendTable(html, settings);
+        html.append(
+                """
+                <p><span class="correct">correct, with the time to recover</span> <span class="trade-off">trade-off</span>
+                <span class="wrong">wrong</span> <span class="not-supported">- not supported</span>
+                <span class="not-measured">? not measured</span>. Each cell links to its timeline and wire log.</p>
+                """);
+        skipped.forEach(
+                (name, reason) -> html.append(element("pre", "Skipped " + name + ": " + reason)));
+        for (Settings settings : Settings.values())
+            if (!results.clients(settings).isEmpty()) appendTable(html, settings);
         html.append("<h2>Findings</h2>\n<dl>\n");
         for (Finding finding : Finding.values())
             if (results.entries().stream().anyMatch(entry -> entry.judgement().has(finding)))
-                html.append(element("dt", finding.label())).append(element("dd", finding.meaning()));
+                html.append(element("dt", finding.label()))
+                        .append(element("dd", finding.meaning()));
         html.append("</dl>\n");
         for (Manifest manifest : results.manifests()) appendSettings(html, manifest);
         write("index.html", page("Redis clients in a failover", html));
@@ -90,12 +105,27 @@ public final class ReportDirectory {
 
     private void appendTable(StringBuilder html, Settings settings) {
         List<Client> clients = results.clients(settings);
-        html.append(element("h2", TextTables.heading(settings))).append("<table>\n<tr><th>situation</th>");
-        for (Client client : clients) html.append(element("th", client.manifest().title() + " " + results.versionOf(client.manifest())));
+        html.append(element("h2", TextTables.heading(settings)))
+                .append("<table>\n<tr><th>situation</th>");
+        for (Client client : clients)
+            html.append(
+                    element(
+                            "th",
+                            client.manifest().title()
+                                    + " "
+                                    + results.versionOf(client.manifest())));
         html.append("</tr>\n");
         for (Situation situation : results.situations()) {
-            html.append("<tr><th>%s%s</th>".formatted(Page.escapeHtml(situation.name()), element("small", situation.about())));
-            for (Client client : clients) html.append(results.find(client, situation).map(ReportDirectory::tableCell).orElse("<td></td>"));
+            html.append(
+                    "<tr><th>%s%s</th>"
+                            .formatted(
+                                    Page.escapeHtml(situation.name()),
+                                    element("small", situation.about())));
+            for (Client client : clients)
+                html.append(
+                        results.find(client, situation)
+                                .map(ReportDirectory::tableCell)
+                                .orElse("<td></td>"));
             html.append("</tr>\n");
         }
         html.append("</table>\n");
@@ -103,17 +133,27 @@ public final class ReportDirectory {
 
     private static String tableCell(Results.Entry entry) {
         Judgement judgement = entry.judgement();
-        return "<td class=\"%s\"><a href=\"cells/%s.html\" title=\"%s\">%s</a></td>".formatted(
-                Keywords.of(judgement.verdict()),
-                entry.cell().id(),
-                Page.escapeHtml(TextTables.summarize(judgement)).replace("\"", "&quot;"),
-                Page.escapeHtml(judgement.label()));
+        return "<td class=\"%s\"><a href=\"cells/%s.html\" title=\"%s\">%s</a></td>"
+                .formatted(
+                        Keywords.of(judgement.verdict()),
+                        entry.cell().id(),
+                        Page.escapeHtml(TextTables.summarize(judgement)).replace("\"", "&quot;"),
+                        Page.escapeHtml(judgement.label()));
     }
 
     private void appendSettings(StringBuilder html, Manifest manifest) {
         if (manifest.settings().isEmpty()) return;
-        html.append(element("h2", "Tuned settings of " + manifest.title() + " " + results.versionOf(manifest)));
-        manifest.settings().forEach((topology, code) -> html.append(element("h3", Keywords.of(topology))).append(element("pre", code)));
+        html.append(
+                element(
+                        "h2",
+                        "Tuned settings of "
+                                + manifest.title()
+                                + " "
+                                + results.versionOf(manifest)));
+        manifest.settings()
+                .forEach((topology, code) ->
+                        html.append(element("h3", Keywords.of(topology)))
+                                .append(element("pre", code)));
     }
 
     /// A driver's output may contain unpaired surrogates, which [Files#writeString] would reject.
@@ -135,6 +175,7 @@ public final class ReportDirectory {
         %s<style>
         %s</style>
         %s%s</html>
-        """.formatted(element("title", title), STYLE, element("h1", title), body);
+        """
+                .formatted(element("title", title), STYLE, element("h1", title), body);
     }
 }

@@ -38,7 +38,8 @@ public final class Results {
     }
 
     public void add(CellResult result) {
-        entries.put(result.cell().id(), new Entry(result.cell(), result.judgement(), result.version()));
+        entries.put(
+                result.cell().id(), new Entry(result.cell(), result.judgement(), result.version()));
     }
 
     public List<Entry> entries() {
@@ -58,7 +59,11 @@ public final class Results {
     }
 
     List<Client> clients(Settings settings) {
-        return cells.stream().map(Cell::client).filter(client -> client.settings() == settings).distinct().toList();
+        return cells.stream()
+                .map(Cell::client)
+                .filter(client -> client.settings() == settings)
+                .distinct()
+                .toList();
     }
 
     List<Manifest> manifests() {
@@ -68,7 +73,9 @@ public final class Results {
     /// Returns the version that the library reported, or else the one that was asked for.
     String versionOf(Manifest manifest) {
         return entries().stream()
-                .filter(entry -> entry.cell().client().manifest().name().equals(manifest.name()) && !entry.version().isEmpty())
+                .filter(entry ->
+                        entry.cell().client().manifest().name().equals(manifest.name())
+                                && !entry.version().isEmpty())
                 .map(Entry::version)
                 .findFirst()
                 .orElse(manifest.version());
@@ -77,9 +84,16 @@ public final class Results {
     /// Returns the command that runs one cell again.
     public String commandFor(Cell cell) {
         var arguments = new ArrayList<>(cell.client().manifest().arguments());
-        arguments.addAll(List.of("--settings", Keywords.of(cell.client().settings()), "--situation", cell.situation().source()));
+        arguments.addAll(
+                List.of(
+                        "--settings",
+                        Keywords.of(cell.client().settings()),
+                        "--situation",
+                        cell.situation().source()));
         arguments.addAll(commonArguments);
-        return ProgramName.NAME + " clients " + arguments.stream().map(ShellQuoting::quote).collect(Collectors.joining(" "));
+        return ProgramName.NAME
+                + " clients "
+                + arguments.stream().map(ShellQuoting::quote).collect(Collectors.joining(" "));
     }
 
     public List<JsonObject> toJson() {
@@ -98,14 +112,21 @@ public final class Results {
                 .put("verdict", Keywords.of(judgement.verdict()))
                 .put("label", judgement.label())
                 .put("reason", judgement.reason())
-                .put("recoveryMillis", judgement.recoveryMillis().stream().boxed().findFirst().orElse(null))
+                .put(
+                        "recoveryMillis",
+                        judgement.recoveryMillis().stream().boxed().findFirst().orElse(null))
                 .put("timeClass", judgement.timeClass().map(Keywords::of).orElse(null))
-                .put("findings", judgement.observations().stream().map(each -> new JsonObject()
-                        .put("finding", Keywords.of(each.finding()))
-                        .put("count", each.count())
-                        .put("tradeOff", each.isTradeOff())
-                        .put("example", each.example())
-                        .put("note", each.note())).toList())
+                .put(
+                        "findings",
+                        judgement.observations().stream()
+                                .map(each ->
+                                        new JsonObject()
+                                                .put("finding", Keywords.of(each.finding()))
+                                                .put("count", each.count())
+                                                .put("tradeOff", each.isTradeOff())
+                                                .put("example", each.example())
+                                                .put("note", each.note()))
+                                .toList())
                 .put("command", commandFor(cell));
     }
 }

@@ -25,19 +25,40 @@ public final class TextTables {
     }
 
     public static String forMarkdown(Results results) {
-        return format(results, table -> table.toMarkdown().replace("<", "&lt;"), "## ", label -> "**" + label + "**");
+        return format(
+                results,
+                table -> table.toMarkdown().replace("<", "&lt;"),
+                "## ",
+                label -> "**" + label + "**");
     }
 
-    private static String format(Results results, Function<Table, String> layout, String headingPrefix, UnaryOperator<String> emphasis) {
+    private static String format(
+            Results results,
+            Function<Table, String> layout,
+            String headingPrefix,
+            UnaryOperator<String> emphasis) {
         var text = new StringBuilder();
         for (Settings settings : Settings.values()) {
             List<Client> clients = results.clients(settings);
             if (clients.isEmpty()) continue;
-            var table = new Table(row("situation", clients.stream().map(client -> client.manifest().name())));
+            var table =
+                    new Table(
+                            row(
+                                    "situation",
+                                    clients.stream().map(client -> client.manifest().name())));
             for (Situation situation : results.situations())
-                table.addRow(row(situation.name(), clients.stream().map(client ->
-                        results.find(client, situation).map(entry -> label(entry.judgement(), emphasis)).orElse(""))));
-            text.append("%s%s\n\n%s\n".formatted(headingPrefix, heading(settings), layout.apply(table)));
+                table.addRow(
+                        row(
+                                situation.name(),
+                                clients.stream()
+                                        .map(client ->
+                                                results.find(client, situation)
+                                                        .map(entry ->
+                                                                label(entry.judgement(), emphasis))
+                                                        .orElse(""))));
+            text.append(
+                    "%s%s\n\n%s\n"
+                            .formatted(headingPrefix, heading(settings), layout.apply(table)));
         }
         return text.toString();
     }
@@ -60,11 +81,15 @@ public final class TextTables {
 
     /// Returns a verdict and its main ground on one line.
     public static String summarize(Judgement judgement) {
-        String ground = switch (judgement.verdict()) {
-            case CORRECT -> judgement.label();
-            case TRADE_OFF, WRONG -> Keywords.of(judgement.observations().getFirst().finding()) + ": " + judgement.observations().getFirst().example();
-            case NOT_SUPPORTED, NOT_MEASURED -> judgement.reason();
-        };
+        String ground =
+                switch (judgement.verdict()) {
+                    case CORRECT -> judgement.label();
+                    case TRADE_OFF, WRONG ->
+                            Keywords.of(judgement.observations().getFirst().finding())
+                                    + ": "
+                                    + judgement.observations().getFirst().example();
+                    case NOT_SUPPORTED, NOT_MEASURED -> judgement.reason();
+                };
         return judgement.verdict().label() + ", " + Transcript.oneLine(ground);
     }
 }

@@ -30,12 +30,17 @@ final class Timeline {
     private Timeline(CellResult result) {
         this.result = result;
         from = result.faultAt() - LEAD_MILLIS;
-        until = Stream.of(
-                        result.marks().stream().map(Mark::at),
-                        result.log().stream().map(LoggedCommand::timeMillis),
-                        result.calls().stream().map(call -> call.isAnswered() ? call.answeredAt() : call.sentAt()))
-                .flatMap(times -> times)
-                .reduce(result.faultAt() + LEAD_MILLIS, Math::max);
+        until =
+                Stream.of(
+                                result.marks().stream().map(Mark::at),
+                                result.log().stream().map(LoggedCommand::timeMillis),
+                                result.calls().stream()
+                                        .map(call ->
+                                                call.isAnswered()
+                                                        ? call.answeredAt()
+                                                        : call.sentAt()))
+                        .flatMap(times -> times)
+                        .reduce(result.faultAt() + LEAD_MILLIS, Math::max);
     }
 
     static String draw(CellResult result) {
@@ -45,26 +50,46 @@ final class Timeline {
     private String draw() {
         label(0, "faults");
         for (Mark mark : result.marks())
-            shapes.add("<g><title>%s</title>%s</g>".formatted(Page.escapeHtml(mark.text()), bar(0, mark.at(), mark.at(), "mark")));
+            shapes.add(
+                    "<g><title>%s</title>%s</g>"
+                            .formatted(
+                                    Page.escapeHtml(mark.text()),
+                                    bar(0, mark.at(), mark.at(), "mark")));
         label(1, "application");
         for (Call call : result.calls()) {
             if (call.answeredAt() < from || call.is(Order.Op.PING)) continue;
             boolean isEndless = call.is(Order.Op.SUBSCRIBE) || call.is(Order.Op.WORK);
             String style = call.isAnswered() ? "wrong" : "open";
-            shapes.add(bar(1, call.sentAt(), call.answeredAt(), call.succeeded() ? "correct" : isEndless ? "open" : style));
-            for (Call.Message message : call.messages()) if (message.at() >= from) shapes.add(bar(1, message.at(), message.at(), "correct"));
+            shapes.add(
+                    bar(
+                            1,
+                            call.sentAt(),
+                            call.answeredAt(),
+                            call.succeeded() ? "correct" : isEndless ? "open" : style));
+            for (Call.Message message : call.messages())
+                if (message.at() >= from) shapes.add(bar(1, message.at(), message.at(), "correct"));
         }
-        List<Integer> nodes = result.log().stream().map(LoggedCommand::node).distinct().sorted().toList();
+        List<Integer> nodes =
+                result.log().stream().map(LoggedCommand::node).distinct().sorted().toList();
         for (int node : nodes) label(2 + nodes.indexOf(node), "node " + node);
         for (LoggedCommand entry : result.log()) {
             boolean isFine = entry.outcome() == Outcome.EXECUTED && entry.faultId() == 0;
-            if (entry.timeMillis() >= from) shapes.add(bar(2 + nodes.indexOf(entry.node()), entry.timeMillis(), entry.timeMillis(), isFine ? "correct" : "wrong"));
+            if (entry.timeMillis() >= from)
+                shapes.add(
+                        bar(
+                                2 + nodes.indexOf(entry.node()),
+                                entry.timeMillis(),
+                                entry.timeMillis(),
+                                isFine ? "correct" : "wrong"));
         }
         int axisY = (nodes.size() + 2) * ROW_HEIGHT + 14;
         long stepSeconds = Math.max(1, (until - from) / 10_000);
         for (long second = 0; result.faultAt() + 1000 * second <= until; second += stepSeconds)
-            shapes.add("<text x=\"%s\" y=\"%s\">%s s</text>".formatted(x(result.faultAt() + 1000 * second), axisY, second));
-        return "<svg role=\"img\" aria-label=\"timeline\" viewBox=\"0 0 %s %s\">\n%s\n</svg>\n".formatted(LEFT + WIDTH + 40, axisY + 6, String.join("\n", shapes));
+            shapes.add(
+                    "<text x=\"%s\" y=\"%s\">%s s</text>"
+                            .formatted(x(result.faultAt() + 1000 * second), axisY, second));
+        return "<svg role=\"img\" aria-label=\"timeline\" viewBox=\"0 0 %s %s\">\n%s\n</svg>\n"
+                .formatted(LEFT + WIDTH + 40, axisY + 6, String.join("\n", shapes));
     }
 
     private void label(int row, String text) {
@@ -72,7 +97,8 @@ final class Timeline {
     }
 
     private String bar(int row, long start, long end, String style) {
-        return "<rect class=\"%s\" x=\"%s\" y=\"%s\" width=\"%s\" height=\"16\"/>".formatted(style, x(start), row * ROW_HEIGHT + 2, Math.max(3, x(end) - x(start)));
+        return "<rect class=\"%s\" x=\"%s\" y=\"%s\" width=\"%s\" height=\"16\"/>"
+                .formatted(style, x(start), row * ROW_HEIGHT + 2, Math.max(3, x(end) - x(start)));
     }
 
     private long x(long time) {

@@ -30,58 +30,117 @@ final class Transcript {
         Judgement judgement = result.judgement();
         Situation situation = result.cell().situation();
         var text = new StringBuilder(situation.about() + "\n");
-        if (!situation.expected().isEmpty()) text.append("Expected: ").append(situation.expected()).append('\n');
+        if (!situation.expected().isEmpty())
+            text.append("Expected: ").append(situation.expected()).append('\n');
         text.append("\nVerdict: ").append(judgement.verdict().label()).append('\n');
-        if (!judgement.reason().isEmpty()) text.append("Reason: ").append(judgement.reason()).append('\n');
-        judgement.recoveryMillis().ifPresent(millis -> text.append("Worked again %s after the servers.\n".formatted(Durations.formatMillis((double) millis))));
+        if (!judgement.reason().isEmpty())
+            text.append("Reason: ").append(judgement.reason()).append('\n');
+        judgement
+                .recoveryMillis()
+                .ifPresent(millis ->
+                        text.append(
+                                "Worked again %s after the servers.\n"
+                                        .formatted(Durations.formatMillis((double) millis))));
         for (var each : judgement.observations()) {
-            text.append("%s (%s, %s): %s\n  First case: %s\n".formatted(
-                    Keywords.of(each.finding()), each.isTradeOff() ? "trade-off" : "wrong", each.count() == 1 ? "once" : each.count() + " times",
-                    each.finding().meaning(), oneLine(each.example())));
-            if (!each.note().isEmpty()) text.append(each.isTradeOff() ? "  Price: " : "  Cause: ").append(each.note()).append('\n');
+            text.append(
+                    "%s (%s, %s): %s\n  First case: %s\n"
+                            .formatted(
+                                    Keywords.of(each.finding()),
+                                    each.isTradeOff() ? "trade-off" : "wrong",
+                                    each.count() == 1 ? "once" : each.count() + " times",
+                                    each.finding().meaning(),
+                                    oneLine(each.example())));
+            if (!each.note().isEmpty())
+                text.append(each.isTradeOff() ? "  Price: " : "  Cause: ")
+                        .append(each.note())
+                        .append('\n');
         }
         return text.append("\nRepeat it: ").append(command).append('\n').toString();
     }
 
-    /// Returns the lines with seconds since the start of the faults. A long middle part is left out.
+    /// Returns the lines with seconds since the start of the faults. A long middle part is left
+    /// out.
     static String wireLog(CellResult result) {
         var lines = new ArrayList<Line>();
         for (Mark mark : result.marks()) lines.add(new Line(mark.at(), "=== " + mark.text()));
         for (Call call : result.calls())
-            lines.add(new Line(call.sentAt(), "application calls %s %s".formatted(Keywords.of(call.order().op()), call.order().fields())));
-        for (LoggedCommand entry : result.log()) lines.add(new Line(entry.timeMillis(), describe(entry)));
+            lines.add(
+                    new Line(
+                            call.sentAt(),
+                            "application calls %s %s"
+                                    .formatted(
+                                            Keywords.of(call.order().op()),
+                                            call.order().fields())));
+        for (LoggedCommand entry : result.log())
+            lines.add(new Line(entry.timeMillis(), describe(entry)));
         for (Call call : result.calls()) {
-            for (Call.Message message : call.messages()) lines.add(new Line(message.at(), "application receives " + message.text()));
+            for (Call.Message message : call.messages())
+                lines.add(new Line(message.at(), "application receives " + message.text()));
             Call.Answer answer = call.answer();
-            String subject = call.order().writes().isEmpty() ? call.order().subject() : "" + call.order().writes().getFirst().amount();
+            String subject =
+                    call.order().writes().isEmpty()
+                            ? call.order().subject()
+                            : "" + call.order().writes().getFirst().amount();
             if (answer != null)
-                lines.add(new Line(answer.at(), "application gets from %s %s: %s %s"
-                        .formatted(Keywords.of(call.order().op()), subject, Keywords.of(answer.kind()), call.answerText())));
+                lines.add(
+                        new Line(
+                                answer.at(),
+                                "application gets from %s %s: %s %s"
+                                        .formatted(
+                                                Keywords.of(call.order().op()),
+                                                subject,
+                                                Keywords.of(answer.kind()),
+                                                call.answerText())));
         }
         lines.sort(Comparator.comparingLong(Line::at));
-        int firstAfterFault = (int) lines.stream().filter(line -> line.at() < result.faultAt()).count();
+        int firstAfterFault =
+                (int) lines.stream().filter(line -> line.at() < result.faultAt()).count();
         var text = new StringBuilder();
-        append(text, lines.subList(0, firstAfterFault), TAIL_LINES / 3, TAIL_LINES / 3, result.faultAt());
-        append(text, lines.subList(firstAfterFault, lines.size()), HEAD_LINES, TAIL_LINES, result.faultAt());
+        append(
+                text,
+                lines.subList(0, firstAfterFault),
+                TAIL_LINES / 3,
+                TAIL_LINES / 3,
+                result.faultAt());
+        append(
+                text,
+                lines.subList(firstAfterFault, lines.size()),
+                HEAD_LINES,
+                TAIL_LINES,
+                result.faultAt());
         return text.toString();
     }
 
-    private static void append(StringBuilder text, List<Line> lines, int head, int tail, long origin) {
+    private static void append(
+            StringBuilder text, List<Line> lines, int head, int tail, long origin) {
         for (int i = 0; i < lines.size(); i++) {
             Line line = lines.get(i);
             if (i < head || i >= lines.size() - tail || line.text().startsWith("==="))
-                text.append(String.format(Locale.ROOT, "%8.3f  %s\n", (line.at() - origin) / 1000.0, oneLine(line.text())));
-            else if (i == head) text.append("          (%s lines left out)\n".formatted(lines.size() - head - tail));
+                text.append(
+                        String.format(
+                                Locale.ROOT,
+                                "%8.3f  %s\n",
+                                (line.at() - origin) / 1000.0,
+                                oneLine(line.text())));
+            else if (i == head)
+                text.append(
+                        "          (%s lines left out)\n".formatted(lines.size() - head - tail));
         }
     }
 
     private static String describe(LoggedCommand entry) {
         var remarks = new ArrayList<String>();
         if (entry.outcome() != Outcome.EXECUTED) remarks.add(Keywords.of(entry.outcome()));
-        if (entry.delivery() == Delivery.CUT || entry.delivery() == Delivery.LOST) remarks.add("reply " + Keywords.of(entry.delivery()));
+        if (entry.delivery() == Delivery.CUT || entry.delivery() == Delivery.LOST)
+            remarks.add("reply " + Keywords.of(entry.delivery()));
         if (entry.faultId() != 0) remarks.add("hit by a fault");
-        return "    node %s #%s %s%s -> %s".formatted(
-                entry.node(), entry.connection(), remarks.isEmpty() ? "" : remarks + " ", String.join(" ", entry.args()), entry.reply());
+        return "    node %s #%s %s%s -> %s"
+                .formatted(
+                        entry.node(),
+                        entry.connection(),
+                        remarks.isEmpty() ? "" : remarks + " ",
+                        String.join(" ", entry.args()),
+                        entry.reply());
     }
 
     /// Removes control characters, which a terminal would obey, and shortens the text.

@@ -12,7 +12,12 @@ public record Cell(Client client, Situation situation) {
 
     /// Returns a name for the cell's files.
     public String id() {
-        return (client.manifest().name() + "-" + Keywords.of(client.settings()) + "-" + situation.name()).replaceAll("[^\\w.@-]", "_");
+        return (client.manifest().name()
+                        + "-"
+                        + Keywords.of(client.settings())
+                        + "-"
+                        + situation.name())
+                .replaceAll("[^\\w.@-]", "_");
     }
 
     Workload workload() {
@@ -23,9 +28,12 @@ public record Cell(Client client, Situation situation) {
     Optional<String> findUnsupported() {
         Manifest manifest = client.manifest();
         Topology topology = situation.world().topology();
-        if (!manifest.topologies().contains(topology)) return Optional.of("the driver lacks the topology " + Keywords.of(topology));
+        if (!manifest.topologies().contains(topology))
+            return Optional.of("the driver lacks the topology " + Keywords.of(topology));
         if (situation.workloadFor(manifest.isQueue()).isEmpty())
-            return Optional.of("the situation is not for " + (manifest.isQueue() ? "job queues" : "client libraries"));
+            return Optional.of(
+                    "the situation is not for "
+                            + (manifest.isQueue() ? "job queues" : "client libraries"));
         if (manifest.isBlocking() && (workload().overlaps() || workload().channels() > 1))
             return Optional.of("the driver makes one call at a time");
         return Optional.empty();

@@ -12,8 +12,14 @@ import java.util.List;
 /// @param faultAt the time of the first fault; for a client that never started, the end of its run
 /// @param driverOutput the end of the driver's standard error
 public record CellResult(
-        Cell cell, Judgement judgement, String version, long faultAt, List<Mark> marks, List<Call> calls,
-        List<LoggedCommand> log, String driverOutput) {
+        Cell cell,
+        Judgement judgement,
+        String version,
+        long faultAt,
+        List<Mark> marks,
+        List<Call> calls,
+        List<LoggedCommand> log,
+        String driverOutput) {
 
     static CellResult withoutRun(Cell cell, Judgement judgement) {
         return new CellResult(cell, judgement, "", 0, List.of(), List.of(), List.of(), "");

@@ -88,7 +88,8 @@ final class CellRun implements AutoCloseable {
         connect();
         if (!isExcluded()) warmUp(master);
         if (exclusion == null) cell.client().onStarted();
-        else if (exclusion.verdict() == Verdict.NOT_MEASURED) cell.client().onStartFailed(topology, exclusion.reason());
+        else if (exclusion.verdict() == Verdict.NOT_MEASURED)
+            cell.client().onStartFailed(topology, exclusion.reason());
     }
 
     private void connect() throws InterruptedException {
@@ -101,9 +102,11 @@ final class CellRun implements AutoCloseable {
                 return;
             }
             if (!call.isAnswered() || attempt == MAX_CONNECT_ATTEMPTS) {
-                exclude(call.isAnswered()
-                        ? "connect failed before the fault: " + call.answerText()
-                        : "the driver did not answer connect within " + Quantities.of(limits.start()));
+                exclude(
+                        call.isAnswered()
+                                ? "connect failed before the fault: " + call.answerText()
+                                : "the driver did not answer connect within "
+                                        + Quantities.of(limits.start()));
                 return;
             }
             Thread.sleep(RETRY_MILLIS);
@@ -111,25 +114,46 @@ final class CellRun implements AutoCloseable {
     }
 
     private Order connectOrder() {
-        return Order.of(Order.Op.CONNECT, new JsonObject()
-                .put("topology", Keywords.of(cell.situation().world().topology()))
-                .put("nodes", operator.seeds().stream().map(port -> new JsonObject().put("host", Servers.HOST).put("port", port)).toList())
-                .put("master", World.MASTER_NAME)
-                .put("username", names.user())
-                .put("password", names.password())
-                .put("database", cell.workload().database())
-                .put("tuned", cell.client().settings() == Settings.TUNED)
-                .put("queue", names.name("jobs")));
+        return Order.of(
+                Order.Op.CONNECT,
+                new JsonObject()
+                        .put("topology", Keywords.of(cell.situation().world().topology()))
+                        .put(
+                                "nodes",
+                                operator.seeds().stream()
+                                        .map(port ->
+                                                new JsonObject()
+                                                        .put("host", Servers.HOST)
+                                                        .put("port", port))
+                                        .toList())
+                        .put("master", World.MASTER_NAME)
+                        .put("username", names.user())
+                        .put("password", names.password())
+                        .put("database", cell.workload().database())
+                        .put("tuned", cell.client().settings() == Settings.TUNED)
+                        .put("queue", names.name("jobs")));
     }
 
     /// The gate: a client that does not work now would later look as if it had not recovered.
     private void warmUp(int master) throws IOException, InterruptedException {
         long since = System.currentTimeMillis();
         while (!checkDriver() && !load().worksSince(since)) {
-            List<Call> failed = session().calls().stream().filter(call -> call.isAnswered() && !call.succeeded()).toList();
-            boolean hasEnded = failed.stream().anyMatch(call -> call.is(Order.Op.SUBSCRIBE) || call.is(Order.Op.WORK));
-            if (hasEnded || failed.size() >= MAX_WARM_UP_ERRORS || System.currentTimeMillis() - since > limits.start().toMillis()) {
-                exclude("the client did not work before the fault: " + (failed.isEmpty() ? "no result in " + Quantities.of(limits.start()) : failed.getLast().answerText()));
+            List<Call> failed =
+                    session().calls().stream()
+                            .filter(call -> call.isAnswered() && !call.succeeded())
+                            .toList();
+            boolean hasEnded =
+                    failed.stream()
+                            .anyMatch(
+                                    call -> call.is(Order.Op.SUBSCRIBE) || call.is(Order.Op.WORK));
+            if (hasEnded
+                    || failed.size() >= MAX_WARM_UP_ERRORS
+                    || System.currentTimeMillis() - since > limits.start().toMillis()) {
+                exclude(
+                        "the client did not work before the fault: "
+                                + (failed.isEmpty()
+                                        ? "no result in " + Quantities.of(limits.start())
+                                        : failed.getLast().answerText()));
                 return;
             }
             load().tick(Load.Phase.WARM_UP, master);
@@ -147,7 +171,8 @@ final class CellRun implements AutoCloseable {
         warmUp(master);
         long deadline = System.currentTimeMillis() + limits.start().toMillis();
         while (!checkDriver() && !load().isDrained()) {
-            if (System.currentTimeMillis() > deadline) exclude("the client did not finish its work before the fault");
+            if (System.currentTimeMillis() > deadline)
+                exclude("the client did not finish its work before the fault");
             load().tick(Load.Phase.DRAIN, master);
             Thread.sleep(RETRY_MILLIS);
         }
@@ -159,7 +184,9 @@ final class CellRun implements AutoCloseable {
         session().close();
         session = cell.client().openSession();
         load = null;
-        boolean isAnswered = session.call(Order.of(Order.Op.PING, new JsonObject()), limits.start()).isAnswered();
+        boolean isAnswered =
+                session.call(Order.of(Order.Op.PING, new JsonObject()), limits.start())
+                        .isAnswered();
         if (!checkDriver() && !isAnswered) exclude("the driver did not answer ping");
     }
 
@@ -183,12 +210,15 @@ final class CellRun implements AutoCloseable {
         watchedMillis += Math.min(MAX_TICK_MILLIS, now - Math.max(lastTickAt, nemesis.readyAt()));
         lastTickAt = now;
         long remainingMillis = limits.watch().toMillis() - watchedMillis;
-        if (remainingMillis <= limits.watch().toMillis() / 4 && pingsSince(nemesis.readyAt()).isEmpty() && !cell.client().manifest().isBlocking())
+        if (remainingMillis <= limits.watch().toMillis() / 4
+                && pingsSince(nemesis.readyAt()).isEmpty()
+                && !cell.client().manifest().isBlocking())
             session().send(Order.of(Order.Op.PING, new JsonObject()));
         if (remainingMillis <= 0 && hasLasted) {
             if (!isHit) exclude("the fault matched none of the client's commands");
             else if (!pingsSince(nemesis.readyAt()).stream().allMatch(Call::isAnswered))
-                exclude("the driver hangs: it does not answer ping. If it cannot while a call runs, set blocking = true in its manifest");
+                exclude(
+                        "the driver hangs: it does not answer ping. If it cannot while a call runs, set blocking = true in its manifest");
             return true;
         }
         if (load != null) load.tick(Load.Phase.RECOVERY, nemesis.master());
@@ -198,21 +228,27 @@ final class CellRun implements AutoCloseable {
     /// Creates the client as an application would that is restarted until it comes up.
     private void connectLate() {
         List<Call> connects = session().calls(Order.Op.CONNECT);
-        if (connects.stream().anyMatch(Call::succeeded)) load = Loads.create(cell.workload(), session(), names, servers, operator);
+        if (connects.stream().anyMatch(Call::succeeded))
+            load = Loads.create(cell.workload(), session(), names, servers, operator);
         else if (connects.stream().allMatch(Call::isAnswered)) session().send(connectOrder());
     }
 
     private List<Call> pingsSince(long time) {
-        return session().calls(Order.Op.PING).stream().filter(call -> call.sentAt() >= time).toList();
+        return session().calls(Order.Op.PING).stream()
+                .filter(call -> call.sentAt() >= time)
+                .toList();
     }
 
-    /// Excludes the cell if the driver has failed or declined an order, and returns whether it is excluded.
+    /// Excludes the cell if the driver has failed or declined an order, and returns whether it is
+    /// excluded.
     private boolean checkDriver() {
         if (isExcluded()) return true;
         session().failure().ifPresent(this::exclude);
         for (Call call : session().calls())
             if (call.isUnsupported() && !call.is(Order.Op.PING))
-                exclusion = Judgement.notSupported(Keywords.of(call.order().op()) + ": " + call.answerText());
+                exclusion =
+                        Judgement.notSupported(
+                                Keywords.of(call.order().op()) + ": " + call.answerText());
         return isExcluded();
     }
 
@@ -220,9 +256,12 @@ final class CellRun implements AutoCloseable {
         if (exclusion == null) exclusion = Judgement.notMeasured(reason);
     }
 
-    /// Returns the calls so far. They must be read before the log, which then has all that they caused.
+    /// Returns the calls so far. They must be read before the log, which then has all that they
+    /// caused.
     List<Call> calls() {
-        return session == null ? List.of() : Stream.concat(earlierCalls.stream(), session.calls().stream()).toList();
+        return session == null
+                ? List.of()
+                : Stream.concat(earlierCalls.stream(), session.calls().stream()).toList();
     }
 
     /// @param nemesis null if no fault has been injected
@@ -230,14 +269,37 @@ final class CellRun implements AutoCloseable {
     CellResult finish(@Nullable Nemesis nemesis, List<Call> calls, List<LoggedCommand> log) {
         String output = session == null ? "" : session.errorOutput();
         long now = System.currentTimeMillis();
-        if (nemesis == null) return new CellResult(cell, Objects.requireNonNull(exclusion), version, now, List.of(), calls, log, output);
+        if (nemesis == null)
+            return new CellResult(
+                    cell,
+                    Objects.requireNonNull(exclusion),
+                    version,
+                    now,
+                    List.of(),
+                    calls,
+                    log,
+                    output);
         Judgement judgement = exclusion;
         if (judgement == null) {
-            var evidence = new Evidence(cell.situation(), cell.workload(), names.user(), calls, load == null ? List.of() : load.items(), log,
-                    nemesis.startedAt(), nemesis.readyAt(), now, isSettled, nemesis.formerMaster(), nemesis.outages(), nemesis.refusedConnections());
+            var evidence =
+                    new Evidence(
+                            cell.situation(),
+                            cell.workload(),
+                            names.user(),
+                            calls,
+                            load == null ? List.of() : load.items(),
+                            log,
+                            nemesis.startedAt(),
+                            nemesis.readyAt(),
+                            now,
+                            isSettled,
+                            nemesis.formerMaster(),
+                            nemesis.outages(),
+                            nemesis.refusedConnections());
             judgement = Judge.judge(evidence, cell.client().manifest(), cell.client().settings());
         }
-        return new CellResult(cell, judgement, version, nemesis.startedAt(), nemesis.marks(), calls, log, output);
+        return new CellResult(
+                cell, judgement, version, nemesis.startedAt(), nemesis.marks(), calls, log, output);
     }
 
     private Session session() {

@@ -51,6 +51,8 @@ public final class Client {
     /// Returns why further starts are pointless, so that a broken driver costs no timeout per row.
     synchronized Optional<String> findBreakage(Topology topology) {
         List<String> failures = startFailures.getOrDefault(topology, List.of());
-        return hasStarted || failures.size() < MAX_FAILED_STARTS ? Optional.empty() : Optional.of(failures.getFirst());
+        return hasStarted || failures.size() < MAX_FAILED_STARTS
+                ? Optional.empty()
+                : Optional.of(failures.getFirst());
     }
 }

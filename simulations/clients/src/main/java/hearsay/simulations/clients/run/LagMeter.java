@@ -2,8 +2,8 @@ package hearsay.simulations.clients.run;
 
 import java.util.concurrent.TimeUnit;
 
-/// Tells an overloaded machine by how late a sleeping thread wakes up. Unlike the load average, that
-/// reacts at once and respects the processor share of a container.
+/// Tells an overloaded machine by how late a sleeping thread wakes up. Unlike the load average,
+/// that reacts at once and respects the processor share of a container.
 final class LagMeter {
 
     private static final int SAMPLES = 10;
@@ -18,6 +18,7 @@ final class LagMeter {
     static boolean isOverloaded() throws InterruptedException {
         long start = System.nanoTime();
         for (int i = 0; i < SAMPLES; i++) Thread.sleep(SLEEP_MILLIS);
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start) / SAMPLES - SLEEP_MILLIS > MAX_MEAN_LAG_MILLIS;
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start) / SAMPLES - SLEEP_MILLIS
+                > MAX_MEAN_LAG_MILLIS;
     }
 }

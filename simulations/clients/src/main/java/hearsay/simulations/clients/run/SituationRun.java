@@ -44,7 +44,8 @@ final class SituationRun implements Audience {
 
     /// Receives each cell's result once.
     interface Listener {
-        /// @param isServersFault whether the servers spoiled the cell, so that another run may succeed
+        /// @param isServersFault whether the servers spoiled the cell, so that another run may
+        ///   succeed
         void onResult(CellResult result, boolean isServersFault);
     }
 
@@ -67,27 +68,41 @@ final class SituationRun implements Audience {
         this.listener = listener;
     }
 
-    /// @param starts limits how many servers and drivers start at once, which takes most of the CPU time
+    /// @param starts limits how many servers and drivers start at once, which takes most of the CPU
+    ///   time
     /// @param onPrepared called when the drivers have started
-    void run(Servers.Factory factory, Semaphore starts, Runnable onPrepared) throws InterruptedException {
-        List<Namespace> names = IntStream.rangeClosed(1, cells.size()).mapToObj(Namespace::new).toList();
+    void run(Servers.Factory factory, Semaphore starts, Runnable onPrepared)
+            throws InterruptedException {
+        List<Namespace> names =
+                IntStream.rangeClosed(1, cells.size()).mapToObj(Namespace::new).toList();
         Servers started;
         starts.acquire();
         try {
-            started = factory.start(situation.world(), names.stream().map(Namespace::aclRule).toList());
+            started =
+                    factory.start(
+                            situation.world(), names.stream().map(Namespace::aclRule).toList());
         } catch (IOException | RuntimeException e) {
-            for (Cell cell : cells) listener.onResult(CellResult.withoutRun(cell, Judgement.notMeasured("the servers did not start: " + e.getMessage())), true);
+            for (Cell cell : cells)
+                listener.onResult(
+                        CellResult.withoutRun(
+                                cell,
+                                Judgement.notMeasured(
+                                        "the servers did not start: " + e.getMessage())),
+                        true);
             return;
         } finally {
             starts.release();
         }
-        try (Servers servers = started; var operator = new Operator(servers, situation.world())) {
-            for (int i = 0; i < cells.size(); i++) runs.add(new CellRun(cells.get(i), names.get(i), servers, operator, limits));
+        try (Servers servers = started;
+                var operator = new Operator(servers, situation.world())) {
+            for (int i = 0; i < cells.size(); i++)
+                runs.add(new CellRun(cells.get(i), names.get(i), servers, operator, limits));
             try {
                 stage(servers, operator, starts, onPrepared);
             } catch (IOException | RuntimeException e) {
                 List<CellRun> open = open();
-                for (CellRun run : open) run.exclude("the situation could not be staged: " + e.getMessage());
+                for (CellRun run : open)
+                    run.exclude("the situation could not be staged: " + e.getMessage());
                 finish(open, List::of, true);
             }
         } finally {
@@ -95,7 +110,8 @@ final class SituationRun implements Audience {
         }
     }
 
-    private void stage(Servers servers, Operator operator, Semaphore starts, Runnable onPrepared) throws IOException, InterruptedException {
+    private void stage(Servers servers, Operator operator, Semaphore starts, Runnable onPrepared)
+            throws IOException, InterruptedException {
         int master = operator.awaitHealthy(slot());
         inParallel(run -> {
             starts.acquire();
@@ -107,7 +123,8 @@ final class SituationRun implements Audience {
         });
         onPrepared.run();
         inParallel(run -> run.prepareForFaults(master));
-        if (operator.awaitHealthy(slot()) != master) throw new IOException("the master changed before the fault");
+        if (operator.awaitHealthy(slot()) != master)
+            throw new IOException("the master changed before the fault");
         finish(open().stream().filter(CellRun::isExcluded).toList(), servers::log, false);
         if (open().isEmpty()) return;
 
@@ -117,10 +134,14 @@ final class SituationRun implements Audience {
         while (!open().isEmpty()) {
             faults.advance();
             var over = new ArrayList<CellRun>();
-            for (CellRun run : open()) if (run.tick(faults, faults.hasHit(runs.indexOf(run)))) over.add(run);
-            if (faults.isReady() && (!over.isEmpty() || System.currentTimeMillis() - checkedAt > MASTER_CHECK_MILLIS)) {
+            for (CellRun run : open())
+                if (run.tick(faults, faults.hasHit(runs.indexOf(run)))) over.add(run);
+            if (faults.isReady()
+                    && (!over.isEmpty()
+                            || System.currentTimeMillis() - checkedAt > MASTER_CHECK_MILLIS)) {
                 if (!operator.servingMaster(slot()).equals(OptionalInt.of(faults.master())))
-                    throw new IOException("the servers lost their master without a fault; the machine may be overloaded");
+                    throw new IOException(
+                            "the servers lost their master without a fault; the machine may be overloaded");
                 checkedAt = System.currentTimeMillis();
             }
             finish(over, servers::log, false);
@@ -129,11 +150,16 @@ final class SituationRun implements Audience {
     }
 
     private void inParallel(Task task) throws IOException, InterruptedException {
-        try (var threads = Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().factory())) {
-            List<Callable<Boolean>> tasks = runs.stream().<Callable<Boolean>>map(run -> () -> {
-                task.run(run);
-                return true;
-            }).toList();
+        try (var threads =
+                Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().factory())) {
+            List<Callable<Boolean>> tasks =
+                    runs.stream()
+                            .<Callable<Boolean>>map(run ->
+                                    () -> {
+                                        task.run(run);
+                                        return true;
+                                    })
+                            .toList();
             for (Future<Boolean> result : threads.invokeAll(tasks)) result.get();
         } catch (ExecutionException e) {
             throw new IOException(String.valueOf(e.getCause()), e);
@@ -144,7 +170,8 @@ final class SituationRun implements Audience {
         return runs.stream().filter(run -> !finished.contains(run)).toList();
     }
 
-    private void finish(List<CellRun> over, Supplier<List<LoggedCommand>> logSource, boolean isServersFault) {
+    private void finish(
+            List<CellRun> over, Supplier<List<LoggedCommand>> logSource, boolean isServersFault) {
         if (over.isEmpty()) return;
         List<List<Call>> calls = over.stream().map(CellRun::calls).toList();
         List<LoggedCommand> log = logSource.get();
@@ -162,12 +189,18 @@ final class SituationRun implements Audience {
         if (cells.size() == 1) return log;
         String user = names.user();
         String marker = names.marker();
-        Set<String> connections = log.stream()
-                .filter(entry -> entry.user().equals(user)
-                        || (entry.user().equals("default") && entry.args().stream().anyMatch(arg -> arg.contains(marker))))
-                .map(ConnectionStates::connectionOf)
-                .collect(Collectors.toSet());
-        return log.stream().filter(entry -> connections.contains(ConnectionStates.connectionOf(entry))).toList();
+        Set<String> connections =
+                log.stream()
+                        .filter(entry ->
+                                entry.user().equals(user)
+                                        || (entry.user().equals("default")
+                                                && entry.args().stream()
+                                                        .anyMatch(arg -> arg.contains(marker))))
+                        .map(ConnectionStates::connectionOf)
+                        .collect(Collectors.toSet());
+        return log.stream()
+                .filter(entry -> connections.contains(ConnectionStates.connectionOf(entry)))
+                .toList();
     }
 
     @Override
@@ -175,7 +208,8 @@ final class SituationRun implements Audience {
         var narrowed = new ArrayList<Map<String, String>>();
         for (CellRun run : runs) {
             var own = new TreeMap<>(options);
-            if (options.containsKey("key")) own.put("key", "*" + run.names().marker() + options.get("key"));
+            if (options.containsKey("key"))
+                own.put("key", "*" + run.names().marker() + options.get("key"));
             else own.put("user", run.names().user());
             narrowed.add(own);
         }

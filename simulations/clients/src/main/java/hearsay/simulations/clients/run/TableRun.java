@@ -16,7 +16,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/// Runs cells, as many at once as the limits and the machine allow. A cell that the servers spoil is run once more.
+/// Runs cells, as many at once as the limits and the machine allow. A cell that the servers spoil
+/// is run once more.
 public final class TableRun {
 
     /// A group takes 100 client faults, and each client needs its own.
@@ -35,11 +36,13 @@ public final class TableRun {
     private final Semaphore freeCells;
     private final Semaphore freeNodes;
     private final Semaphore preparations = new Semaphore(MAX_PREPARING_GROUPS);
-    private final Semaphore starts = new Semaphore(2 * Runtime.getRuntime().availableProcessors(), true);
+    private final Semaphore starts =
+            new Semaphore(2 * Runtime.getRuntime().availableProcessors(), true);
 
     /// @param isReal whether the factory starts real servers
     /// @param listener receives each cell's result once, on any thread
-    public TableRun(Servers.Factory factory, boolean isReal, Limits limits, Consumer<CellResult> listener) {
+    public TableRun(
+            Servers.Factory factory, boolean isReal, Limits limits, Consumer<CellResult> listener) {
         this.factory = factory;
         this.isReal = isReal;
         this.limits = limits;
@@ -53,31 +56,42 @@ public final class TableRun {
         for (Cell cell : cells) {
             Optional<Judgement> excluded = cell.findUnsupported().map(Judgement::notSupported);
             if (excluded.isEmpty() && isReal && !cell.situation().runsOnRealServers())
-                excluded = Optional.of(Judgement.notMeasured("the proxy in front of real servers would hide this fault"));
+                excluded =
+                        Optional.of(
+                                Judgement.notMeasured(
+                                        "the proxy in front of real servers would hide this fault"));
             if (excluded.isPresent()) listener.accept(CellResult.withoutRun(cell, excluded.get()));
             else runnable.add(cell);
         }
         var spoiled = new CopyOnWriteArrayList<Cell>();
-        runAll(runnable, (result, isServersFault) -> {
-            if (isServersFault) spoiled.add(result.cell());
-            else listener.accept(result);
-        });
+        runAll(
+                runnable,
+                (result, isServersFault) -> {
+                    if (isServersFault) spoiled.add(result.cell());
+                    else listener.accept(result);
+                });
         runAll(spoiled, (result, isServersFault) -> listener.accept(result));
     }
 
-    private void runAll(List<Cell> cells, SituationRun.Listener results) throws InterruptedException {
+    private void runAll(List<Cell> cells, SituationRun.Listener results)
+            throws InterruptedException {
         var pending = new ArrayList<Future<?>>();
-        try (var threads = Executors.newThreadPerTaskExecutor(Thread.ofPlatform().name("hearsay-situation-", 1).daemon().factory())) {
+        try (var threads =
+                Executors.newThreadPerTaskExecutor(
+                        Thread.ofPlatform().name("hearsay-situation-", 1).daemon().factory())) {
             for (List<Cell> batch : batches(cells)) {
-                int nodes = Math.min(limits.nodes(), batch.getFirst().situation().world().nodeCount());
+                int nodes =
+                        Math.min(limits.nodes(), batch.getFirst().situation().world().nodeCount());
                 preparations.acquire();
-                while (limits.nodes() - freeNodes.availablePermits() > NODES_DESPITE_OVERLOAD && LagMeter.isOverloaded()) Thread.sleep(500);
+                while (limits.nodes() - freeNodes.availablePermits() > NODES_DESPITE_OVERLOAD
+                        && LagMeter.isOverloaded()) Thread.sleep(500);
                 freeCells.acquire(batch.size());
                 freeNodes.acquire(nodes);
-                pending.add(threads.submit(() -> {
-                    runBatch(batch, nodes, results);
-                    return true;
-                }));
+                pending.add(
+                        threads.submit(() -> {
+                            runBatch(batch, nodes, results);
+                            return true;
+                        }));
             }
             for (Future<?> each : pending) each.get();
         } catch (ExecutionException e) {
@@ -86,18 +100,24 @@ public final class TableRun {
     }
 
     /// A cell's place is free as soon as it has a result, so a few slow clients hold up no others.
-    private void runBatch(List<Cell> batch, int nodes, SituationRun.Listener results) throws InterruptedException {
+    private void runBatch(List<Cell> batch, int nodes, SituationRun.Listener results)
+            throws InterruptedException {
         var held = new AtomicInteger(batch.size());
         var isPreparing = new AtomicBoolean(true);
-        Runnable onPrepared = () -> {
-            if (isPreparing.getAndSet(false)) preparations.release();
-        };
+        Runnable onPrepared =
+                () -> {
+                    if (isPreparing.getAndSet(false)) preparations.release();
+                };
         try {
-            new SituationRun(batch, limits, (result, isServersFault) -> {
-                held.decrementAndGet();
-                freeCells.release();
-                results.onResult(result, isServersFault);
-            }).run(factory, starts, onPrepared);
+            new SituationRun(
+                            batch,
+                            limits,
+                            (result, isServersFault) -> {
+                                held.decrementAndGet();
+                                freeCells.release();
+                                results.onResult(result, isServersFault);
+                            })
+                    .run(factory, starts, onPrepared);
         } finally {
             onPrepared.run();
             freeCells.release(held.get());
@@ -108,9 +128,20 @@ public final class TableRun {
     /// Groups the cells that can share servers.
     private List<List<Cell>> batches(List<Cell> cells) {
         var batches = new ArrayList<List<Cell>>();
-        for (List<Cell> row : cells.stream().collect(Collectors.groupingBy(cell -> cell.situation().name(), LinkedHashMap::new, Collectors.toList())).values()) {
-            int size = row.getFirst().situation().needsOwnServers() ? 1 : Math.min(limits.cells(), MAX_CLIENTS_PER_GROUP);
-            for (int from = 0; from < row.size(); from += size) batches.add(row.subList(from, Math.min(row.size(), from + size)));
+        for (List<Cell> row :
+                cells.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        cell -> cell.situation().name(),
+                                        LinkedHashMap::new,
+                                        Collectors.toList()))
+                        .values()) {
+            int size =
+                    row.getFirst().situation().needsOwnServers()
+                            ? 1
+                            : Math.min(limits.cells(), MAX_CLIENTS_PER_GROUP);
+            for (int from = 0; from < row.size(); from += size)
+                batches.add(row.subList(from, Math.min(row.size(), from + size)));
         }
         return batches;
     }

@@ -31,13 +31,26 @@ public final class InProcessServers implements Servers {
         return (world, users) -> {
             // A managed primary's two addresses take the first ports.
             int portCount = world.nodeCount() + (world.topology() == Topology.MANAGED ? 2 : 0);
-            var common = new Hosting.Common(List.of(), firstPort, firstPort + portCount - 1, users, null);
+            var common =
+                    new Hosting.Common(
+                            List.of(), firstPort, firstPort + portCount - 1, users, null);
             int timeoutMillis = (int) world.timeout().toMillis();
-            return new InProcessServers(switch (world.topology()) {
-                case CLUSTER -> hosting.startCluster(world.masters(), world.replicas(), timeoutMillis, common);
-                case SENTINEL -> hosting.startServers(world.replicas(), world.sentinels(), World.MASTER_NAME, timeoutMillis, common);
-                case MANAGED -> hosting.startManagedPrimary(world.replicas(), timeoutMillis, "close", common);
-            });
+            return new InProcessServers(
+                    switch (world.topology()) {
+                        case CLUSTER ->
+                                hosting.startCluster(
+                                        world.masters(), world.replicas(), timeoutMillis, common);
+                        case SENTINEL ->
+                                hosting.startServers(
+                                        world.replicas(),
+                                        world.sentinels(),
+                                        World.MASTER_NAME,
+                                        timeoutMillis,
+                                        common);
+                        case MANAGED ->
+                                hosting.startManagedPrimary(
+                                        world.replicas(), timeoutMillis, "close", common);
+                    });
         };
     }
 
@@ -89,7 +102,8 @@ public final class InProcessServers implements Servers {
 
     @Override
     public long addClientFault(String keyword, Map<String, String> options, List<Integer> ports) {
-        return group.addClientFault(keyword, options, ports.stream().mapToInt(Integer::intValue).toArray());
+        return group.addClientFault(
+                keyword, options, ports.stream().mapToInt(Integer::intValue).toArray());
     }
 
     @Override
@@ -113,9 +127,22 @@ public final class InProcessServers implements Servers {
     }
 
     private static LoggedCommand toLoggedCommand(CommandRecord entry) {
-        return new LoggedCommand(entry.sequence(), entry.timeMillis(), entry.node(), entry.connection(), entry.address(),
-                entry.client(), entry.library(), entry.user(), entry.command(), entry.args(), entry.keys(),
-                Outcome.valueOf(entry.outcome()), entry.reply(), Delivery.valueOf(entry.delivery()), entry.faultId());
+        return new LoggedCommand(
+                entry.sequence(),
+                entry.timeMillis(),
+                entry.node(),
+                entry.connection(),
+                entry.address(),
+                entry.client(),
+                entry.library(),
+                entry.user(),
+                entry.command(),
+                entry.args(),
+                entry.keys(),
+                Outcome.valueOf(entry.outcome()),
+                entry.reply(),
+                Delivery.valueOf(entry.delivery()),
+                entry.faultId());
     }
 
     @Override

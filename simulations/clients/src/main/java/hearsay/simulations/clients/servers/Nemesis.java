@@ -61,7 +61,12 @@ public final class Nemesis {
     /// Starts the situation's clock.
     ///
     /// @param firstMaster the master of the audience's slot before the faults
-    public Nemesis(Situation situation, Servers servers, Operator operator, Audience audience, int firstMaster) {
+    public Nemesis(
+            Situation situation,
+            Servers servers,
+            Operator operator,
+            Audience audience,
+            int firstMaster) {
         this.servers = servers;
         this.operator = operator;
         this.audience = audience;
@@ -80,19 +85,24 @@ public final class Nemesis {
         if (isReady()) return;
         for (Reversal reversal : List.copyOf(reversals))
             if (reversal.dueAt() <= System.currentTimeMillis()) revert(reversal);
-        while (!pending.isEmpty() && scheduleOrigin + pending.getFirst().at().toMillis() <= System.currentTimeMillis()) {
+        while (!pending.isEmpty()
+                && scheduleOrigin + pending.getFirst().at().toMillis()
+                        <= System.currentTimeMillis()) {
             Step step = pending.removeFirst();
             inject(step);
             scheduleOrigin = lastChangeAt - step.at().toMillis();
         }
-        if (!pending.isEmpty() || reversals.stream().anyMatch(each -> each.dueAt() != Long.MAX_VALUE)) return;
+        if (!pending.isEmpty()
+                || reversals.stream().anyMatch(each -> each.dueAt() != Long.MAX_VALUE)) return;
         OptionalInt serving = operator.servingMaster(audience.slot());
         if (serving.isPresent()) {
             master = serving.getAsInt();
             mark("the servers are ready; the master is " + servers.clientPort(master));
             readyAt = lastChangeAt;
         } else if (System.currentTimeMillis() - lastChangeAt > READY_TIMEOUT_MILLIS) {
-            throw new IOException("the servers had no master %s s after the last fault".formatted(READY_TIMEOUT_MILLIS / 1000));
+            throw new IOException(
+                    "the servers had no master %s s after the last fault"
+                            .formatted(READY_TIMEOUT_MILLIS / 1000));
         }
     }
 
@@ -121,12 +131,16 @@ public final class Nemesis {
 
     /// Returns the command log's port of the master that has been replaced, if there is one.
     public OptionalInt formerMaster() {
-        return master == firstMaster ? OptionalInt.empty() : OptionalInt.of(servers.clientPort(firstMaster));
+        return master == firstMaster
+                ? OptionalInt.empty()
+                : OptionalInt.of(servers.clientPort(firstMaster));
     }
 
-    /// Returns whether each per-client fault has fired for the client with this index in the audience.
+    /// Returns whether each per-client fault has fired for the client with this index in the
+    /// audience.
     public boolean hasHit(int client) {
-        return rulesByClient.getOrDefault(client, List.of()).stream().allMatch(rules -> rules.stream().anyMatch(id -> servers.hits(id) > 0));
+        return rulesByClient.getOrDefault(client, List.of()).stream()
+                .allMatch(rules -> rules.stream().anyMatch(id -> servers.hits(id) > 0));
     }
 
     public long refusedConnections() {
@@ -147,20 +161,32 @@ public final class Nemesis {
         var undos = new ArrayList<Action>();
         switch (step.keyword()) {
             case "crash" -> {
-                for (int port : ports) undos.add(takeDown(port, () -> servers.crash(port), () -> servers.restart(port)));
+                for (int port : ports)
+                    undos.add(
+                            takeDown(port, () -> servers.crash(port), () -> servers.restart(port)));
             }
             case "pause" -> {
-                for (int port : ports) undos.add(takeDown(port, () -> servers.setPaused(port, true), () -> servers.setPaused(port, false)));
+                for (int port : ports)
+                    undos.add(
+                            takeDown(
+                                    port,
+                                    () -> servers.setPaused(port, true),
+                                    () -> servers.setPaused(port, false)));
             }
-            case "failover" -> failOver(ports.getFirst(), step.options().getOrDefault("old-connections", "close"));
+            case "failover" ->
+                    failOver(
+                            ports.getFirst(),
+                            step.options().getOrDefault("old-connections", "close"));
             case "reshard" -> reshard(ports.getFirst());
             case "send" -> send(ports, step.options().getOrDefault("command", ""));
             default -> {
-                for (long id : addRules(step, ports)) undos.add(() -> servers.removeClientFault(id));
+                for (long id : addRules(step, ports))
+                    undos.add(() -> servers.removeClientFault(id));
             }
         }
         lastChangeAt = System.currentTimeMillis();
-        long dueAt = step.duration().map(time -> lastChangeAt + time.toMillis()).orElse(Long.MAX_VALUE);
+        long dueAt =
+                step.duration().map(time -> lastChangeAt + time.toMillis()).orElse(Long.MAX_VALUE);
         if (!undos.isEmpty()) reversals.add(new Reversal(dueAt, step, undos));
     }
 
@@ -178,41 +204,59 @@ public final class Nemesis {
     private List<Integer> resolve(String target) throws IOException {
         if (target.equals(Step.SUBSCRIBER)) return List.of(subscriberNode());
         String actual = target.replaceAll("\\bslot 0\\b", "slot " + audience.slot());
-        return new LiveTargetResolver<>(operator.snapshot(), new SplittableRandom()).select(LiveTargetResolver.parse(List.of(actual)));
+        return new LiveTargetResolver<>(operator.snapshot(), new SplittableRandom())
+                .select(LiveTargetResolver.parse(List.of(actual)));
     }
 
     /// The pattern leaves out the channel on which Sentinels greet each other.
     private int subscriberNode() throws IOException {
         for (int port : operator.responsiveDataNodes())
             if (!operator.callForList(port, "PUBSUB", "CHANNELS", "[^_]*").isEmpty()
-                    || !operator.callForList(port, "PUBSUB", "SHARDCHANNELS").isEmpty()) return port;
+                    || !operator.callForList(port, "PUBSUB", "SHARDCHANNELS").isEmpty())
+                return port;
         throw new IOException("no node has a subscriber");
     }
 
-    private Action takeDown(int port, Action stop, Action start) throws IOException, InterruptedException {
+    private Action takeDown(int port, Action stop, Action start)
+            throws IOException, InterruptedException {
         int index = outages.size();
-        var outage = new Outage(servers.clientPort(port), System.currentTimeMillis(), Long.MAX_VALUE);
+        var outage =
+                new Outage(servers.clientPort(port), System.currentTimeMillis(), Long.MAX_VALUE);
         outages.add(outage);
         stop.run();
         return () -> {
             start.run();
-            outages.set(index, new Outage(outage.node(), outage.from(), System.currentTimeMillis()));
+            outages.set(
+                    index, new Outage(outage.node(), outage.from(), System.currentTimeMillis()));
         };
     }
 
     /// @param port the replica to promote in a cluster; elsewhere the servers choose
-    private void failOver(int port, String oldConnections) throws IOException, InterruptedException {
+    private void failOver(int port, String oldConnections)
+            throws IOException, InterruptedException {
         int slot = audience.slot();
         int before = operator.servingMaster(slot).orElse(master);
         switch (topology) {
             case CLUSTER -> operator.call(port, "CLUSTER", "FAILOVER");
             case SENTINEL -> {
-                int sentinel = operator.responsiveSentinels().stream().findFirst().orElseThrow(() -> new IOException("no Sentinel is running"));
-                Operator.await("a Sentinel starts a failover", () -> operator.call(sentinel, "SENTINEL", "FAILOVER", World.MASTER_NAME).equals("OK"));
+                int sentinel =
+                        operator.responsiveSentinels().stream()
+                                .findFirst()
+                                .orElseThrow(() -> new IOException("no Sentinel is running"));
+                Operator.await(
+                        "a Sentinel starts a failover",
+                        () ->
+                                operator.call(sentinel, "SENTINEL", "FAILOVER", World.MASTER_NAME)
+                                        .equals("OK"));
             }
-            case MANAGED -> Operator.await("the service starts a failover", () -> tryManagedFailover(oldConnections));
+            case MANAGED ->
+                    Operator.await(
+                            "the service starts a failover",
+                            () -> tryManagedFailover(oldConnections));
         }
-        Operator.await("the failover is complete", () -> operator.servingMaster(slot).orElse(before) != before);
+        Operator.await(
+                "the failover is complete",
+                () -> operator.servingMaster(slot).orElse(before) != before);
     }
 
     /// The service refuses until it has seen that a replica is in sync.
@@ -231,17 +275,26 @@ public final class Nemesis {
         int from = resolve("master of slot 0").getFirst();
         if (from == to) throw new IOException("the target of reshard serves the slot already");
         String toId = operator.call(to, "CLUSTER", "MYID");
-        operator.call(to, "CLUSTER", "SETSLOT", slot, "IMPORTING", operator.call(from, "CLUSTER", "MYID"));
+        operator.call(
+                to,
+                "CLUSTER",
+                "SETSLOT",
+                slot,
+                "IMPORTING",
+                operator.call(from, "CLUSTER", "MYID"));
         operator.call(from, "CLUSTER", "SETSLOT", slot, "MIGRATING", toId);
         while (true) {
-            List<String> keys = operator.callForList(from, "CLUSTER", "GETKEYSINSLOT", slot, "1000");
+            List<String> keys =
+                    operator.callForList(from, "CLUSTER", "GETKEYSINSLOT", slot, "1000");
             if (keys.isEmpty()) break;
             var migrate = Stream.of("MIGRATE", Servers.HOST, "" + to, "", "0", "5000", "KEYS");
             operator.call(from, Stream.concat(migrate, keys.stream()).toArray(String[]::new));
         }
         operator.call(to, "CLUSTER", "SETSLOT", slot, "NODE", toId);
         operator.call(from, "CLUSTER", "SETSLOT", slot, "NODE", toId);
-        Operator.await("all nodes know the slot's new master", () -> operator.servingMaster(audience.slot()).orElse(from) == to);
+        Operator.await(
+                "all nodes know the slot's new master",
+                () -> operator.servingMaster(audience.slot()).orElse(from) == to);
     }
 
     private void send(List<Integer> ports, String command) throws IOException {
@@ -262,8 +315,13 @@ public final class Nemesis {
 
     private List<Long> addRules(Step step, List<Integer> ports) {
         Map<String, String> options = step.ruleOptions();
-        options.computeIfPresent("error", (name, error) ->
-                NODE_ADDRESS.matcher(error).replaceAll(match -> "" + servers.clientPort(portOf(match.group()))));
+        options.computeIfPresent(
+                "error",
+                (name, error) ->
+                        NODE_ADDRESS
+                                .matcher(error)
+                                .replaceAll(
+                                        match -> "" + servers.clientPort(portOf(match.group()))));
         if (!step.isPerClient()) {
             long id = servers.addClientFault(step.keyword(), options, ports);
             if (step.keyword().equals("refuse-connections")) refusalRules.add(id);
@@ -290,6 +348,10 @@ public final class Nemesis {
 
     private List<String> connectionsTo(List<Integer> ports) {
         List<Integer> nodes = ports.stream().map(servers::clientPort).toList();
-        return servers.log().stream().filter(entry -> nodes.contains(entry.node())).map(LoggedCommand::address).distinct().toList();
+        return servers.log().stream()
+                .filter(entry -> nodes.contains(entry.node()))
+                .map(LoggedCommand::address)
+                .distinct()
+                .toList();
     }
 }

@@ -60,19 +60,25 @@ public final class Operator implements AutoCloseable {
 
     /// Sends a command, and discards its reply unless that is an error.
     void execute(int port, String... args) throws IOException {
-        send(port, connection -> {
-            connection.write(args);
-            connection.skip(1);
-            return true;
-        });
+        send(
+                port,
+                connection -> {
+                    connection.write(args);
+                    connection.skip(1);
+                    return true;
+                });
     }
 
     /// Tries a kept connection first, which a crash or CLIENT KILL may have closed.
     private synchronized <T> T send(int port, Request<T> request) throws IOException {
-        if (!servers.isResponsive(port)) throw new IOException("node " + port + " is down or paused");
+        if (!servers.isResponsive(port))
+            throw new IOException("node " + port + " is down or paused");
         while (true) {
             RespConnection kept = connections.get(port);
-            RespConnection connection = kept != null ? kept : RespConnection.to(Servers.HOST, port, REPLY_TIMEOUT_MILLIS);
+            RespConnection connection =
+                    kept != null
+                            ? kept
+                            : RespConnection.to(Servers.HOST, port, REPLY_TIMEOUT_MILLIS);
             try {
                 if (kept == null) connection.call("CLIENT", "SETNAME", InternalLinks.CLIENT_NAME);
                 connections.put(port, connection);
@@ -126,15 +132,26 @@ public final class Operator implements AutoCloseable {
         switch (world.topology()) {
             case CLUSTER -> {
                 for (int port : responsiveDataNodes()) {
-                    for (var line : clusterNodes(port)) if (line.slots().contains(slot)) named.add(line.port());
-                    if (named.size() > 1 || !named.stream().allMatch(servers::isResponsive)) return Set.of();
-                    if (!"ok".equals(callForFields(port, "CLUSTER", "INFO").get("cluster_state"))) return Set.of();
+                    for (var line : clusterNodes(port))
+                        if (line.slots().contains(slot)) named.add(line.port());
+                    if (named.size() > 1 || !named.stream().allMatch(servers::isResponsive))
+                        return Set.of();
+                    if (!"ok".equals(callForFields(port, "CLUSTER", "INFO").get("cluster_state")))
+                        return Set.of();
                 }
             }
             case SENTINEL -> {
                 for (int port : responsiveSentinels())
-                    named.add(Integer.valueOf(callForList(port, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", World.MASTER_NAME).getLast()));
-                if (named.isEmpty()) for (int port : responsiveDataNodes()) if (isMaster(port)) named.add(port);
+                    named.add(
+                            Integer.valueOf(
+                                    callForList(
+                                                    port,
+                                                    "SENTINEL",
+                                                    "GET-MASTER-ADDR-BY-NAME",
+                                                    World.MASTER_NAME)
+                                            .getLast()));
+                if (named.isEmpty())
+                    for (int port : responsiveDataNodes()) if (isMaster(port)) named.add(port);
             }
             case MANAGED -> named.add(servers.managedMaster());
         }
@@ -154,10 +171,12 @@ public final class Operator implements AutoCloseable {
         await("every node knows all others in their roles", this::areRolesKnown);
         awaitReplicated();
         var master = new AtomicInteger();
-        await("all nodes agree on the master", () -> {
-            master.set(servingMaster(slot).orElse(0));
-            return master.get() != 0;
-        });
+        await(
+                "all nodes agree on the master",
+                () -> {
+                    master.set(servingMaster(slot).orElse(0));
+                    return master.get() != 0;
+                });
         return master.get();
     }
 
@@ -167,11 +186,15 @@ public final class Operator implements AutoCloseable {
             for (int port : dataNodes()) {
                 var lines = clusterNodes(port);
                 if (lines.stream().anyMatch(ClusterNodesLine::isFailing)) return false;
-                if (lines.stream().filter(line -> !line.masterId().isEmpty()).count() != replicas) return false;
+                if (lines.stream().filter(line -> !line.masterId().isEmpty()).count() != replicas)
+                    return false;
             }
         for (int port : sentinels()) {
             String state = call(port, "INFO", "sentinel");
-            if (!state.contains("status=ok") || !state.contains("slaves=%s,sentinels=%s".formatted(replicas, world.sentinels()))) return false;
+            if (!state.contains("status=ok")
+                    || !state.contains(
+                            "slaves=%s,sentinels=%s".formatted(replicas, world.sentinels())))
+                return false;
         }
         int replicating = 0;
         for (int port : dataNodes()) if (!isMaster(port)) replicating++;
@@ -186,11 +209,15 @@ public final class Operator implements AutoCloseable {
             offsets.merge(info.getOrDefault("master_replid", ""), offsetOf(info), Math::max);
         }
         for (int port : responsiveDataNodes())
-            await("all replicas are in sync", () -> {
-                var info = callForFields(port, "INFO", "replication");
-                return "up".equals(info.getOrDefault("master_link_status", "up"))
-                        && offsetOf(info) >= offsets.getOrDefault(info.getOrDefault("master_replid", ""), 0L);
-            });
+            await(
+                    "all replicas are in sync",
+                    () -> {
+                        var info = callForFields(port, "INFO", "replication");
+                        return "up".equals(info.getOrDefault("master_link_status", "up"))
+                                && offsetOf(info)
+                                        >= offsets.getOrDefault(
+                                                info.getOrDefault("master_replid", ""), 0L);
+                    });
     }
 
     private static long offsetOf(Map<String, String> info) {
@@ -204,27 +231,51 @@ public final class Operator implements AutoCloseable {
         if (world.topology() == Topology.CLUSTER && !responsive.isEmpty()) {
             var lines = clusterNodes(responsive.getFirst());
             for (var line : lines) {
-                var master = lines.stream().filter(other -> other.id().equals(line.masterId())).map(ClusterNodesLine::port).findFirst();
-                nodes.add(node(line.port(), line.isMaster() ? Role.MASTER : Role.REPLICA, master, line.slots()));
+                var master =
+                        lines.stream()
+                                .filter(other -> other.id().equals(line.masterId()))
+                                .map(ClusterNodesLine::port)
+                                .findFirst();
+                nodes.add(
+                        node(
+                                line.port(),
+                                line.isMaster() ? Role.MASTER : Role.REPLICA,
+                                master,
+                                line.slots()));
             }
             return nodes;
         }
         Optional<Integer> master = namedMasters(0).stream().findFirst();
         for (int port : dataNodes())
-            nodes.add(master.equals(Optional.of(port))
-                    ? node(port, Role.MASTER, Optional.empty(), SlotSet.ALL)
-                    : node(port, Role.REPLICA, master, SlotSet.EMPTY));
-        for (int port : sentinels()) nodes.add(node(port, Role.SENTINEL, Optional.empty(), SlotSet.EMPTY));
+            nodes.add(
+                    master.equals(Optional.of(port))
+                            ? node(port, Role.MASTER, Optional.empty(), SlotSet.ALL)
+                            : node(port, Role.REPLICA, master, SlotSet.EMPTY));
+        for (int port : sentinels())
+            nodes.add(node(port, Role.SENTINEL, Optional.empty(), SlotSet.EMPTY));
         return nodes;
     }
 
-    private LiveTargetResolver.Node<Integer> node(int port, Role role, Optional<Integer> master, SlotSet slots) {
+    private LiveTargetResolver.Node<Integer> node(
+            int port, Role role, Optional<Integer> master, SlotSet slots) {
         int name = World.FIRST_PORT + servers.ports().indexOf(port);
-        return new LiveTargetResolver.Node<>(port, Servers.HOST, name, "" + name, role, master, slots, 0, 0, servers.isResponsive(port), "");
+        return new LiveTargetResolver.Node<>(
+                port,
+                Servers.HOST,
+                name,
+                "" + name,
+                role,
+                master,
+                slots,
+                0,
+                0,
+                servers.isResponsive(port),
+                "");
     }
 
     /// @param description completes "waiting until"
-    static void await(String description, Condition condition) throws IOException, InterruptedException {
+    static void await(String description, Condition condition)
+            throws IOException, InterruptedException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(AWAIT_TIMEOUT_SECONDS);
         String lastError = "";
         while (System.nanoTime() < deadline) {
@@ -235,7 +286,9 @@ public final class Operator implements AutoCloseable {
             }
             Thread.sleep(POLL_MILLIS);
         }
-        throw new IOException("timed out after %s s, waiting until %s%s".formatted(AWAIT_TIMEOUT_SECONDS, description, lastError));
+        throw new IOException(
+                "timed out after %s s, waiting until %s%s"
+                        .formatted(AWAIT_TIMEOUT_SECONDS, description, lastError));
     }
 
     @Override

@@ -9,6 +9,8 @@ import hearsay.node.fault.LoggedCommand;
 public record Outage(int node, long from, long until) {
 
     public boolean covers(LoggedCommand command) {
-        return command.node() == node && command.timeMillis() >= from && command.timeMillis() <= until;
+        return command.node() == node
+                && command.timeMillis() >= from
+                && command.timeMillis() <= until;
     }
 }

@@ -45,7 +45,8 @@ public final class RealServers implements Servers {
     /// The first of four blocks of ports: servers, buses, proxy, and a managed primary's addresses.
     private final int firstPort;
 
-    private final ClientFaults faults = new ClientFaults(new SplittableRandom(), System::currentTimeMillis);
+    private final ClientFaults faults =
+            new ClientFaults(new SplittableRandom(), System::currentTimeMillis);
     private final Map<Long, Long> hits = new ConcurrentHashMap<>();
     private final Map<Integer, ChildProcess> processes = new ConcurrentHashMap<>();
     private final Set<Integer> paused = ConcurrentHashMap.newKeySet();
@@ -63,7 +64,8 @@ public final class RealServers implements Servers {
 
     /// @param program redis-server 7.0 or newer, or a compatible program
     public static Servers.Factory factory(String program) {
-        String resolved = program.contains("/") ? Path.of(program).toAbsolutePath().toString() : program;
+        String resolved =
+                program.contains("/") ? Path.of(program).toAbsolutePath().toString() : program;
         return (world, users) -> {
             var servers = new RealServers(resolved, world);
             try {
@@ -98,11 +100,18 @@ public final class RealServers implements Servers {
             }
             Files.createDirectory(directory.resolve("" + port));
             String config = isSentinel(port) ? sentinelConfig() : serverConfig(port, users);
-            Files.writeString(configFile(port), "port %s\nbind %s\n%s".formatted(port, HOST, config));
+            Files.writeString(
+                    configFile(port), "port %s\nbind %s\n%s".formatted(port, HOST, config));
             launch(port);
         }
         if (world.topology() == Topology.CLUSTER) formCluster();
-        proxy = HostedProxy.start(faults, ports().stream().map(RealServers::address).toList(), HOST, clientPort(firstPort), line -> {});
+        proxy =
+                HostedProxy.start(
+                        faults,
+                        ports().stream().map(RealServers::address).toList(),
+                        HOST,
+                        clientPort(firstPort),
+                        line -> {});
         if (world.topology() == Topology.MANAGED) startPrimary();
     }
 
@@ -112,11 +121,14 @@ public final class RealServers implements Servers {
 
     /// The directives are those of the in-process nodes.
     private String serverConfig(int port, List<String> users) {
-        var config = new StringBuilder("save \"\"\nrepl-diskless-sync-delay 0\nrepl-ping-replica-period 1\nrdb-del-sync-files yes\n");
+        var config =
+                new StringBuilder(
+                        "save \"\"\nrepl-diskless-sync-delay 0\nrepl-ping-replica-period 1\nrdb-del-sync-files yes\n");
         for (String user : users) config.append("user ").append(user).append('\n');
         if (world.topology() == Topology.CLUSTER)
-            config.append("cluster-enabled yes\ncluster-port %s\ncluster-node-timeout %s\ncluster-replica-validity-factor 0\n"
-                    .formatted(busPort(port), world.timeout().toMillis()));
+            config.append(
+                    "cluster-enabled yes\ncluster-port %s\ncluster-node-timeout %s\ncluster-replica-validity-factor 0\n"
+                            .formatted(busPort(port), world.timeout().toMillis()));
         else if (port != firstPort) config.append("replicaof %s %s\n".formatted(HOST, firstPort));
         return config.toString();
     }
@@ -127,7 +139,14 @@ public final class RealServers implements Servers {
         sentinel monitor %1$s %2$s %3$s %4$s
         sentinel down-after-milliseconds %1$s %5$s
         sentinel failover-timeout %1$s %6$s
-        """.formatted(World.MASTER_NAME, HOST, firstPort, world.sentinels() / 2 + 1, timeoutMillis, 10 * timeoutMillis);
+        """
+                .formatted(
+                        World.MASTER_NAME,
+                        HOST,
+                        firstPort,
+                        world.sentinels() / 2 + 1,
+                        timeoutMillis,
+                        10 * timeoutMillis);
     }
 
     private void launch(int port) throws IOException, InterruptedException {
@@ -135,12 +154,16 @@ public final class RealServers implements Servers {
         if (isSentinel(port)) command.add("--sentinel");
         Path log = directory.resolve(port + "/log");
         var builder = new ProcessBuilder(command).directory(directory.resolve("" + port).toFile());
-        var child = ChildProcess.start(builder.redirectErrorStream(true).redirectOutput(log.toFile()));
+        var child =
+                ChildProcess.start(builder.redirectErrorStream(true).redirectOutput(log.toFile()));
         processes.put(port, child);
         try (var operator = new Operator(this, world)) {
-            Operator.await(program + " answers", () -> !child.process().isAlive() || operator.call(port, "PING").equals("PONG"));
+            Operator.await(
+                    program + " answers",
+                    () -> !child.process().isAlive() || operator.call(port, "PING").equals("PONG"));
         }
-        if (!child.process().isAlive()) throw new IOException(program + " has exited: " + Files.readString(log).strip());
+        if (!child.process().isAlive())
+            throw new IOException(program + " has exited: " + Files.readString(log).strip());
     }
 
     private void formCluster() throws IOException, InterruptedException {
@@ -148,7 +171,12 @@ public final class RealServers implements Servers {
             int masters = world.masters();
             for (int i = 0; i < masters; i++) {
                 operator.call(firstPort + i, "CLUSTER", "SET-CONFIG-EPOCH", "" + (i + 1));
-                operator.call(firstPort + i, "CLUSTER", "ADDSLOTSRANGE", "" + (i * Slot.COUNT / masters), "" + ((i + 1) * Slot.COUNT / masters - 1));
+                operator.call(
+                        firstPort + i,
+                        "CLUSTER",
+                        "ADDSLOTSRANGE",
+                        "" + (i * Slot.COUNT / masters),
+                        "" + ((i + 1) * Slot.COUNT / masters - 1));
             }
             for (int port : ports())
                 for (int other = firstPort; other < port; other++)
@@ -156,19 +184,25 @@ public final class RealServers implements Servers {
             for (int i = masters; i < world.nodeCount(); i++) {
                 int replica = firstPort + i;
                 String masterId = operator.call(firstPort + i % masters, "CLUSTER", "MYID");
-                Operator.await("a replica knows its master", () -> operator.call(replica, "CLUSTER", "REPLICATE", masterId).equals("OK"));
+                Operator.await(
+                        "a replica knows its master",
+                        () ->
+                                operator.call(replica, "CLUSTER", "REPLICATE", masterId)
+                                        .equals("OK"));
             }
         }
     }
 
     private void startPrimary() throws IOException {
         var nodes = ports().stream().map(port -> address(clientPort(port))).toList();
-        primary = HostedPrimary.start(
-                new ManagedPrimary.Config(nodes, world.timeout().toMillis(), OldConnections.CLOSE, "", ""),
-                new InetSocketAddress(HOST, primaryPort()),
-                new InetSocketAddress(HOST, primaryPort() + 1),
-                TcpLinks.PLAIN,
-                line -> {});
+        primary =
+                HostedPrimary.start(
+                        new ManagedPrimary.Config(
+                                nodes, world.timeout().toMillis(), OldConnections.CLOSE, "", ""),
+                        new InetSocketAddress(HOST, primaryPort()),
+                        new InetSocketAddress(HOST, primaryPort() + 1),
+                        TcpLinks.PLAIN,
+                        line -> {});
     }
 
     private static NodeAddress address(int port) {
@@ -227,14 +261,17 @@ public final class RealServers implements Servers {
         var child = processes.get(port);
         if (child == null) throw new IOException("node " + port + " is down");
         String command = "kill -%s %s".formatted(isPaused ? "STOP" : "CONT", child.process().pid());
-        if (new ProcessBuilder("sh", "-c", command).start().waitFor() != 0) throw new IOException(command + " failed");
+        if (new ProcessBuilder("sh", "-c", command).start().waitFor() != 0)
+            throw new IOException(command + " failed");
         if (isPaused) paused.add(port);
         else paused.remove(port);
     }
 
     @Override
     public long addClientFault(String keyword, Map<String, String> options, List<Integer> ports) {
-        return faults.add(ClientFaultSyntax.parse(keyword, options), ports.stream().map(this::clientPort).collect(Collectors.toSet()));
+        return faults.add(
+                ClientFaultSyntax.parse(keyword, options),
+                ports.stream().map(this::clientPort).collect(Collectors.toSet()));
     }
 
     @Override

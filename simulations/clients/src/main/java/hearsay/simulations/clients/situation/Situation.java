@@ -12,8 +12,16 @@ import java.util.Set;
 /// @param lasts the least time for which clients are watched after the first fault
 /// @param runsOnRealServers false if the proxy would hide the fault
 public record Situation(
-        String name, String source, String about, String expected, World world, List<Workload> workloads,
-        List<Step> steps, Set<Requirement> requires, Duration lasts, boolean runsOnRealServers) {
+        String name,
+        String source,
+        String about,
+        String expected,
+        World world,
+        List<Workload> workloads,
+        List<Step> steps,
+        Set<Requirement> requires,
+        Duration lasts,
+        boolean runsOnRealServers) {
 
     /// A demand on clients that is fair only in some situations.
     public enum Requirement {
@@ -34,15 +42,18 @@ public record Situation(
     }
 
     public boolean suitsApplications() {
-        return workloads.stream().anyMatch(workload -> workload.kind() == Workload.Kind.APPLICATION);
+        return workloads.stream()
+                .anyMatch(workload -> workload.kind() == Workload.Kind.APPLICATION);
     }
 
     /// Returns whether each client needs servers of its own, because the fault depends on the
     /// client, or because refused connections, which name no user, must be counted.
     public boolean needsOwnServers() {
-        return steps.stream().anyMatch(step ->
-                step.target().equals(Step.SUBSCRIBER)
-                        || step.options().containsKey(Step.CONNECTIONS)
-                        || (step.keyword().equals("refuse-connections") && requires.contains(Requirement.BACKOFF)));
+        return steps.stream()
+                .anyMatch(step ->
+                        step.target().equals(Step.SUBSCRIBER)
+                                || step.options().containsKey(Step.CONNECTIONS)
+                                || (step.keyword().equals("refuse-connections")
+                                        && requires.contains(Requirement.BACKOFF)));
     }
 }

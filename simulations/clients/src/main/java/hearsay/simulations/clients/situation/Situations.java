@@ -35,7 +35,8 @@ public final class Situations {
             for (Situation situation : select(argument)) {
                 var earlier = selected.putIfAbsent(situation.name(), situation);
                 if (earlier != null && !earlier.equals(situation))
-                    throw new InputException(argument, "has the same name as another situation; rename the file");
+                    throw new InputException(
+                            argument, "has the same name as another situation; rename the file");
             }
         }
         return List.copyOf(selected.values());
@@ -46,15 +47,20 @@ public final class Situations {
             Path file = Path.of(argument);
             String text = TextFileReader.readHocon(file);
             String name = String.valueOf(file.getFileName());
-            return List.of(SituationReader.read(name.substring(0, name.length() - EXTENSION.length()), argument, text));
+            return List.of(
+                    SituationReader.read(
+                            name.substring(0, name.length() - EXTENSION.length()), argument, text));
         }
         if (Resources.index(DIRECTORY, true).contains(argument)) return List.of(builtIn(argument));
-        var matches = Resources.index(DIRECTORY, false).stream()
-                .filter(name -> Keywords.matchesAny(List.of(argument), name))
-                .map(Situations::builtIn)
-                .toList();
+        var matches =
+                Resources.index(DIRECTORY, false).stream()
+                        .filter(name -> Keywords.matchesAny(List.of(argument), name))
+                        .map(Situations::builtIn)
+                        .toList();
         if (!matches.isEmpty()) return matches;
-        throw new InputException(argument, "matches no situation; expected a name from --list, a glob pattern or a .conf file");
+        throw new InputException(
+                argument,
+                "matches no situation; expected a name from --list, a glob pattern or a .conf file");
     }
 
     private static Situation builtIn(String name) {

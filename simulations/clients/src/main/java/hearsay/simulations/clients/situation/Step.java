@@ -14,7 +14,12 @@ import java.util.stream.Stream;
 ///
 /// @param at the time since all clients have been found to work
 /// @param duration the time after which it is reverted; empty if it stays
-public record Step(Duration at, String keyword, String target, Map<String, String> options, Optional<Duration> duration) {
+public record Step(
+        Duration at,
+        String keyword,
+        String target,
+        Map<String, String> options,
+        Optional<Duration> duration) {
 
     /// The target that selects the node at which the client has subscribed.
     public static final String SUBSCRIBER = "node of the subscriber";
@@ -28,12 +33,16 @@ public record Step(Duration at, String keyword, String target, Map<String, Strin
 
     /// Returns whether this is a client fault that is armed and counted for each client separately.
     public boolean isPerClient() {
-        return isClientFault() && Stream.of("key", "times", "skip", CONNECTIONS).anyMatch(options::containsKey);
+        return isClientFault()
+                && Stream.of("key", "times", "skip", CONNECTIONS).anyMatch(options::containsKey);
     }
 
-    /// Returns whether the fault can close or stall a connection without hitting one of its commands.
+    /// Returns whether the fault can close or stall a connection without hitting one of its
+    /// commands.
     public boolean breaksConnections() {
-        return Set.of("crash", "pause", "failover", "refuse-connections", "silence").contains(keyword) || sends("KILL");
+        return Set.of("crash", "pause", "failover", "refuse-connections", "silence")
+                        .contains(keyword)
+                || sends("KILL");
     }
 
     public boolean startsMigration() {
@@ -41,7 +50,10 @@ public record Step(Duration at, String keyword, String target, Map<String, Strin
     }
 
     private boolean sends(String word) {
-        return keyword.equals("send") && options.getOrDefault("command", "").toUpperCase(Locale.ROOT).contains(" " + word + " ");
+        return keyword.equals("send")
+                && options.getOrDefault("command", "")
+                        .toUpperCase(Locale.ROOT)
+                        .contains(" " + word + " ");
     }
 
     /// Returns the options that a rule of [ClientFaultSyntax] takes.
@@ -54,7 +66,8 @@ public record Step(Duration at, String keyword, String target, Map<String, Strin
     /// Returns the fault on one line, as in `drop-reply = all, command = INCRBY, times = 1`.
     public String text() {
         var text = new StringBuilder(keyword + " = " + target);
-        options.forEach((name, value) -> text.append(", ").append(name).append(" = ").append(value));
+        options.forEach(
+                (name, value) -> text.append(", ").append(name).append(" = ").append(value));
         duration.ifPresent(time -> text.append(", for = ").append(Quantities.of(time)));
         return text.toString();
     }

@@ -5,7 +5,8 @@ package hearsay.simulations.clients.situation;
 ///
 /// @param overlaps whether calls keep coming while earlier ones wait
 /// @param startsLate whether the client is created only after the faults
-public record Workload(Kind kind, boolean overlaps, boolean startsLate, int database, int channels) {
+public record Workload(
+        Kind kind, boolean overlaps, boolean startsLate, int database, int channels) {
 
     public enum Kind {
         INCR,

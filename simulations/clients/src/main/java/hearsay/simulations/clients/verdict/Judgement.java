@@ -9,13 +9,18 @@ import java.util.OptionalLong;
 /// @param observations the wrong ones first
 /// @param recoveryMillis from the moment when the servers were ready to the client's first success
 /// @param reason why the verdict is "not measured" or "not supported"; otherwise empty
-public record Judgement(Verdict verdict, List<Observation> observations, OptionalLong recoveryMillis, String reason) {
+public record Judgement(
+        Verdict verdict,
+        List<Observation> observations,
+        OptionalLong recoveryMillis,
+        String reason) {
 
     /// A finding in one run.
     ///
     /// @param example the first case, in words
     /// @param note the price of a documented trade-off, or the traced cause, with its source
-    public record Observation(Finding finding, int count, String example, boolean isTradeOff, String note) {}
+    public record Observation(
+            Finding finding, int count, String example, boolean isTradeOff, String note) {}
 
     public static Judgement notMeasured(String reason) {
         return new Judgement(Verdict.NOT_MEASURED, List.of(), OptionalLong.empty(), reason);

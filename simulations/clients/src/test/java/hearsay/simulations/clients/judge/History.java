@@ -70,8 +70,23 @@ final class History {
     History log(Outcome outcome, String reply, String... args) {
         long faultId = isNextHit || outcome == Outcome.NOT_EXECUTED ? 1 : 0;
         isNextHit = false;
-        log.add(new LoggedCommand(log.size() + 1, now, node, connection, "127.0.0.1:" + connection, "", "", user, args[0],
-                List.of(args), args.length > 1 ? List.of(args[1]) : List.of(), outcome, reply, Delivery.DELIVERED, faultId));
+        log.add(
+                new LoggedCommand(
+                        log.size() + 1,
+                        now,
+                        node,
+                        connection,
+                        "127.0.0.1:" + connection,
+                        "",
+                        "",
+                        user,
+                        args[0],
+                        List.of(args),
+                        args.length > 1 ? List.of(args[1]) : List.of(),
+                        outcome,
+                        reply,
+                        Delivery.DELIVERED,
+                        faultId));
         return this;
     }
 
@@ -87,8 +102,17 @@ final class History {
         return log(Outcome.EXECUTED, "OK", args);
     }
 
-    History call(Order order, Call.@Nullable Kind kind, @Nullable Object value, Call.Message... messages) {
-        calls.add(new Call(order, now, kind == null ? null : new Call.Answer(kind, value, now), List.of(messages)));
+    History call(
+            Order order,
+            Call.@Nullable Kind kind,
+            @Nullable Object value,
+            Call.Message... messages) {
+        calls.add(
+                new Call(
+                        order,
+                        now,
+                        kind == null ? null : new Call.Answer(kind, value, now),
+                        List.of(messages)));
         return this;
     }
 
@@ -119,8 +143,21 @@ final class History {
     }
 
     Judgement judge(boolean isSettled, Manifest manifest, boolean isQueue) {
-        var evidence = new Evidence(situation, situation.workloadFor(isQueue).orElseThrow(), USER, calls, items, log,
-                1_000, 2_000, 77_000, isSettled, OptionalInt.of(OLD_MASTER), List.of(new Outage(7002, 1_000, Long.MAX_VALUE)), 0);
+        var evidence =
+                new Evidence(
+                        situation,
+                        situation.workloadFor(isQueue).orElseThrow(),
+                        USER,
+                        calls,
+                        items,
+                        log,
+                        1_000,
+                        2_000,
+                        77_000,
+                        isSettled,
+                        OptionalInt.of(OLD_MASTER),
+                        List.of(new Outage(7002, 1_000, Long.MAX_VALUE)),
+                        0);
         return Judge.judge(evidence, manifest, Settings.DEFAULTS);
     }
 }

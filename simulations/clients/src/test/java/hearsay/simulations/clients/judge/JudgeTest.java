@@ -34,7 +34,9 @@ class JudgeTest {
     }
 
     private static void assertFinds(Judgement judgement, Verdict verdict, Finding... findings) {
-        assertThat(judgement.observations()).extracting(Judgement.Observation::finding).containsExactly(findings);
+        assertThat(judgement.observations())
+                .extracting(Judgement.Observation::finding)
+                .containsExactly(findings);
         assertThat(judgement.verdict()).isEqualTo(verdict);
     }
 
@@ -48,11 +50,23 @@ class JudgeTest {
     }
 
     @Test
-    void a_second_execution_is_wrong_unless_it_is_documented(@TempDir Path directory) throws IOException {
-        history.hit().execute(write).reconnect(History.USER).log(write, Outcome.EXECUTED, 3_000_000).incr(write, VALUE, 3_000_000);
-        String text = "run = x, trade-offs = [{ finding = duplicate, price = at-least-once, source = README, situations = [\"%s\"] }]";
-        var here = Manifests.ofFile(Files.writeString(directory.resolve("a.conf"), text.formatted("managed-*")));
-        var elsewhere = Manifests.ofFile(Files.writeString(directory.resolve("b.conf"), text.formatted("cluster-*")));
+    void a_second_execution_is_wrong_unless_it_is_documented(@TempDir Path directory)
+            throws IOException {
+        history.hit()
+                .execute(write)
+                .reconnect(History.USER)
+                .log(write, Outcome.EXECUTED, 3_000_000)
+                .incr(write, VALUE, 3_000_000);
+        String text =
+                "run = x, trade-offs = [{ finding = duplicate, price = at-least-once, source = README, situations = [\"%s\"] }]";
+        var here =
+                Manifests.ofFile(
+                        Files.writeString(
+                                directory.resolve("a.conf"), text.formatted("managed-*")));
+        var elsewhere =
+                Manifests.ofFile(
+                        Files.writeString(
+                                directory.resolve("b.conf"), text.formatted("cluster-*")));
 
         assertFinds(history.settle(), Verdict.WRONG, Finding.DUPLICATE);
         assertFinds(history.judge(true, here, false), Verdict.TRADE_OFF, Finding.DUPLICATE);
@@ -61,7 +75,10 @@ class JudgeTest {
 
     @Test
     void a_second_execution_that_no_fault_explains_is_not_measured() {
-        history.execute(write).reconnect(History.USER).log(write, Outcome.EXECUTED, 3_000_000).incr(write, VALUE, 3_000_000);
+        history.execute(write)
+                .reconnect(History.USER)
+                .log(write, Outcome.EXECUTED, 3_000_000)
+                .incr(write, VALUE, 3_000_000);
 
         assertFinds(history.settle(), Verdict.NOT_MEASURED);
     }
@@ -70,12 +87,18 @@ class JudgeTest {
     void a_client_that_never_met_the_fault_is_not_measured() {
         assertFinds(warmedUp("cluster-slot-migrating").settle(), Verdict.NOT_MEASURED);
         assertFinds(warmedUp("cluster-refresh-fails").settle(), Verdict.NOT_MEASURED);
-        assertFinds(warmedUp("cluster-slot-migrating").log(write, Outcome.REJECTED, "ASK 0 :7001").settle(), Verdict.CORRECT);
+        assertFinds(
+                warmedUp("cluster-slot-migrating")
+                        .log(write, Outcome.REJECTED, "ASK 0 :7001")
+                        .settle(),
+                Verdict.CORRECT);
     }
 
     @Test
     void a_resend_after_a_refusal_is_no_duplicate() {
-        history.log(write, Outcome.REJECTED, "MOVED 0 :7001").execute(write).incr(write, VALUE, "1500000");
+        history.log(write, Outcome.REJECTED, "MOVED 0 :7001")
+                .execute(write)
+                .incr(write, VALUE, "1500000");
 
         assertFinds(history.settle(), Verdict.CORRECT);
     }
@@ -89,26 +112,42 @@ class JudgeTest {
 
     @Test
     void a_node_that_is_down_has_executed_nothing() {
-        history.on(7002).log(write, Outcome.UNKNOWN, "").on(History.MASTER).execute(write).incr(write, VALUE, write.amount());
+        history.on(7002)
+                .log(write, Outcome.UNKNOWN, "")
+                .on(History.MASTER)
+                .execute(write)
+                .incr(write, VALUE, write.amount());
 
         assertFinds(history.settle(), Verdict.CORRECT);
     }
 
     @Test
     void the_reply_of_another_call_is_wrong() {
-        history.execute(write).incr(write, ERROR, "timeout").execute(second).incr(second, VALUE, write.amount());
+        history.execute(write)
+                .incr(write, ERROR, "timeout")
+                .execute(second)
+                .incr(second, VALUE, write.amount());
 
         assertFinds(history.settle(), Verdict.WRONG, Finding.WRONG_REPLY);
     }
 
     @Test
     void a_success_without_an_execution_is_wrong() {
-        assertFinds(history.incr(write, VALUE, write.amount()).settle(), Verdict.WRONG, Finding.NOT_EXECUTED);
+        assertFinds(
+                history.incr(write, VALUE, write.amount()).settle(),
+                Verdict.WRONG,
+                Finding.NOT_EXECUTED);
     }
 
     @Test
     void a_driver_that_errs_without_a_fault_is_not_measured() {
-        var judgement = new History("managed-reply-lost").at(500).execute(write).incr(write, VALUE, 7).at(2_100).settle();
+        var judgement =
+                new History("managed-reply-lost")
+                        .at(500)
+                        .execute(write)
+                        .incr(write, VALUE, 7)
+                        .at(2_100)
+                        .settle();
 
         assertFinds(judgement, Verdict.NOT_MEASURED);
         assertThat(judgement.reason()).startsWith("even without a fault");
@@ -116,14 +155,21 @@ class JudgeTest {
 
     @Test
     void a_write_that_is_sent_after_its_error_is_late() {
-        history = warmedUp("managed-outage").incr(write, ERROR, "timeout").at(4_000).reconnect(History.USER).execute(write);
+        history =
+                warmedUp("managed-outage")
+                        .incr(write, ERROR, "timeout")
+                        .at(4_000)
+                        .reconnect(History.USER)
+                        .execute(write);
 
         assertFinds(history.settle(), Verdict.WRONG, Finding.LATE_EXECUTION);
     }
 
     @Test
     void a_write_that_a_slow_server_reads_after_the_timeout_is_not_late() {
-        assertFinds(history.incr(write, ERROR, "timeout").at(4_000).execute(write).settle(), Verdict.CORRECT);
+        assertFinds(
+                history.incr(write, ERROR, "timeout").at(4_000).execute(write).settle(),
+                Verdict.CORRECT);
     }
 
     @Test
@@ -133,24 +179,44 @@ class JudgeTest {
 
     @Test
     void a_new_connection_must_have_the_database() {
-        history = new History("managed-failover-close").at(500).execute("select", "3").succeed(Load.STREAK).at(2_100);
-        assertFinds(history.reconnect(History.USER).execute("select", "3").settle(), Verdict.CORRECT);
+        history =
+                new History("managed-failover-close")
+                        .at(500)
+                        .execute("select", "3")
+                        .succeed(Load.STREAK)
+                        .at(2_100);
+        assertFinds(
+                history.reconnect(History.USER).execute("select", "3").settle(), Verdict.CORRECT);
 
         assertFinds(history.reconnect(History.USER).settle(), Verdict.WRONG, Finding.WRONG_SESSION);
     }
 
     @Test
     void the_rest_of_a_transaction_on_a_new_connection_is_half_of_it() {
-        history.execute("multi").log(write, Outcome.NOT_EXECUTED, "QUEUED").reconnect(History.USER).execute(second);
-        history.call(Order.batch(Order.Op.TRANSACTION, List.of(write, second), new JsonObject()), ERROR, "EXEC without MULTI");
+        history.execute("multi")
+                .log(write, Outcome.NOT_EXECUTED, "QUEUED")
+                .reconnect(History.USER)
+                .execute(second);
+        history.call(
+                Order.batch(Order.Op.TRANSACTION, List.of(write, second), new JsonObject()),
+                ERROR,
+                "EXEC without MULTI");
 
         assertFinds(history.settle(), Verdict.WRONG, Finding.PARTIAL_TRANSACTION);
     }
 
     @Test
     void a_watch_on_another_connection_does_not_count() {
-        history.execute("watch", "key").reconnect(History.USER).execute("multi").execute(write).execute("exec");
-        history.call(Order.batch(Order.Op.TRANSACTION, List.of(write), new JsonObject().put("watch", "key")), VALUE, List.of(write.amount()));
+        history.execute("watch", "key")
+                .reconnect(History.USER)
+                .execute("multi")
+                .execute(write)
+                .execute("exec");
+        history.call(
+                Order.batch(
+                        Order.Op.TRANSACTION, List.of(write), new JsonObject().put("watch", "key")),
+                VALUE,
+                List.of(write.amount()));
 
         assertFinds(history.settle(), Verdict.WRONG, Finding.UNWATCHED_TRANSACTION);
     }
@@ -158,14 +224,20 @@ class JudgeTest {
     @Test
     void a_pipeline_must_keep_the_order_of_a_key() {
         history.execute(second).execute(write);
-        history.call(Order.batch(Order.Op.PIPELINE, List.of(write, second), new JsonObject()), VALUE, List.of(write.amount(), second.amount()));
+        history.call(
+                Order.batch(Order.Op.PIPELINE, List.of(write, second), new JsonObject()),
+                VALUE,
+                List.of(write.amount(), second.amount()));
 
         assertFinds(history.settle(), Verdict.WRONG, Finding.REORDERED);
     }
 
     @Test
     void a_redirection_must_not_reach_the_application_but_a_timeout_may() {
-        history = warmedUp("cluster-slot-moved").log(write, Outcome.REJECTED, "MOVED 0 :7001").incr(write, ERROR, "Request timed out");
+        history =
+                warmedUp("cluster-slot-moved")
+                        .log(write, Outcome.REJECTED, "MOVED 0 :7001")
+                        .incr(write, ERROR, "Request timed out");
         assertFinds(history.settle(), Verdict.CORRECT);
 
         history.log(second, Outcome.REJECTED, "MOVED 0 :7001").incr(second, ERROR, "MOVED 0 :7001");
@@ -174,14 +246,23 @@ class JudgeTest {
 
     @Test
     void a_transient_error_that_is_passed_on_is_a_trade_off() {
-        history = warmedUp("cluster-tryagain").log(write, Outcome.NOT_EXECUTED, "TRYAGAIN").incr(write, ERROR, "TRYAGAIN");
+        history =
+                warmedUp("cluster-tryagain")
+                        .log(write, Outcome.NOT_EXECUTED, "TRYAGAIN")
+                        .incr(write, ERROR, "TRYAGAIN");
 
         assertFinds(history.settle(), Verdict.TRADE_OFF, Finding.ERROR_SURFACED);
     }
 
     @Test
     void writes_to_the_old_master_are_no_recovery() {
-        var judgement = history.on(History.OLD_MASTER).at(8_000).succeed(Load.STREAK).on(History.MASTER).at(13_000).settle();
+        var judgement =
+                history.on(History.OLD_MASTER)
+                        .at(8_000)
+                        .succeed(Load.STREAK)
+                        .on(History.MASTER)
+                        .at(13_000)
+                        .settle();
 
         assertFinds(judgement, Verdict.TRADE_OFF, Finding.STALE_WRITE);
         assertThat(judgement.recoveryMillis()).hasValue(11_000);
@@ -189,17 +270,23 @@ class JudgeTest {
 
     @Test
     void a_client_that_hangs_has_not_recovered() {
-        assertFinds(history.incr(write, null, null).judge(false), Verdict.WRONG, Finding.NO_RECOVERY);
+        assertFinds(
+                history.incr(write, null, null).judge(false), Verdict.WRONG, Finding.NO_RECOVERY);
     }
 
     @Test
     void a_client_that_recovers_at_the_deadline_is_not_measured() {
-        assertFinds(history.incr(write, ERROR, "timeout").at(76_900).succeed(1).judge(false), Verdict.NOT_MEASURED);
+        assertFinds(
+                history.incr(write, ERROR, "timeout").at(76_900).succeed(1).judge(false),
+                Verdict.NOT_MEASURED);
     }
 
     @Test
     void one_call_that_never_returns_is_wrong() {
-        assertFinds(history.incr(write, null, null).at(70_000).succeed(9).judge(false), Verdict.WRONG, Finding.HUNG_CALL);
+        assertFinds(
+                history.incr(write, null, null).at(70_000).succeed(9).judge(false),
+                Verdict.WRONG,
+                Finding.HUNG_CALL);
     }
 
     @Test
@@ -208,11 +295,15 @@ class JudgeTest {
         for (int i = 0; i < 50; i++) history.reconnect(History.USER).execute("ping");
         assertFinds(history.at(2_100).settle(), Verdict.CORRECT);
 
-        assertFinds(history.at(1_500).reconnect(History.USER).execute("ping").judge(true), Verdict.WRONG, Finding.STORM);
+        assertFinds(
+                history.at(1_500).reconnect(History.USER).execute("ping").judge(true),
+                Verdict.WRONG,
+                Finding.STORM);
     }
 
     private static History subscriber() {
-        var history = new History("managed-subscriber-failover").at(500).send("news", "old").at(2_100);
+        var history =
+                new History("managed-subscriber-failover").at(500).send("news", "old").at(2_100);
         for (int i = 0; i < Load.STREAK; i++) history.send("news", "m" + i);
         return history;
     }
@@ -223,7 +314,10 @@ class JudgeTest {
 
     @Test
     void a_subscription_recovers_only_with_a_new_message() {
-        var renewed = subscriber().execute("subscribe", "news").call(subscription(), null, null, new Call.Message("m3", 2_200));
+        var renewed =
+                subscriber()
+                        .execute("subscribe", "news")
+                        .call(subscription(), null, null, new Call.Message("m3", 2_200));
         var silent = subscriber().call(subscription(), null, null, new Call.Message("old", 2_200));
 
         assertFinds(renewed.judge(true), Verdict.CORRECT);
@@ -232,18 +326,29 @@ class JudgeTest {
 
     @Test
     void a_subscription_that_the_fault_missed_is_not_measured() {
-        assertFinds(subscriber().call(subscription(), null, null, new Call.Message("m0", 2_200)).judge(true), Verdict.NOT_MEASURED);
+        assertFinds(
+                subscriber()
+                        .call(subscription(), null, null, new Call.Message("m0", 2_200))
+                        .judge(true),
+                Verdict.NOT_MEASURED);
     }
 
     @Test
     void a_subscription_that_ends_with_a_notice_is_a_trade_off() {
-        assertFinds(subscriber().call(subscription(), ERROR, "closed").judge(false), Verdict.TRADE_OFF, Finding.SUBSCRIPTION_ENDED);
+        assertFinds(
+                subscriber().call(subscription(), ERROR, "closed").judge(false),
+                Verdict.TRADE_OFF,
+                Finding.SUBSCRIPTION_ENDED);
     }
 
     @Test
     void a_pop_must_return_an_element_of_the_list() {
         var pop = Order.about(Order.Op.POP, "key", "list", new JsonObject());
-        history = new History("cluster-pop-failover").at(2_100).send("list", "e0").call(pop, ERROR, "UNBLOCKED");
+        history =
+                new History("cluster-pop-failover")
+                        .at(2_100)
+                        .send("list", "e0")
+                        .call(pop, ERROR, "UNBLOCKED");
         assertFinds(history.judge(false), Verdict.WRONG, Finding.NO_RECOVERY);
         assertFinds(history.call(pop, VALUE, "e0").judge(true), Verdict.CORRECT);
         assertFinds(history.call(pop, VALUE, "OK").judge(true), Verdict.WRONG, Finding.WRONG_REPLY);
@@ -252,10 +357,17 @@ class JudgeTest {
     /// Enqueues job `a` at once and job `b` at the end, and lets the worker run the given ones.
     private static Judgement judgeJobs(boolean isSettled, String... runs) {
         var history = new History("managed-reply-lost");
-        history.at(2_100).call(Order.about(Order.Op.ENQUEUE, "job", "a", new JsonObject()), VALUE, 1);
-        history.at(70_000).call(Order.about(Order.Op.ENQUEUE, "job", "b", new JsonObject()), VALUE, 2);
-        var messages = Stream.of(runs).map(job -> new Call.Message(job, job.equals("a") ? 2_200 : 70_100));
-        history.call(Order.of(Order.Op.WORK, new JsonObject()), null, null, messages.toArray(Call.Message[]::new));
+        history.at(2_100)
+                .call(Order.about(Order.Op.ENQUEUE, "job", "a", new JsonObject()), VALUE, 1);
+        history.at(70_000)
+                .call(Order.about(Order.Op.ENQUEUE, "job", "b", new JsonObject()), VALUE, 2);
+        var messages =
+                Stream.of(runs).map(job -> new Call.Message(job, job.equals("a") ? 2_200 : 70_100));
+        history.call(
+                Order.of(Order.Op.WORK, new JsonObject()),
+                null,
+                null,
+                messages.toArray(Call.Message[]::new));
         return history.judge(isSettled, Manifest.ofCommand("test", "true"), true);
     }
 

@@ -8,14 +8,15 @@ import java.util.regex.Pattern;
 /// Parses a number of bytes on the command line.
 public final class SizeOption {
 
-    private static final Pattern SIZE = Pattern.compile("(\\d{1,15}(?:\\.\\d{1,6})?) ?(?:b|([kmgt])(?:b|ib?)?)(?:/s)?");
+    private static final Pattern SIZE =
+            Pattern.compile("(\\d{1,15}(?:\\.\\d{1,6})?) ?(?:b|([kmgt])(?:b|ib?)?)(?:/s)?");
 
     private static final double MAX_BYTES = 1L << 40;
 
     private SizeOption() {}
 
-    /// Every unit is a power of 1024, so `1.5gb`, Kubernetes' `20Gi` and INFO's `19.53G` all work. A
-    /// unit is required, because `--data 20` taken for bytes would make everything fit.
+    /// Every unit is a power of 1024, so `1.5gb`, Kubernetes' `20Gi` and INFO's `19.53G` all work.
+    /// A unit is required, because `--data 20` taken for bytes would make everything fit.
     ///
     /// @throws CommandFailedException unless the text is a size from 1 byte to 1 TB
     public static long parse(String option, String text) {

@@ -44,7 +44,10 @@ import picocli.CommandLine.Spec;
             ""
         },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:measured", "1:with --check, a sync or load time was mispredicted by more than a quarter"})
+        exitCodeList = {
+            "0:measured",
+            "1:with --check, a sync or load time was mispredicted by more than a quarter"
+        })
 public final class CalibrateCommand implements Callable<Integer> {
 
     private static final double TOLERANCE = 0.25;
@@ -70,19 +73,29 @@ public final class CalibrateCommand implements Callable<Integer> {
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    @Option(names = "--size", paramLabel = "SIZE", description = "used_memory of the master (default: 200mb).")
+    @Option(
+            names = "--size",
+            paramLabel = "SIZE",
+            description = "used_memory of the master (default: 200mb).")
     private String size = "200mb";
 
-    @Option(names = "--value-size", paramLabel = "SIZE", description = "Size of each value (default: 500b).")
+    @Option(
+            names = "--value-size",
+            paramLabel = "SIZE",
+            description = "Size of each value (default: 500b).")
     private String valueSize = "500b";
 
     @Option(
             names = "--check",
             paramLabel = "SIZE",
-            description = "Then measures once at this size, such as 2gb, and compares with the predictions.")
+            description =
+                    "Then measures once at this size, such as 2gb, and compares with the predictions.")
     private Optional<String> checkSize = Optional.empty();
 
-    @Option(names = "--server", paramLabel = "PROGRAM", description = "The server (default: redis-server).")
+    @Option(
+            names = "--server",
+            paramLabel = "PROGRAM",
+            description = "The server (default: redis-server).")
     private String server = "redis-server";
 
     @Mixin
@@ -97,7 +110,8 @@ public final class CalibrateCommand implements Callable<Integer> {
         Optional<Long> checkBytes = checkSize.map(text -> parseSize("--check", text));
         long valueBytes = SizeOption.parse("--value-size", valueSize);
         if (valueBytes > MAX_VALUE_SIZE)
-            throw CommandFailedException.usage("--value-size must be at most 1mb, but was " + valueSize + ".");
+            throw CommandFailedException.usage(
+                    "--value-size must be at most 1mb, but was " + valueSize + ".");
         ServerProgram program = ServerProgram.probe(server);
         PrintWriter out = spec.commandLine().getOut();
         try (var directory = new WorkDirectory(out)) {
@@ -108,14 +122,24 @@ public final class CalibrateCommand implements Callable<Integer> {
                         "The temporary directory needs %s of free space. Choose a smaller size."
                                 .formatted(ByteSizes.format(neededBytes)));
             }
-            var benchmark = new SyncBenchmark(program.program(), directory.path(), options.get(PORT), (int) valueBytes);
+            var benchmark =
+                    new SyncBenchmark(
+                            program.program(),
+                            directory.path(),
+                            options.get(PORT),
+                            (int) valueBytes);
             out.printf(
                     "%s, %s in values of %s, median of %s runs%n",
-                    program.release(), ByteSizes.format(bytes), ByteSizes.format(valueBytes), options.get(RUNS));
+                    program.release(),
+                    ByteSizes.format(bytes),
+                    ByteSizes.format(valueBytes),
+                    options.get(RUNS));
             out.flush();
             DataRates rates = benchmark.measure(bytes, options.get(RUNS)).rates();
             printRates(rates, out);
-            boolean isAccurate = checkBytes.isEmpty() || compare(benchmark.measure(checkBytes.get(), 1), rates, out);
+            boolean isAccurate =
+                    checkBytes.isEmpty()
+                            || compare(benchmark.measure(checkBytes.get(), 1), rates, out);
             directory.markSucceeded();
             return isAccurate ? 0 : 1;
         } finally {
@@ -125,7 +149,10 @@ public final class CalibrateCommand implements Callable<Integer> {
 
     private static long parseSize(String option, String text) {
         long bytes = SizeOption.parse(option, text);
-        long max = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize() / COPIES;
+        long max =
+                ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class)
+                                .getTotalMemorySize()
+                        / COPIES;
         if (bytes < MIN_SIZE || bytes > max)
             throw CommandFailedException.usage(
                     "%s must be from 10mb to a third of this machine's memory (%s), but was %s."
@@ -142,7 +169,10 @@ public final class CalibrateCommand implements Callable<Integer> {
         byName.put("free", rates.free());
         String settings =
                 byName.entrySet().stream()
-                        .map(rate -> "%s = %smb".formatted(rate.getKey(), Math.max(1, rate.getValue() >> 20)))
+                        .map(rate ->
+                                "%s = %smb"
+                                        .formatted(
+                                                rate.getKey(), Math.max(1, rate.getValue() >> 20)))
                         .collect(Collectors.joining(", "));
         out.println("Bytes of used_memory per second:");
         out.println("  in a scenario  data { " + settings + " }");

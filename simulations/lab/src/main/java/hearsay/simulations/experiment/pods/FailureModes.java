@@ -49,7 +49,9 @@ final class FailureModes {
                 isFixed ? "all are healthy" : "the cluster is down for good",
                 isFixed
                         ? FailureModes::untilHealthy
-                        : timeline -> timeline.since(moment -> moment.shardsWith(PodView::acceptsWrites) == 0));
+                        : timeline ->
+                                timeline.since(
+                                        moment -> moment.shardsWith(PodView::acceptsWrites) == 0));
     }
 
     /// Without persistence, each master is stopped while its restarted replica still syncs.
@@ -58,12 +60,17 @@ final class FailureModes {
         return new FailureMode(
                 "ready-too-early",
                 isFixed,
-                isFixed ? spec.with(Feature.FAILS_OVER) : spec.probe(ProbeKind.READINESS, Check.RESPONDS, 1, 3),
+                isFixed
+                        ? spec.with(Feature.FAILS_OVER)
+                        : spec.probe(ProbeKind.READINESS, Check.RESPONDS, 1, 3),
                 new Disruption.RollingUpdate(),
                 isFixed ? 110 : 35,
                 timeline ->
                         "%s of 3 shards keep their data"
-                                .formatted(timeline.last().shardsWith(pod -> pod.isMaster() && pod.hasKeys())),
+                                .formatted(
+                                        timeline.last()
+                                                .shardsWith(
+                                                        pod -> pod.isMaster() && pod.hasKeys())),
                 "the last pod is replaced",
                 timeline -> timeline.first(moment -> moment.pod(MASTER).startCount() > 1));
     }
@@ -81,9 +88,13 @@ final class FailureModes {
                         "redis-0 knows %s of 6 nodes, redis-3 is a %s"
                                 .formatted(
                                         timeline.last().pod(MASTER).knownNodes(),
-                                        timeline.last().pod(REPLICA).isMaster() ? "master" : "replica"),
+                                        timeline.last().pod(REPLICA).isMaster()
+                                                ? "master"
+                                                : "replica"),
                 isFixed ? "all are healthy" : "writes succeed again",
-                isFixed ? FailureModes::untilHealthy : timeline -> timeline.since(Moment::isWritable));
+                isFixed
+                        ? FailureModes::untilHealthy
+                        : timeline -> timeline.since(Moment::isWritable));
     }
 
     /// The liveness probe allows 5 s, and loading takes 10 s.
@@ -99,18 +110,22 @@ final class FailureModes {
                         "redis-3 is restarted %s times, and %s"
                                 .formatted(
                                         timeline.last().pod(REPLICA).startCount() - 2,
-                                        timeline.last().pod(REPLICA).isLinked() ? "replicates" : "never serves"),
+                                        timeline.last().pod(REPLICA).isLinked()
+                                                ? "replicates"
+                                                : "never serves"),
                 isFixed ? "all are healthy" : "the third restart",
                 isFixed
                         ? FailureModes::untilHealthy
-                        : timeline -> timeline.first(moment -> moment.pod(REPLICA).startCount() >= 5));
+                        : timeline ->
+                                timeline.first(moment -> moment.pod(REPLICA).startCount() >= 5));
     }
 
     private static FailureMode budgetAllowsShard(boolean isFixed) {
         var spec = new PodSpec(1, 9);
         Function<Timeline, String> outcome =
                 timeline ->
-                        timeline.first(moment -> !moment.shardHas(0, PodView::isServing)).isPresent()
+                        timeline.first(moment -> !moment.shardHas(0, PodView::isServing))
+                                        .isPresent()
                                 ? "a whole shard is down"
                                 : "one pod of the shard always serves";
         return new FailureMode(
@@ -121,7 +136,9 @@ final class FailureModes {
                 isFixed ? 45 : 25,
                 outcome,
                 isFixed ? "all are healthy" : "writes succeed again",
-                isFixed ? FailureModes::untilHealthy : timeline -> timeline.since(Moment::isWritable));
+                isFixed
+                        ? FailureModes::untilHealthy
+                        : timeline -> timeline.since(Moment::isWritable));
     }
 
     /// The buffer is full after 4 s of a sync that takes 10 s.
@@ -132,16 +149,22 @@ final class FailureModes {
                 new PodSpec(8, 2)
                         .set("save", "")
                         .writes(2)
-                        .set("client-output-buffer-limit", "replica %s 0 0".formatted(isFixed ? "64mb" : "8mb")),
+                        .set(
+                                "client-output-buffer-limit",
+                                "replica %s 0 0".formatted(isFixed ? "64mb" : "8mb")),
                 new Disruption.Delete(List.of(REPLICA)),
                 isFixed ? 25 : 40,
-                timeline -> timeline.last().pod(REPLICA).isLinked() ? "redis-3 replicates" : "redis-3 never finishes a sync",
+                timeline ->
+                        timeline.last().pod(REPLICA).isLinked()
+                                ? "redis-3 replicates"
+                                : "redis-3 never finishes a sync",
                 isFixed ? "all are healthy" : "the fourth full sync",
                 isFixed
                         ? FailureModes::untilHealthy
                         : timeline -> {
                             long before = timeline.moments().getFirst().pod(MASTER).fullSyncs();
-                            return timeline.first(moment -> moment.pod(MASTER).fullSyncs() >= before + 4);
+                            return timeline.first(
+                                    moment -> moment.pod(MASTER).fullSyncs() >= before + 4);
                         });
     }
 

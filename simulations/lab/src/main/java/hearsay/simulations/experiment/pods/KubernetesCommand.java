@@ -37,7 +37,10 @@ import picocli.CommandLine.Spec;
             ""
         },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:the outcomes are the same, and the times within a fifth", "1:they are not"})
+        exitCodeList = {
+            "0:the outcomes are the same, and the times within a fifth",
+            "1:they are not"
+        })
 public final class KubernetesCommand implements Callable<Integer> {
 
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -49,7 +52,10 @@ public final class KubernetesCommand implements Callable<Integer> {
                             + " sync-loop (default: all).")
     private List<String> names = new ArrayList<>();
 
-    @Option(names = "--server", paramLabel = "PROGRAM", description = "The server (default: redis-server).")
+    @Option(
+            names = "--server",
+            paramLabel = "PROGRAM",
+            description = "The server (default: redis-server).")
     private String server = "redis-server";
 
     @Mixin
@@ -66,19 +72,24 @@ public final class KubernetesCommand implements Callable<Integer> {
         PodNetwork.requirePrivileges();
         PrintWriter out = spec.commandLine().getOut();
         int runCount = options.get(RUNS);
-        out.printf("%s runs on %s, %s at a time%n", modes.size() * runCount, program.release(), options.get(AT_ONCE));
+        out.printf(
+                "%s runs on %s, %s at a time%n",
+                modes.size() * runCount, program.release(), options.get(AT_ONCE));
         out.flush();
         List<Callable<Timeline>> tasks = new ArrayList<>();
-        for (FailureMode mode : modes) for (int i = 0; i < runCount; i++) tasks.add(() -> runReal(mode, program, out));
+        for (FailureMode mode : modes)
+            for (int i = 0; i < runCount; i++) tasks.add(() -> runReal(mode, program, out));
         List<Timeline> real = ParallelTasks.run(options.get(AT_ONCE), tasks);
         List<ModeComparison> comparisons = new ArrayList<>();
         for (FailureMode mode : modes) {
             int first = comparisons.size() * runCount;
             List<Timeline> simulated =
                     IntStream.rangeClosed(1, options.get(SEEDS))
-                            .mapToObj(seed -> SimulatedPods.run(mode, program.emulatedVersion(), seed))
+                            .mapToObj(seed ->
+                                    SimulatedPods.run(mode, program.emulatedVersion(), seed))
                             .toList();
-            comparisons.add(new ModeComparison(mode, real.subList(first, first + runCount), simulated));
+            comparisons.add(
+                    new ModeComparison(mode, real.subList(first, first + runCount), simulated));
         }
         print(comparisons, out);
         return comparisons.stream().allMatch(ModeComparison::agrees) ? 0 : 1;
@@ -89,8 +100,11 @@ public final class KubernetesCommand implements Callable<Integer> {
         for (String name : names)
             if (!known.contains(name))
                 throw CommandFailedException.usage(
-                        "There is no failure mode '%s'. The modes are: %s.".formatted(name, String.join(", ", known)));
-        return FailureModes.ALL.stream().filter(mode -> names.isEmpty() || names.contains(mode.name())).toList();
+                        "There is no failure mode '%s'. The modes are: %s."
+                                .formatted(name, String.join(", ", known)));
+        return FailureModes.ALL.stream()
+                .filter(mode -> names.isEmpty() || names.contains(mode.name()))
+                .toList();
     }
 
     private static Timeline runReal(FailureMode mode, ServerProgram program, PrintWriter out)
@@ -110,7 +124,8 @@ public final class KubernetesCommand implements Callable<Integer> {
     }
 
     private static void print(List<ModeComparison> comparisons, PrintWriter out) {
-        var table = new Table("failure mode", "outcome", "time until", "real", "simulated", "error");
+        var table =
+                new Table("failure mode", "outcome", "time until", "real", "simulated", "error");
         for (ModeComparison comparison : comparisons) {
             table.addRow(
                     comparison.mode().title(),
@@ -126,7 +141,9 @@ public final class KubernetesCommand implements Callable<Integer> {
                             .put("outcome", comparison.describeOutcome())
                             .put("agrees", comparison.agrees());
             comparison.realMillis().ifPresent(millis -> json.put("real_ms", Math.round(millis)));
-            comparison.simulatedMillis().ifPresent(millis -> json.put("simulated_ms", Math.round(millis)));
+            comparison
+                    .simulatedMillis()
+                    .ifPresent(millis -> json.put("simulated_ms", Math.round(millis)));
             JsonReport.add(out, "modes", json);
         }
         out.println();

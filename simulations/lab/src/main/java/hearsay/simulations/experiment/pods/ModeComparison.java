@@ -52,10 +52,15 @@ record ModeComparison(FailureMode mode, List<Timeline> real, List<Timeline> simu
     private OptionalDouble error() {
         return realMillis().isEmpty() || simulatedMillis().isEmpty()
                 ? OptionalDouble.empty()
-                : OptionalDouble.of(simulatedMillis().getAsDouble() / realMillis().getAsDouble() - 1);
+                : OptionalDouble.of(
+                        simulatedMillis().getAsDouble() / realMillis().getAsDouble() - 1);
     }
 
     private String outcomes(List<Timeline> runs) {
-        return runs.stream().map(mode.outcome()).distinct().sorted().collect(Collectors.joining(" or "));
+        return runs.stream()
+                .map(mode.outcome())
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(" or "));
     }
 }

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A pod with a real server, and the kubelet's part in its life: probes, restarts with back-off, the
-/// preStop hook and the grace period. A deleted pod is created again, with a new address.
+/// A pod with a real server, and the kubelet's part in its life: probes, restarts with back-off,
+/// the preStop hook and the grace period. A deleted pod is created again, with a new address.
 ///
 /// The rules are written from Kubernetes' documentation of the pod lifecycle, and share no code
 /// with the simulator that they check.
@@ -74,7 +74,8 @@ final class Pod {
 
     /// Slows the server down, and enables the probes that kill.
     void finishSetup() {
-        delays().forEach((name, micros) -> server().orElseThrow().call("CONFIG", "SET", name, micros));
+        delays().forEach((name, micros) ->
+                server().orElseThrow().call("CONFIG", "SET", name, micros));
         isSetUp = true;
     }
 
@@ -104,10 +105,12 @@ final class Pod {
     }
 
     /// The first restart is immediate. Each later one waits twice as long as the one before.
-    private void runContainers(PodNetwork.Sandbox sandbox) throws IOException, InterruptedException {
+    private void runContainers(PodNetwork.Sandbox sandbox)
+            throws IOException, InterruptedException {
         int backOffSeconds = 0;
         while (!isDeleted) {
-            try (var process = new ServerProcess(sandbox.enterCommand(), program, directory, directives())) {
+            try (var process =
+                    new ServerProcess(sandbox.enterCommand(), program, directory, directives())) {
                 server = process;
                 countStart();
                 probeUntilStopped(process);
@@ -118,7 +121,8 @@ final class Pod {
             }
             long restartMillis = millis() + 1000L * backOffSeconds;
             while (!isDeleted && millis() < restartMillis) Thread.sleep(TICK_MILLIS);
-            backOffSeconds = Math.clamp(2L * backOffSeconds, FIRST_BACK_OFF_SECONDS, MAX_BACK_OFF_SECONDS);
+            backOffSeconds =
+                    Math.clamp(2L * backOffSeconds, FIRST_BACK_OFF_SECONDS, MAX_BACK_OFF_SECONDS);
         }
     }
 
@@ -126,7 +130,8 @@ final class Pod {
     private void probeUntilStopped(ServerProcess process) throws InterruptedException {
         Map<ProbeKind, Long> dueMillis = new EnumMap<>(ProbeKind.class);
         Map<ProbeKind, Integer> failureCounts = new EnumMap<>(ProbeKind.class);
-        for (ProbeKind kind : spec.probes.keySet()) dueMillis.put(kind, millis() + 1000L * PodSpec.INITIAL_DELAY);
+        for (ProbeKind kind : spec.probes.keySet())
+            dueMillis.put(kind, millis() + 1000L * PodSpec.INITIAL_DELAY);
         boolean hasStarted = !spec.probes.containsKey(ProbeKind.STARTUP);
         boolean mustMeet = isSetUp && spec.features.contains(Feature.MEETS_PEERS);
         for (; !isDeleted && process.isAlive(); Thread.sleep(TICK_MILLIS)) {
@@ -164,14 +169,17 @@ final class Pod {
     private boolean meetPeers(ServerProcess process) {
         return peers.stream()
                 .filter(peer -> !peer.equals(this))
-                .allMatch(peer -> process.ask(PROBE_TIMEOUT, "CLUSTER", "MEET", peer.address, "" + PORT).equals("OK"));
+                .allMatch(peer ->
+                        process.ask(PROBE_TIMEOUT, "CLUSTER", "MEET", peer.address, "" + PORT)
+                                .equals("OK"));
     }
 
     /// The hook and the shutdown share the grace period.
     private void stop(ServerProcess process) throws InterruptedException {
         long deadlineMillis = millis() + 1000L * PodSpec.GRACE_PERIOD;
         if (spec.features.contains(Feature.FAILS_OVER) && startFailover(process))
-            while (millis() < deadlineMillis && process.ask(PROBE_TIMEOUT, "INFO", "replication").contains("role:master"))
+            while (millis() < deadlineMillis
+                    && process.ask(PROBE_TIMEOUT, "INFO", "replication").contains("role:master"))
                 Thread.sleep(TICK_MILLIS);
         process.terminate(Duration.ofMillis(deadlineMillis - millis()));
     }
@@ -179,9 +187,11 @@ final class Pod {
     private boolean startFailover(ServerProcess master) {
         String info = master.ask(PROBE_TIMEOUT, "INFO", "replication");
         return peers.stream()
-                .filter(peer -> info.contains("ip=%s,port=%s,state=online".formatted(peer.address, PORT)))
+                .filter(peer ->
+                        info.contains("ip=%s,port=%s,state=online".formatted(peer.address, PORT)))
                 .flatMap(peer -> peer.server().stream())
-                .anyMatch(replica -> replica.ask(PROBE_TIMEOUT, "CLUSTER", "FAILOVER").equals("OK"));
+                .anyMatch(
+                        replica -> replica.ask(PROBE_TIMEOUT, "CLUSTER", "FAILOVER").equals("OK"));
     }
 
     private List<String> directives() {
@@ -193,7 +203,8 @@ final class Pod {
                                 "cluster-enabled yes",
                                 "cluster-node-timeout " + 1000 * PodSpec.NODE_TIMEOUT,
                                 "loading-process-events-interval-bytes 1024"));
-        spec.directives.forEach((name, value) -> lines.add(name + " " + (value.isEmpty() ? "\"\"" : value)));
+        spec.directives.forEach(
+                (name, value) -> lines.add(name + " " + (value.isEmpty() ? "\"\"" : value)));
         if (isSetUp) delays().forEach((name, micros) -> lines.add(name + " " + micros));
         return lines;
     }

@@ -25,10 +25,13 @@ final class PodNetwork implements AutoCloseable {
     /// @throws CommandFailedException unless this process may create network namespaces
     static void requirePrivileges() {
         try {
-            LocalSystem.run(List.of("unshare", "--net", "ip", "link", "add", "bridge0", "type", "bridge"), "");
+            LocalSystem.run(
+                    List.of("unshare", "--net", "ip", "link", "add", "bridge0", "type", "bridge"),
+                    "");
         } catch (CommandFailedException e) {
             throw CommandFailedException.usage(
-                    "This experiment creates network namespaces. It needs Linux, root, iproute2 and util-linux. " + e.text());
+                    "This experiment creates network namespaces. It needs Linux, root, iproute2 and util-linux. "
+                            + e.text());
         }
     }
 
@@ -43,7 +46,9 @@ final class PodNetwork implements AutoCloseable {
             bridge.configure(
                     "link add pod%1$s type veth peer name eth0 netns %2$s\nlink set pod%1$s master bridge0 up\n"
                             .formatted(number, namespace.holder.pid()));
-            namespace.configure("link set lo up\naddr add %s/16 dev eth0\nlink set eth0 up\n".formatted(address()));
+            namespace.configure(
+                    "link set lo up\naddr add %s/16 dev eth0\nlink set eth0 up\n"
+                            .formatted(address()));
         }
 
         String address() {
@@ -58,7 +63,8 @@ final class PodNetwork implements AutoCloseable {
         @Override
         public void close() {
             try {
-                if (!Thread.currentThread().isInterrupted()) bridge.configure("link del pod" + number + "\n");
+                if (!Thread.currentThread().isInterrupted())
+                    bridge.configure("link del pod" + number + "\n");
             } finally {
                 namespace.close();
             }
@@ -80,7 +86,8 @@ final class PodNetwork implements AutoCloseable {
 
     private static final class Namespace {
 
-        final Process holder = new ProcessBuilder("unshare", "--net", "sh", "-c", "echo && exec cat").start();
+        final Process holder =
+                new ProcessBuilder("unshare", "--net", "sh", "-c", "echo && exec cat").start();
 
         /// Waits for the holder's first line. Before that, its namespace is still this machine's.
         Namespace() throws IOException {
@@ -88,7 +95,8 @@ final class PodNetwork implements AutoCloseable {
         }
 
         List<String> enterCommand() {
-            if (!holder.isAlive()) throw new CommandFailedException("A pod's network namespace is gone.");
+            if (!holder.isAlive())
+                throw new CommandFailedException("A pod's network namespace is gone.");
             return List.of("nsenter", "--net=/proc/" + holder.pid() + "/ns/net");
         }
 

@@ -57,17 +57,25 @@ final class RealPods implements AutoCloseable {
             spawn(() -> poll(pod));
         }
         awaitSetup(() -> moment(0).pods().stream().allMatch(PodView::isServing));
-        for (int i = 0; i < pods.size(); i++) server(i).call("CLUSTER", "SET-CONFIG-EPOCH", "" + (i + 1));
+        for (int i = 0; i < pods.size(); i++)
+            server(i).call("CLUSTER", "SET-CONFIG-EPOCH", "" + (i + 1));
         for (int shard = 0; shard < PodSpec.SHARD_COUNT; shard++) {
             int lastSlot = PodSpec.firstSlotOf(shard + 1) - 1;
-            server(shard).call("CLUSTER", "ADDSLOTSRANGE", "" + PodSpec.firstSlotOf(shard), "" + lastSlot);
+            server(shard)
+                    .call(
+                            "CLUSTER",
+                            "ADDSLOTSRANGE",
+                            "" + PodSpec.firstSlotOf(shard),
+                            "" + lastSlot);
         }
         for (int i = 0; i < pods.size(); i++)
-            for (Pod other : pods.subList(0, i)) server(i).call("CLUSTER", "MEET", other.address(), "" + Pod.PORT);
+            for (Pod other : pods.subList(0, i))
+                server(i).call("CLUSTER", "MEET", other.address(), "" + Pod.PORT);
         awaitSetup(() -> moment(0).pods().stream().allMatch(PodView::isClusterOk));
         for (int shard = 0; shard < PodSpec.SHARD_COUNT; shard++) {
             server(shard).fill(PodSpec.tagOf(shard), 0, Pod.KEY_COUNT, VALUE_BYTES);
-            server(shard + PodSpec.SHARD_COUNT).call("CLUSTER", "REPLICATE", server(shard).call("CLUSTER", "MYID"));
+            server(shard + PodSpec.SHARD_COUNT)
+                    .call("CLUSTER", "REPLICATE", server(shard).call("CLUSTER", "MYID"));
         }
         awaitSetup(this::isFormed);
         // A replica whose offset is 0 has never been part of a replication stream.
@@ -84,15 +92,21 @@ final class RealPods implements AutoCloseable {
     private boolean isFormed() {
         for (int i = 0; i < pods.size(); i++)
             if (!pods.get(i).isReady()
-                    || server(i).ask(POLL_TIMEOUT, "CLUSTER", "NODES").lines().filter(line -> line.contains("slave ")).count()
+                    || server(i)
+                                    .ask(POLL_TIMEOUT, "CLUSTER", "NODES")
+                                    .lines()
+                                    .filter(line -> line.contains("slave "))
+                                    .count()
                             != PodSpec.SHARD_COUNT) return false;
-        return moment(0).isHealthy() && moment(0).shardsWith(PodView::isLinked) == PodSpec.SHARD_COUNT;
+        return moment(0).isHealthy()
+                && moment(0).shardsWith(PodView::isLinked) == PodSpec.SHARD_COUNT;
     }
 
     private Timeline observe(FailureMode mode) throws InterruptedException {
         long startMillis = Pod.millis();
         switch (mode.disruption()) {
-            case Disruption.Delete(List<Integer> ordinals) -> ordinals.forEach(i -> pods.get(i).delete());
+            case Disruption.Delete(List<Integer> ordinals) ->
+                    ordinals.forEach(i -> pods.get(i).delete());
             case Disruption.Drain(List<Integer> ordinals) -> spawn(() -> drain(ordinals));
             case Disruption.RollingUpdate ignored -> spawn(this::update);
         }
@@ -117,7 +131,8 @@ final class RealPods implements AutoCloseable {
         List<Pod> remaining = new ArrayList<>(ordinals.stream().map(pods::get).toList());
         for (; !remaining.isEmpty(); Thread.sleep(EVICTION_RETRY))
             for (Pod pod : List.copyOf(remaining)) {
-                if (pods.stream().filter(other -> !other.isReady()).count() >= spec.maxUnavailable) continue;
+                if (pods.stream().filter(other -> !other.isReady()).count() >= spec.maxUnavailable)
+                    continue;
                 pod.delete();
                 remaining.remove(pod);
             }
@@ -137,13 +152,24 @@ final class RealPods implements AutoCloseable {
     private void poll(Pod pod) throws InterruptedException {
         for (; ; Thread.sleep(Timeline.STEP_MILLIS)) {
             int startCount = pod.startCount();
-            views.put(pod, pod.server().map(server -> view(server, startCount)).orElse(PodView.notServing(startCount)));
+            views.put(
+                    pod,
+                    pod.server()
+                            .map(server -> view(server, startCount))
+                            .orElse(PodView.notServing(startCount)));
         }
     }
 
     private static PodView view(ServerProcess server, int startCount) {
         Map<String, String> fields =
-                ServerProcess.fields(server.ask(POLL_TIMEOUT, "INFO", "persistence", "stats", "replication", "keyspace"));
+                ServerProcess.fields(
+                        server.ask(
+                                POLL_TIMEOUT,
+                                "INFO",
+                                "persistence",
+                                "stats",
+                                "replication",
+                                "keyspace"));
         if (!"0".equals(fields.get("loading"))) return PodView.notServing(startCount);
         fields.putAll(ServerProcess.fields(server.ask(POLL_TIMEOUT, "CLUSTER", "INFO")));
         if (!fields.containsKey("cluster_state")) return PodView.notServing(startCount);
@@ -160,13 +186,16 @@ final class RealPods implements AutoCloseable {
 
     private Timeline.Moment moment(long millis) {
         return new Timeline.Moment(
-                millis, pods.stream().map(pod -> views.getOrDefault(pod, PodView.notServing(0))).toList());
+                millis,
+                pods.stream().map(pod -> views.getOrDefault(pod, PodView.notServing(0))).toList());
     }
 
     private ServerProcess server(int ordinal) {
         return pods.get(ordinal)
                 .server()
-                .orElseThrow(() -> new CommandFailedException("The server of redis-%s has exited.".formatted(ordinal)));
+                .orElseThrow(() ->
+                        new CommandFailedException(
+                                "The server of redis-%s has exited.".formatted(ordinal)));
     }
 
     private void awaitSetup(BooleanSupplier condition) throws InterruptedException {
@@ -174,8 +203,10 @@ final class RealPods implements AutoCloseable {
         for (; !condition.getAsBoolean(); Thread.sleep(Timeline.STEP_MILLIS)) {
             checkTasks();
             if (pods.stream().anyMatch(pod -> pod.startCount() > 1))
-                throw new CommandFailedException("A server exited at its start. It must be Redis 7 or newer, or Valkey.");
-            if (Pod.millis() > deadlineMillis) throw new CommandFailedException("The cluster did not form.");
+                throw new CommandFailedException(
+                        "A server exited at its start. It must be Redis 7 or newer, or Valkey.");
+            if (Pod.millis() > deadlineMillis)
+                throw new CommandFailedException("The cluster did not form.");
         }
     }
 

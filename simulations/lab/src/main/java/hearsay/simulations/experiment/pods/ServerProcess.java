@@ -78,7 +78,10 @@ final class ServerProcess implements AutoCloseable {
         if (reply.isEmpty() || reply.startsWith("-"))
             throw new CommandFailedException(
                     "%s failed: %s. See %s."
-                            .formatted(String.join(" ", command), reply.isEmpty() ? "no reply" : reply, log()));
+                            .formatted(
+                                    String.join(" ", command),
+                                    reply.isEmpty() ? "no reply" : reply,
+                                    log()));
         return reply;
     }
 
@@ -105,7 +108,8 @@ final class ServerProcess implements AutoCloseable {
         long deadlineNanos = System.nanoTime() + SETUP_TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             if (!process.isAlive() || System.nanoTime() - deadlineNanos > 0)
-                throw new CommandFailedException("The server did not %s. See %s.".formatted(goal, log()));
+                throw new CommandFailedException(
+                        "The server did not %s. See %s.".formatted(goal, log()));
             Thread.sleep(POLL_MILLIS);
         }
     }
@@ -121,7 +125,8 @@ final class ServerProcess implements AutoCloseable {
             ControlSocket.append(batch, "CLIENT", "REPLY", "OFF");
             for (long i = first; i < first + count; i++) {
                 int offset = random.nextInt(1 << 16);
-                ControlSocket.append(batch, "SET", prefix + i, pool.substring(offset, offset + valueSize));
+                ControlSocket.append(
+                        batch, "SET", prefix + i, pool.substring(offset, offset + valueSize));
                 if (batch.length() < BATCH_BYTES) continue;
                 socket.write(batch);
                 batch.setLength(0);

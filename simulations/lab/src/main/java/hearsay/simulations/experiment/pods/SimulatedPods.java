@@ -35,9 +35,13 @@ final class SimulatedPods {
     private static Timeline observe(World world, FailureMode mode) {
         world.runFor(TimeUnit.SECONDS.toNanos(WARM_UP_SECONDS));
         List<Timeline.Moment> moments = new ArrayList<>();
-        for (long millis = Timeline.STEP_MILLIS; millis <= 1000L * mode.seconds(); millis += Timeline.STEP_MILLIS) {
+        for (long millis = Timeline.STEP_MILLIS;
+                millis <= 1000L * mode.seconds();
+                millis += Timeline.STEP_MILLIS) {
             world.runFor(TimeUnit.MILLISECONDS.toNanos(Timeline.STEP_MILLIS));
-            moments.add(new Timeline.Moment(millis, world.hosts().stream().map(SimulatedPods::view).toList()));
+            moments.add(
+                    new Timeline.Moment(
+                            millis, world.hosts().stream().map(SimulatedPods::view).toList()));
         }
         return new Timeline(moments);
     }
@@ -58,7 +62,9 @@ final class SimulatedPods {
                 master != null && master.isUp(),
                 member.isOk(),
                 !components.server().keyspaces().isEmpty(),
-                Integer.parseInt(ServerProcess.fields(member.info()).getOrDefault("cluster_known_nodes", "0")),
+                Integer.parseInt(
+                        ServerProcess.fields(member.info())
+                                .getOrDefault("cluster_known_nodes", "0")),
                 components.server().statistics().fullSyncs);
     }
 
@@ -105,25 +111,32 @@ final class SimulatedPods {
                                         probe.period(),
                                         probe.failures())));
         text.append("  }\n");
-        spec.directives.forEach((name, value) -> text.append("  redis-conf { %s = \"%s\" }\n".formatted(name, value)));
+        spec.directives.forEach((name, value) ->
+                text.append("  redis-conf { %s = \"%s\" }\n".formatted(name, value)));
         text.append("}\nfaults = [\n");
         for (int shard = 0; shard < PodSpec.SHARD_COUNT; shard++)
             text.append(
                     "  { at = 0s, send = %s, command = \"SET %s0 x\" }\n"
                             .formatted(FIRST_PORT + shard, PodSpec.tagOf(shard)));
-        return text.append("  { at = %ss, %s }\n]\n".formatted(WARM_UP_SECONDS, fault(mode.disruption()))).toString();
+        return text.append(
+                        "  { at = %ss, %s }\n]\n"
+                                .formatted(WARM_UP_SECONDS, fault(mode.disruption())))
+                .toString();
     }
 
     private static String fault(Disruption disruption) {
         return switch (disruption) {
             case Disruption.Delete(List<Integer> pods) -> "delete-pod = " + ports(pods);
-            case Disruption.Drain(List<Integer> pods) -> "drain = %s, parallel = %s".formatted(ports(pods), pods.size());
+            case Disruption.Drain(List<Integer> pods) ->
+                    "drain = %s, parallel = %s".formatted(ports(pods), pods.size());
             case Disruption.RollingUpdate ignored -> "rolling-update = all nodes";
         };
     }
 
     private static String ports(List<Integer> pods) {
-        return pods.stream().map(pod -> "" + (FIRST_PORT + pod)).collect(Collectors.joining(", ", "\"", "\""));
+        return pods.stream()
+                .map(pod -> "" + (FIRST_PORT + pod))
+                .collect(Collectors.joining(", ", "\"", "\""));
     }
 
     private static String keyword(Enum<?> constant) {

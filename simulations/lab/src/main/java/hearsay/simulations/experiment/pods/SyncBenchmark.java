@@ -17,7 +17,8 @@ import java.util.regex.Pattern;
 record SyncBenchmark(String program, Path directory, int port, int valueSize) {
 
     private static final Pattern LOG_TIME = Pattern.compile("\\d\\d:\\d\\d:\\d\\d\\.\\d{3}");
-    private static final Pattern LOAD_TIME = Pattern.compile("DB loaded from disk: ([\\d.]+) seconds");
+    private static final Pattern LOAD_TIME =
+            Pattern.compile("DB loaded from disk: ([\\d.]+) seconds");
 
     /// A generous guess at a key's memory besides its value, so that a fill never overshoots.
     private static final int MAX_OVERHEAD_BYTES = 200;
@@ -66,7 +67,9 @@ record SyncBenchmark(String program, Path directory, int port, int valueSize) {
     }
 
     private static long usedMemory(ServerProcess server) {
-        return Long.parseLong(ServerProcess.fields(server.call("INFO", "memory")).getOrDefault("used_memory", "0"));
+        return Long.parseLong(
+                ServerProcess.fields(server.call("INFO", "memory"))
+                        .getOrDefault("used_memory", "0"));
     }
 
     /// Syncs an empty replica through a file, restarts it from that file, and syncs it again
@@ -88,7 +91,9 @@ record SyncBenchmark(String program, Path directory, int port, int valueSize) {
             replica.call("SET", "diverged", "yes");
             double disklessSync = sync(master, replica, "yes");
             double free = between(replica, "sync: Flushing old data", "");
-            times = new SyncTimes(size, fork, snapshot, transfer, load, free, diskSync, disklessSync);
+            times =
+                    new SyncTimes(
+                            size, fork, snapshot, transfer, load, free, diskSync, disklessSync);
         }
         LocalSystem.deleteRecursively(directory.resolve("replica"));
         return times;
@@ -97,7 +102,8 @@ record SyncBenchmark(String program, Path directory, int port, int valueSize) {
     private double sync(ServerProcess master, ServerProcess replica, String diskless)
             throws InterruptedException {
         master.call("CONFIG", "SET", "repl-diskless-sync", diskless);
-        master.await("finish its snapshot", () -> master.info("rdb_bgsave_in_progress").equals("0"));
+        master.await(
+                "finish its snapshot", () -> master.info("rdb_bgsave_in_progress").equals("0"));
         long startNanos = System.nanoTime();
         replica.call("REPLICAOF", "127.0.0.1", Integer.toString(port));
         replica.await("sync", () -> replica.info("master_link_status").equals("up"));
@@ -112,7 +118,8 @@ record SyncBenchmark(String program, Path directory, int port, int valueSize) {
 
     /// Returns the seconds from the last log line that matches `start` to the next that matches
     /// `end`.
-    private static double between(ServerProcess server, String start, String end) throws IOException {
+    private static double between(ServerProcess server, String start, String end)
+            throws IOException {
         List<String> lines = server.logLines();
         int first = lines.size() - 1;
         while (first >= 0 && !Pattern.compile(start).matcher(lines.get(first)).find()) first--;

@@ -23,7 +23,9 @@ record Timeline(List<Moment> moments) {
         }
 
         long shardsWith(Predicate<PodView> condition) {
-            return IntStream.range(0, PodSpec.SHARD_COUNT).filter(shard -> shardHas(shard, condition)).count();
+            return IntStream.range(0, PodSpec.SHARD_COUNT)
+                    .filter(shard -> shardHas(shard, condition))
+                    .count();
         }
 
         boolean isWritable() {

@@ -33,7 +33,9 @@ final class MasterBalancer {
         this.deployment = deployment;
         for (Member master : deployment.masters()) chosen.put(master, master);
         for (Member member : deployment.members())
-            member.place().zone().ifPresent(zone -> zonesByMachine.put(member.place().machine(), zone));
+            member.place()
+                    .zone()
+                    .ifPresent(zone -> zonesByMachine.put(member.place().machine(), zone));
     }
 
     /// Returns the replicas to promote, at most one in each shard.
@@ -49,7 +51,9 @@ final class MasterBalancer {
         Map<String, List<Member>> shardsByMachine = new TreeMap<>();
         Map<String, Integer> countsByZone = new HashMap<>();
         chosen.forEach((shard, master) -> {
-            shardsByMachine.computeIfAbsent(master.place().machine(), any -> new ArrayList<>()).add(shard);
+            shardsByMachine
+                    .computeIfAbsent(master.place().machine(), any -> new ArrayList<>())
+                    .add(shard);
             countsByZone.merge(zoneOf(master), 1, Integer::sum);
         });
         return shardsByMachine.keySet().stream()
@@ -58,9 +62,12 @@ final class MasterBalancer {
 
     /// Searches breadth-first for a machine that should have one of the source's masters.
     private boolean relieve(
-            String source, Map<String, List<Member>> shardsByMachine, Map<String, Integer> countsByZone) {
+            String source,
+            Map<String, List<Member>> shardsByMachine,
+            Map<String, Integer> countsByZone) {
         List<Member> sourceShards = shardsByMachine.getOrDefault(source, List.of());
-        String sourceZone = zoneOf(chosen.getOrDefault(sourceShards.getFirst(), sourceShards.getFirst()));
+        String sourceZone =
+                zoneOf(chosen.getOrDefault(sourceShards.getFirst(), sourceShards.getFirst()));
         Map<String, Move> arrivals = new HashMap<>();
         Deque<String> pending = new ArrayDeque<>(List.of(source));
         while (!pending.isEmpty()) {
@@ -71,12 +78,16 @@ final class MasterBalancer {
                     if (machine.equals(source) || arrivals.containsKey(machine)) continue;
                     arrivals.put(machine, new Move(shard, from, candidate));
                     pending.add(machine);
-                    int machineGap = sourceShards.size() - shardsByMachine.getOrDefault(machine, List.of()).size();
+                    int machineGap =
+                            sourceShards.size()
+                                    - shardsByMachine.getOrDefault(machine, List.of()).size();
                     int zoneGap =
-                            countsByZone.getOrDefault(sourceZone, 0) - countsByZone.getOrDefault(zoneOf(candidate), 0);
+                            countsByZone.getOrDefault(sourceZone, 0)
+                                    - countsByZone.getOrDefault(zoneOf(candidate), 0);
                     if (machineGap < 1 || (machineGap == 1 && zoneGap < 2)) continue;
-                    for (Move move = arrivals.get(machine); move != null; move = arrivals.get(move.from()))
-                        chosen.put(move.shard(), move.to());
+                    for (Move move = arrivals.get(machine);
+                            move != null;
+                            move = arrivals.get(move.from())) chosen.put(move.shard(), move.to());
                     return true;
                 }
         }

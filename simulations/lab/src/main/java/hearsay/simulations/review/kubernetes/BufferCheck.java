@@ -10,7 +10,11 @@ import java.util.OptionalLong;
 
 /// Checks whether a full sync fits into a replica's output buffer, and into the memory limit.
 record BufferCheck(
-        String setName, ServerSpec server, RecoveryCosts costs, DataProfile data, Findings findings) {
+        String setName,
+        ServerSpec server,
+        RecoveryCosts costs,
+        DataProfile data,
+        Findings findings) {
 
     /// A limit of 0 bytes is no limit.
     private record BufferLimit(long hard, long soft, long softSeconds) {
@@ -60,7 +64,8 @@ record BufferCheck(
             findings.add(
                     Topic.BUFFERS,
                     Outcome.UNKNOWN,
-                    facts + ". Provide the peak growth of master_repl_offset per second with --writes.");
+                    facts
+                            + ". Provide the peak growth of master_repl_offset per second with --writes.");
             return;
         }
         long writes = data.writes().getAsLong();
@@ -92,14 +97,16 @@ record BufferCheck(
         OptionalLong hard = ConfigNumbers.parseMemory(words[0]);
         OptionalLong soft = ConfigNumbers.parseMemory(words[1]);
         if (hard.orElse(-1) < 0 || soft.orElse(-1) < 0) return Optional.empty();
-        return Optional.of(new BufferLimit(hard.getAsLong(), soft.getAsLong(), Long.parseLong(words[2])));
+        return Optional.of(
+                new BufferLimit(hard.getAsLong(), soft.getAsLong(), Long.parseLong(words[2])));
     }
 
     /// Besides the buffer, a fork copies each page that is written to: at most all of the data.
     private void checkMemory(long limit, double seconds) {
         long size = data.size().orElse(0);
         OptionalLong backlog =
-                ConfigNumbers.parseMemory(server.config().get("repl-backlog-size", "1mb").orElse("?"));
+                ConfigNumbers.parseMemory(
+                        server.config().get("repl-backlog-size", "1mb").orElse("?"));
         if (data.writes().isEmpty() || backlog.orElse(-1) < 0)
             findings.add(
                     Topic.MEMORY,
@@ -107,7 +114,9 @@ record BufferCheck(
                     "the memory of %s must also hold its replication buffers. Provide %s."
                             .formatted(
                                     setName,
-                                    data.writes().isEmpty() ? "--writes" : "--assume repl-backlog-size=SIZE"));
+                                    data.writes().isEmpty()
+                                            ? "--writes"
+                                            : "--assume repl-backlog-size=SIZE"));
         // Before Redis 7 the backlog and the output buffers share no memory.
         double buffer = data.writes().orElse(0) * seconds + Math.max(0, backlog.orElse(0));
         String facts =
@@ -116,9 +125,14 @@ record BufferCheck(
                                 setName,
                                 ByteSizes.format(limit),
                                 data.describeSize(),
-                                buffer == 0 ? "" : " with %s of replication buffers".formatted(ByteSizes.format(buffer)));
+                                buffer == 0
+                                        ? ""
+                                        : " with %s of replication buffers"
+                                                .formatted(ByteSizes.format(buffer)));
         double worst = 2.0 * size + buffer * data.margin();
-        String remedy = " Raise resources.limits.memory to %sMi.".formatted((long) Math.ceil(worst / (1 << 20)));
+        String remedy =
+                " Raise resources.limits.memory to %sMi."
+                        .formatted((long) Math.ceil(worst / (1 << 20)));
         if (size + buffer > limit)
             findings.add(Topic.MEMORY, Outcome.UNSUITABLE, facts + " do not fit." + remedy);
         else if (worst > limit)

@@ -41,7 +41,8 @@ record ConcurrencyCheck(ConcurrencyLimits limits, Outcome shardLoss, Findings fi
         else
             add(
                     Outcome.UNKNOWN,
-                    "%s masters at once, and their failovers compete for the same votes".formatted(stopped));
+                    "%s masters at once, and their failovers compete for the same votes"
+                            .formatted(stopped));
     }
 
     private boolean checkShard(Deployment deployment, Member master) {

@@ -23,7 +23,8 @@ record ConcurrencyLimits(Topic topic, List<Limit> limits, String subject, String
                 manifests.statefulSets().stream()
                         .map(set -> new Limit(Set.copyOf(set.pods()), set.updatesAtOnce()))
                         .toList(),
-                "an update of " + sets.stream().map(StatefulSet::name).collect(Collectors.joining(" and ")),
+                "an update of "
+                        + sets.stream().map(StatefulSet::name).collect(Collectors.joining(" and ")),
                 sets.size() > 1
                         ? "Update one StatefulSet at a time, one pod at a time."
                         : "Update one pod at a time, and give each master a replica.");
@@ -36,11 +37,15 @@ record ConcurrencyLimits(Topic topic, List<Limit> limits, String subject, String
                 manifests.budgets().stream()
                         .filter(budget ->
                                 manifests.statefulSets().stream()
-                                        .anyMatch(set -> set.pods().stream().anyMatch(budget.pods()::contains)))
+                                        .anyMatch(set ->
+                                                set.pods().stream()
+                                                        .anyMatch(budget.pods()::contains)))
                         .toList();
         return new ConcurrencyLimits(
                 Topic.DRAIN,
-                budgets.stream().map(budget -> new Limit(budget.pods(), budget.allowedDisruptions())).toList(),
+                budgets.stream()
+                        .map(budget -> new Limit(budget.pods(), budget.allowedDisruptions()))
+                        .toList(),
                 budgets.isEmpty()
                         ? "no PodDisruptionBudget in the input selects these pods, so draining one node after another"
                         : "within the PodDisruptionBudget %s, draining one node after another"
@@ -55,14 +60,16 @@ record ConcurrencyLimits(Topic topic, List<Limit> limits, String subject, String
     long maxStopped(Collection<String> pods) {
         long count = pods.stream().filter(pod -> limitCount(pod) == 0).count();
         for (Limit limit : limits)
-            count += Math.min(limit.allowed(), pods.stream().filter(limit.pods()::contains).count());
+            count +=
+                    Math.min(limit.allowed(), pods.stream().filter(limit.pods()::contains).count());
         return Math.min(count, pods.size());
     }
 
     /// The eviction API refuses a pod that more than one budget selects.
     boolean isBlocked(String pod) {
         return limitCount(pod) > 1
-                || limits.stream().anyMatch(limit -> limit.allowed() == 0 && limit.pods().contains(pod));
+                || limits.stream()
+                        .anyMatch(limit -> limit.allowed() == 0 && limit.pods().contains(pod));
     }
 
     private long limitCount(String pod) {

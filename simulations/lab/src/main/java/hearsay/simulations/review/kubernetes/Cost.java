@@ -32,7 +32,8 @@ record Cost(double fixedSeconds, double secondsPerByte) {
     Fit fit(double allowedSeconds, DataProfile data) {
         if (data.size().isEmpty()) {
             if (fixedSeconds >= allowedSeconds)
-                return new Fit(Outcome.UNSUITABLE, "which is too little for any data", Optional.empty());
+                return new Fit(
+                        Outcome.UNSUITABLE, "which is too little for any data", Optional.empty());
             double maxSize = (allowedSeconds - fixedSeconds) / secondsPerByte / data.margin();
             return new Fit(
                     Outcome.UNKNOWN,
@@ -42,7 +43,8 @@ record Cost(double fixedSeconds, double secondsPerByte) {
         }
         long size = data.size().getAsLong();
         double worstSeconds = fixedSeconds + secondsPerByte * size * data.margin();
-        String evidence = "and with %s that takes %s".formatted(data.describeSize(), format(seconds(size)));
+        String evidence =
+                "and with %s that takes %s".formatted(data.describeSize(), format(seconds(size)));
         Optional<Long> needed = Optional.of((long) Math.ceil(worstSeconds));
         if (seconds(size) > allowedSeconds) return new Fit(Outcome.UNSUITABLE, evidence, needed);
         if (worstSeconds <= allowedSeconds) return new Fit(Outcome.OK, evidence, needed);
@@ -55,6 +57,7 @@ record Cost(double fixedSeconds, double secondsPerByte) {
     }
 
     static String format(double seconds) {
-        return Durations.formatSeconds(seconds, seconds < 9.95 && seconds != Math.rint(seconds) ? 1 : 0);
+        return Durations.formatSeconds(
+                seconds, seconds < 9.95 && seconds != Math.rint(seconds) ? 1 : 0);
     }
 }

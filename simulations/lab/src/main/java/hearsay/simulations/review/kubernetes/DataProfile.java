@@ -12,8 +12,8 @@ import java.util.OptionalLong;
 public record DataProfile(
         OptionalLong size, OptionalLong writes, DataRates rates, boolean isCalibrated) {
 
-    /// The factor by which real times may exceed the predictions. A calibration is accurate to 25 %;
-    /// other machines and other values differ more.
+    /// The factor by which real times may exceed the predictions. A calibration is accurate to 25
+    /// %; other machines and other values differ more.
     double margin() {
         return isCalibrated ? 1.25 : 2;
     }

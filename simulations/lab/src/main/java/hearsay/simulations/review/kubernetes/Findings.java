@@ -20,7 +20,9 @@ public final class Findings {
 
     /// @param text whole sentences, of which the first starts in lower case
     void add(Topic topic, Outcome outcome, String text) {
-        topicsByCause.computeIfAbsent(new Cause(outcome, text), cause -> new TreeSet<>()).add(topic);
+        topicsByCause
+                .computeIfAbsent(new Cause(outcome, text), cause -> new TreeSet<>())
+                .add(topic);
     }
 
     public Outcome outcomeOf(Topic topic) {
@@ -43,7 +45,8 @@ public final class Findings {
 
     private static String sentence(Cause cause, Set<Topic> topics) {
         if (cause.outcome().compareTo(Outcome.LOSES_AVAILABILITY) < 0)
-            return cause.text().substring(0, 1).toUpperCase(Locale.ROOT) + cause.text().substring(1);
+            return cause.text().substring(0, 1).toUpperCase(Locale.ROOT)
+                    + cause.text().substring(1);
         return "A %s %s: %s"
                 .formatted(
                         topics.stream().map(Topic::label).collect(Collectors.joining(" or a ")),

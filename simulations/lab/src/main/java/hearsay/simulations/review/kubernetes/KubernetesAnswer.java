@@ -9,7 +9,10 @@ import java.util.List;
 /// @param unmodelled a clause for each script or controller whose effects are not known
 /// @param scenarios the rolling update and the drain that were simulated
 public record KubernetesAnswer(
-        Findings findings, List<String> unmodelled, List<Notice> notices, List<TrialScenario> scenarios) {
+        Findings findings,
+        List<String> unmodelled,
+        List<Notice> notices,
+        List<TrialScenario> scenarios) {
 
     public boolean isSafe() {
         return problems().isEmpty();

@@ -29,42 +29,55 @@ public final class KubernetesReviewer {
     private final List<String> unmodelled;
     private final List<TrialScenario> scenarios = new ArrayList<>();
 
-    private KubernetesReviewer(Manifests manifests, List<Deployment> deployments, DataProfile data) {
+    private KubernetesReviewer(
+            Manifests manifests, List<Deployment> deployments, DataProfile data) {
         this.manifests = manifests;
         this.deployments = deployments;
         this.data = data;
         unmodelled = new ArrayList<>(manifests.unmodelled());
     }
 
-    public static KubernetesAnswer review(Manifests manifests, List<Deployment> deployments, DataProfile data) {
+    public static KubernetesAnswer review(
+            Manifests manifests, List<Deployment> deployments, DataProfile data) {
         var reviewer = new KubernetesReviewer(manifests, deployments, data);
         reviewer.notices.addAll(manifests.notices());
         if (!manifests.serverSets().isEmpty()) reviewer.check();
         return new KubernetesAnswer(
-                reviewer.findings, reviewer.unmodelled, reviewer.notices.toList(), reviewer.scenarios);
+                reviewer.findings,
+                reviewer.unmodelled,
+                reviewer.notices.toList(),
+                reviewer.scenarios);
     }
 
     private void check() {
-        boolean isMatched = !deployments.isEmpty() && PodLayout.check(deployments, manifests, notices);
+        boolean isMatched =
+                !deployments.isEmpty() && PodLayout.check(deployments, manifests, notices);
         manifests.serverSets().forEach(this::checkServers);
         checkConcurrency(ConcurrencyLimits.ofRollingUpdate(manifests), isMatched);
         checkConcurrency(ConcurrencyLimits.ofDrain(manifests), isMatched);
         deployments.forEach(this::checkHealth);
         for (Deployment deployment : deployments)
-            if (isMatched && HealthCheck.unhealthyMembers(deployment).isEmpty() && deployment.unassignedSlots().isEmpty())
-                scenarios.addAll(new RolloutSimulation(manifests, deployment, data, findings, notices).run());
+            if (isMatched
+                    && HealthCheck.unhealthyMembers(deployment).isEmpty()
+                    && deployment.unassignedSlots().isEmpty())
+                scenarios.addAll(
+                        new RolloutSimulation(manifests, deployment, data, findings, notices)
+                                .run());
         if (deployments.isEmpty())
             for (Topic topic : List.of(Topic.ROLLING_UPDATE, Topic.DRAIN, Topic.CONTAINER_RESTART))
                 findings.add(
                         topic,
                         Outcome.UNKNOWN,
                         "the manifests do not show which pods are masters and replicas. Provide the servers too: review --port PORT --manifests FILE --places PODS, where PODS is the output of kubectl get pods -o wide.");
-        findings.sentences(outcome -> outcome == Outcome.UNKNOWN).forEach(text -> notices.doubt("%s", text));
+        findings.sentences(outcome -> outcome == Outcome.UNKNOWN)
+                .forEach(text -> notices.doubt("%s", text));
         checkScripts();
         if (data.size().isPresent())
             notices.assumption(
                     "Times are predicted from %s, and may be %s times as long. An AOF may load more slowly.",
-                    data.isCalibrated() ? "--rates" : "default rates (hearsay experiment calibrate measures yours)",
+                    data.isCalibrated()
+                            ? "--rates"
+                            : "default rates (hearsay experiment calibrate measures yours)",
                     data.isCalibrated() ? data.margin() : "2");
     }
 
@@ -86,9 +99,17 @@ public final class KubernetesReviewer {
                     "the updateStrategy of %s is OnDelete, so an operator or a person decides when pods are replaced. review --plan restart prints a safe order."
                             .formatted(set.name()));
         else
-            new ReplacementCheck(Topic.ROLLING_UPDATE, set.name(), server, set.minReadySeconds(), costs, data, findings)
+            new ReplacementCheck(
+                            Topic.ROLLING_UPDATE,
+                            set.name(),
+                            server,
+                            set.minReadySeconds(),
+                            costs,
+                            data,
+                            findings)
                     .run(isCluster, hasSentinels);
-        new ReplacementCheck(Topic.DRAIN, set.name(), server, 0, costs, data, findings).run(isCluster, hasSentinels);
+        new ReplacementCheck(Topic.DRAIN, set.name(), server, 0, costs, data, findings)
+                .run(isCluster, hasSentinels);
         checkPersistence(set.name(), server);
         server.failoverRequest().ifPresent(request -> checkFailoverRequest(set, request));
         new ProbeCheck(set.name(), server, costs, data, findings).run();
@@ -100,27 +121,37 @@ public final class KubernetesReviewer {
                         "The input does not show the value of %s in %s. State it with --assume %1$s=VALUE.",
                         setting.directive(), set.name());
         if (!isCluster && server.config().inexactReason().isEmpty())
-            unmodelled.add("how a restarted pod of %s finds the current master".formatted(set.name()));
+            unmodelled.add(
+                    "how a restarted pod of %s finds the current master".formatted(set.name()));
     }
 
     /// A failover of the other kind, or of a master that the Sentinels do not know, is refused.
     private void checkFailoverRequest(StatefulSet set, FailoverRequest request) {
         for (Deployment deployment : deployments) {
-            if (deployment.members(member -> !member.isSentinel() && set.pods().contains(member.podName())).isEmpty())
-                continue;
+            if (deployment
+                    .members(
+                            member -> !member.isSentinel() && set.pods().contains(member.podName()))
+                    .isEmpty()) continue;
             Optional<String> name = deployment.monitor().map(MonitorSettings::name);
             FailoverRequest needed =
-                    name.isPresent() ? new FailoverRequest.ToSentinel(name.get()) : new FailoverRequest.ToReplica();
+                    name.isPresent()
+                            ? new FailoverRequest.ToSentinel(name.get())
+                            : new FailoverRequest.ToReplica();
             if (request.equals(needed)) continue;
             for (Topic topic : List.of(Topic.ROLLING_UPDATE, Topic.DRAIN))
                 findings.add(
                         topic,
                         Outcome.LOSES_AVAILABILITY,
                         "the failover in the preStop hook of %s is refused. These servers need %s."
-                                .formatted(set.name(), name.map("SENTINEL FAILOVER "::concat).orElse("CLUSTER FAILOVER")));
+                                .formatted(
+                                        set.name(),
+                                        name.map("SENTINEL FAILOVER "::concat)
+                                                .orElse("CLUSTER FAILOVER")));
         }
         if (request instanceof FailoverRequest.ToSentinel)
-            unmodelled.add("whether the preStop hook of %s reaches a Sentinel and may log in".formatted(set.name()));
+            unmodelled.add(
+                    "whether the preStop hook of %s reaches a Sentinel and may log in"
+                            .formatted(set.name()));
     }
 
     /// The kubelet restarts a crashed container at once, usually before any failover.
@@ -156,10 +187,15 @@ public final class KubernetesReviewer {
 
     private void checkConcurrency(ConcurrencyLimits limits, boolean isMatched) {
         boolean returnsEmpty =
-                manifests.serverSets().stream().anyMatch(set -> set.server().orElseThrow().returnsEmpty());
+                manifests.serverSets().stream()
+                        .anyMatch(set -> set.server().orElseThrow().returnsEmpty());
         var check =
-                new ConcurrencyCheck(limits, returnsEmpty ? Outcome.LOSES_DATA : Outcome.LOSES_AVAILABILITY, findings);
-        List<String> serverPods = manifests.serverSets().stream().flatMap(set -> set.pods().stream()).toList();
+                new ConcurrencyCheck(
+                        limits,
+                        returnsEmpty ? Outcome.LOSES_DATA : Outcome.LOSES_AVAILABILITY,
+                        findings);
+        List<String> serverPods =
+                manifests.serverSets().stream().flatMap(set -> set.pods().stream()).toList();
         if (isMatched) deployments.forEach(check::run);
         else if (!serverPods.isEmpty()) check.run(serverPods);
         if (limits.topic() != Topic.DRAIN) return;
@@ -191,7 +227,8 @@ public final class KubernetesReviewer {
     private void checkScripts() {
         if (unmodelled.isEmpty()) return;
         if (manifests.trustsScripts())
-            notices.assumption("--assume says that what is listed under \"Not modelled\" is harmless.");
+            notices.assumption(
+                    "--assume says that what is listed under \"Not modelled\" is harmless.");
         else
             notices.doubt(
                     "What is listed under \"Not modelled\" may change the outcome. If each pod keeps its settings and its node ID, and returns as a replica of the current master, add --assume scripts=harmless.");

@@ -17,7 +17,8 @@ import java.util.regex.Pattern;
 /// Completes a deployment with the settings and the server version in its manifests.
 public final class ManifestSettings {
 
-    private static final Pattern VERSION_TAG = Pattern.compile("(redis|valkey)[^/:]*:v?(\\d+\\.\\d+(\\.\\d+)?)");
+    private static final Pattern VERSION_TAG =
+            Pattern.compile("(redis|valkey)[^/:]*:v?(\\d+\\.\\d+(\\.\\d+)?)");
 
     private ManifestSettings() {}
 
@@ -30,7 +31,10 @@ public final class ManifestSettings {
                         .map(member ->
                                 member.with(
                                         member.settings()
-                                                .withFallback(settingsOf(serverOf(member, manifests).orElse(first)))))
+                                                .withFallback(
+                                                        settingsOf(
+                                                                serverOf(member, manifests)
+                                                                        .orElse(first)))))
                         .toList();
         return new Deployment(
                 members,
@@ -50,7 +54,11 @@ public final class ManifestSettings {
     private static Settings settingsOf(ServerSpec server) {
         Settings settings = Settings.DEFAULTS;
         for (Setting setting : Setting.values()) {
-            String value = server.config().get(setting.directive(), "").orElse("").toLowerCase(Locale.ROOT);
+            String value =
+                    server.config()
+                            .get(setting.directive(), "")
+                            .orElse("")
+                            .toLowerCase(Locale.ROOT);
             if (setting.accepts(value)) settings = settings.with(setting, value);
         }
         return settings;
@@ -58,6 +66,8 @@ public final class ManifestSettings {
 
     private static Optional<ReportedVersion> versionOf(ServerSpec server) {
         Matcher tag = VERSION_TAG.matcher(server.image());
-        return tag.find() ? ReportedVersion.parse(tag.group(1) + "_version:" + tag.group(2)) : Optional.empty();
+        return tag.find()
+                ? ReportedVersion.parse(tag.group(1) + "_version:" + tag.group(2))
+                : Optional.empty();
     }
 }

@@ -24,20 +24,27 @@ final class PodLayout {
             if (set.hasSentinel()) sentinelPods.addAll(set.pods());
         }
         List<Member> members =
-                deployments.stream().flatMap(deployment -> deployment.members(Member::isUp).stream()).toList();
+                deployments.stream()
+                        .flatMap(deployment -> deployment.members(Member::isUp).stream())
+                        .toList();
         List<Member> unmatched =
                 members.stream()
                         .filter(member ->
-                                !(member.isSentinel() ? sentinelPods : serverPods).contains(member.podName()))
+                                !(member.isSentinel() ? sentinelPods : serverPods)
+                                        .contains(member.podName()))
                         .toList();
         if (!unmatched.isEmpty()) {
             notices.doubt(
                     "No pod of the StatefulSets %s is known to run %s. Provide the output of kubectl get pods -o wide with --places, and the StatefulSets of all members.",
-                    Member.abbreviate(manifests.statefulSets().stream().map(StatefulSet::name).toList()),
+                    Member.abbreviate(
+                            manifests.statefulSets().stream().map(StatefulSet::name).toList()),
                     Member.names(unmatched));
             return false;
         }
-        members.stream().filter(member -> !member.isSentinel()).map(Member::podName).forEach(serverPods::remove);
+        members.stream()
+                .filter(member -> !member.isSentinel())
+                .map(Member::podName)
+                .forEach(serverPods::remove);
         if (!serverPods.isEmpty())
             notices.doubt(
                     "The manifests have pods without a running member: %s. Start them, or provide the manifests that are deployed.",

@@ -7,12 +7,21 @@ import java.util.function.Predicate;
 
 /// Checks whether the startup and liveness probes kill a server that is only loading or syncing.
 record ProbeCheck(
-        String setName, ServerSpec server, RecoveryCosts costs, DataProfile data, Findings findings) {
+        String setName,
+        ServerSpec server,
+        RecoveryCosts costs,
+        DataProfile data,
+        Findings findings) {
 
     void run() {
         if (server.hasUnknownProbe()) return;
         server.startup()
-                .ifPresent(probe -> check(probe, probe.initialDelay(), probe.mayFail()::contains, "at its start"));
+                .ifPresent(probe ->
+                        check(
+                                probe,
+                                probe.initialDelay(),
+                                probe.mayFail()::contains,
+                                "at its start"));
         server.liveness().ifPresent(this::checkLiveness);
     }
 
@@ -26,9 +35,11 @@ record ProbeCheck(
         Predicate<Phase> failsAtStart =
                 phase -> probe.mayFail().contains(phase) && mayHaveStarted(server, phase);
         if (failsAtStart.test(Phase.LOADING)
-                && check(probe, probe.initialDelay(), failsAtStart, "at its start").isProblem()) return;
+                && check(probe, probe.initialDelay(), failsAtStart, "at its start").isProblem())
+            return;
         // The startup probe and the initial delay do not protect a replica that syncs later.
-        Predicate<Phase> failsLater = phase -> phase != Phase.LOADING && probe.mayFail().contains(phase);
+        Predicate<Phase> failsLater =
+                phase -> phase != Phase.LOADING && probe.mayFail().contains(phase);
         check(probe, 0, failsLater, "in a later full sync");
         if (probe.needsReply() && !probe.mayFail().contains(Phase.RELOADING)) checkStall(probe);
     }
@@ -36,7 +47,8 @@ record ProbeCheck(
     /// Returns true if the startup probe may have passed by this phase, which enables the others.
     static boolean mayHaveStarted(ServerSpec server, Phase phase) {
         return server.startup()
-                .map(probe -> probe.mayPass().stream().anyMatch(passed -> passed.compareTo(phase) <= 0))
+                .map(probe ->
+                        probe.mayPass().stream().anyMatch(passed -> passed.compareTo(phase) <= 0))
                 .orElse(true);
     }
 
@@ -63,8 +75,13 @@ record ProbeCheck(
                                 fit.evidence(),
                                 fit.neededSeconds()
                                         .filter(needed -> fit.outcome() != Outcome.OK)
-                                        .map(needed -> probe.field().equals("livenessProbe") ? needed : needed - delay)
-                                        .map(needed -> remedy.formatted(Math.ceilDiv(needed, probe.period()) + 1))
+                                        .map(needed ->
+                                                probe.field().equals("livenessProbe")
+                                                        ? needed
+                                                        : needed - delay)
+                                        .map(needed ->
+                                                remedy.formatted(
+                                                        Math.ceilDiv(needed, probe.period()) + 1))
                                         .orElse("")));
         return fit.outcome();
     }

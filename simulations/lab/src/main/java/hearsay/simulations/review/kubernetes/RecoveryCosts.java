@@ -36,14 +36,20 @@ record RecoveryCosts(Cost load, Cost delay, Cost fork, Cost transfer, Cost free,
                         : Cost.ofRate(rates.snapshot()).plus(Cost.ofRate(rates.transfer()));
         Cost load = Cost.ofRate(rates.load());
         boolean loadsFromSocket =
-                !config.get("repl-diskless-load", "disabled").orElse("").equalsIgnoreCase("disabled");
+                !config.get("repl-diskless-load", "disabled")
+                        .orElse("")
+                        .equalsIgnoreCase("disabled");
         return new RecoveryCosts(
                 server.mayPersist() ? load : Cost.NONE,
-                new Cost(HANDSHAKE_SECONDS + (diskless.equalsIgnoreCase("no") ? 0 : delaySeconds), 0),
+                new Cost(
+                        HANDSHAKE_SECONDS + (diskless.equalsIgnoreCase("no") ? 0 : delaySeconds),
+                        0),
                 Cost.ofRate(rates.fork()),
                 transfer,
                 config.is("replica-lazy-flush", "yes") ? Cost.NONE : Cost.ofRate(rates.free()),
-                loadsFromSocket && transfer.secondsPerByte() > load.secondsPerByte() ? transfer : load);
+                loadsFromSocket && transfer.secondsPerByte() > load.secondsPerByte()
+                        ? transfer
+                        : load);
     }
 
     Cost of(Phase phase) {

@@ -74,7 +74,8 @@ record ReplacementCheck(
     }
 
     private void checkReadiness() {
-        Optional<Phase> earlyPhase = RecoveryCosts.PHASES.stream().filter(this::mayBeReadyIn).findFirst();
+        Optional<Phase> earlyPhase =
+                RecoveryCosts.PHASES.stream().filter(this::mayBeReadyIn).findFirst();
         if (earlyPhase.isEmpty()) return;
         int initialDelay =
                 Math.max(
@@ -84,7 +85,8 @@ record ReplacementCheck(
         // success of the readiness probe.
         Cost.Fit afterDelay = costs.sum(phase -> true).fit(initialDelay + minReadySeconds, data);
         Cost.Fit afterReady =
-                costs.sum(phase -> phase.compareTo(earlyPhase.get()) >= 0).fit(minReadySeconds, data);
+                costs.sum(phase -> phase.compareTo(earlyPhase.get()) >= 0)
+                        .fit(minReadySeconds, data);
         Outcome outcome =
                 afterDelay.outcome().compareTo(afterReady.outcome()) < 0
                         ? afterDelay.outcome()

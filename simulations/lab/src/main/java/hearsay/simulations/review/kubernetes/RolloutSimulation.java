@@ -26,7 +26,11 @@ import java.util.Optional;
 ///
 /// @param cluster a healthy deployment whose members are matched with pods
 record RolloutSimulation(
-        Manifests manifests, Deployment cluster, DataProfile data, Findings findings, Notices notices) {
+        Manifests manifests,
+        Deployment cluster,
+        DataProfile data,
+        Findings findings,
+        Notices notices) {
 
     /// Upper bound on the simulated seconds times the number of nodes: eight hours of six nodes.
     private static final long WORK_LIMIT = 6 * 8 * 3600;
@@ -52,7 +56,10 @@ record RolloutSimulation(
         StatefulSet set = manifests.serverSets().getFirst();
         ServerSpec server = set.server().orElseThrow();
         double podSeconds =
-                2 * RecoveryCosts.of(server, data.rates()).sum(phase -> true).seconds(data.size().orElse(0))
+                2
+                                * RecoveryCosts.of(server, data.rates())
+                                        .sum(phase -> true)
+                                        .seconds(data.size().orElse(0))
                         + POD_OVERHEAD_SECONDS
                         + server.gracePeriodSeconds()
                         + set.minReadySeconds()
@@ -61,7 +68,9 @@ record RolloutSimulation(
         long seconds = (long) podSeconds * set.pods().size();
         Optional<String> obstacle = findObstacle(server, seconds * set.pods().size());
         if (obstacle.isPresent()) {
-            notices.assumption("Rolling updates and drains were judged by the rules alone, because %s.", obstacle.get());
+            notices.assumption(
+                    "Rolling updates and drains were judged by the rules alone, because %s.",
+                    obstacle.get());
             return List.of();
         }
         long allowed = ConcurrencyLimits.ofDrain(manifests).maxStopped(set.pods());
@@ -73,9 +82,16 @@ record RolloutSimulation(
         List<TrialScenario> scenarios = new ArrayList<>();
         try {
             if (set.updatesAtOnce() > 0)
-                scenarios.add(report(Topic.ROLLING_UPDATE, RolloutTrial.run(writer, "rolling-update", Duration.ofSeconds(seconds))));
+                scenarios.add(
+                        report(
+                                Topic.ROLLING_UPDATE,
+                                RolloutTrial.run(
+                                        writer, "rolling-update", Duration.ofSeconds(seconds))));
             if (allowed > 0)
-                scenarios.add(report(Topic.DRAIN, RolloutTrial.run(writer, "drain", Duration.ofSeconds(seconds))));
+                scenarios.add(
+                        report(
+                                Topic.DRAIN,
+                                RolloutTrial.run(writer, "drain", Duration.ofSeconds(seconds))));
         } catch (BadStory e) {
             notices.doubt("The rolling update and the drain cannot be simulated. %s", e.text());
         }
@@ -87,12 +103,17 @@ record RolloutSimulation(
     }
 
     private Optional<String> findObstacle(ServerSpec server, long work) {
-        if (!cluster.isCluster()) return Optional.of("Sentinels that share the servers' pods are not simulated");
-        if (manifests.serverSets().size() > 1) return Optional.of("only one StatefulSet can be simulated");
+        if (!cluster.isCluster())
+            return Optional.of("Sentinels that share the servers' pods are not simulated");
+        if (manifests.serverSets().size() > 1)
+            return Optional.of("only one StatefulSet can be simulated");
         if (data.size().isEmpty()) return Optional.of("there is no --data");
-        if (server.hasUnknownProbe() || !List.of(PreStop.FAILOVER, PreStop.NO_FAILOVER).contains(server.preStop()))
+        if (server.hasUnknownProbe()
+                || !List.of(PreStop.FAILOVER, PreStop.NO_FAILOVER).contains(server.preStop()))
             return Optional.of("the simulator lacks this kind of probe or hook");
-        return work > WORK_LIMIT ? Optional.of("simulating them would take too long") : Optional.empty();
+        return work > WORK_LIMIT
+                ? Optional.of("simulating them would take too long")
+                : Optional.empty();
     }
 
     private TrialScenario report(Topic topic, RolloutTrial trial) {
@@ -100,19 +121,27 @@ record RolloutSimulation(
         String duration = Cost.format(trial.durationMillis() / 1000.0);
         String outage = Cost.format(trial.outageMillis() / 1000.0);
         if (trial.losesData())
-            findings.add(topic, Outcome.LOSES_DATA, "in a simulation, %s left a master without its data.".formatted(subject));
+            findings.add(
+                    topic,
+                    Outcome.LOSES_DATA,
+                    "in a simulation, %s left a master without its data.".formatted(subject));
         else if (trial.outageMillis() > 0)
             findings.add(
                     topic,
                     Outcome.LOSES_AVAILABILITY,
-                    "in a simulation of %s, some slots refused writes for %s of %s.".formatted(subject, outage, duration));
+                    "in a simulation of %s, some slots refused writes for %s of %s."
+                            .formatted(subject, outage, duration));
         else if (!trial.isFinished())
-            findings.add(topic, Outcome.UNSUITABLE, "in a simulation, %s had not finished after %s.".formatted(subject, duration));
+            findings.add(
+                    topic,
+                    Outcome.UNSUITABLE,
+                    "in a simulation, %s had not finished after %s.".formatted(subject, duration));
         else
             findings.add(
                     topic,
                     Outcome.OK,
-                    "in a simulation, %s took %s, and every slot had a master all the time.".formatted(subject, duration));
+                    "in a simulation, %s took %s, and every slot had a master all the time."
+                            .formatted(subject, duration));
         return trial.scenario();
     }
 
@@ -141,7 +170,8 @@ record RolloutSimulation(
                                         server.preStop() == PreStop.FAILOVER ? "failover" : "none",
                                         server.nodesConfVolume() == Volume.LOST ? "lost" : "kept",
                                         allowedEvictions));
-        for (Optional<Probe> probe : List.of(server.startup(), server.liveness(), server.readiness()))
+        for (Optional<Probe> probe :
+                List.of(server.startup(), server.liveness(), server.readiness()))
             probe.map(RolloutSimulation::formatProbe).ifPresent(text::append);
         text.append("  }\n");
         for (List<String> directive : DIRECTIVES)
@@ -150,7 +180,10 @@ record RolloutSimulation(
                     .ifPresent(value -> text.append(formatDirective(directive.getFirst(), value)));
         server.config()
                 .get(ServerConfig.REPLICA_BUFFER_LIMIT, "256mb 64mb 60")
-                .ifPresent(value -> text.append(formatDirective(ServerConfig.REPLICA_BUFFER_LIMIT, "replica " + value)));
+                .ifPresent(value ->
+                        text.append(
+                                formatDirective(
+                                        ServerConfig.REPLICA_BUFFER_LIMIT, "replica " + value)));
         return text.toString();
     }
 
@@ -163,7 +196,9 @@ record RolloutSimulation(
                         probe.period(),
                         probe.timeout(),
                         probe.failureThreshold(),
-                        probe.successThreshold() == 1 ? "" : ", successes = " + probe.successThreshold());
+                        probe.successThreshold() == 1
+                                ? ""
+                                : ", successes = " + probe.successThreshold());
     }
 
     private static String formatDirective(String name, String value) {

@@ -13,7 +13,12 @@ import java.util.Map;
 /// @param command the Redis command, in lower case
 /// @param exitsOnError true with `-e`; without it, an error reply exits with 0
 record CliCall(
-        String host, String port, boolean usesTls, boolean hasPassword, boolean exitsOnError, List<String> command) {
+        String host,
+        String port,
+        boolean usesTls,
+        boolean hasPassword,
+        boolean exitsOnError,
+        List<String> command) {
 
     static boolean isCli(String program) {
         return program.matches("(.*/)?(redis|valkey)-cli");
@@ -50,7 +55,8 @@ record CliCall(
     }
 
     boolean isLocal() {
-        return host.matches("localhost|127\\.0\\.0\\.1|::1|0\\.0\\.0\\.0") || host.equals(Container.SELF);
+        return host.matches("localhost|127\\.0\\.0\\.1|::1|0\\.0\\.0\\.0")
+                || host.equals(Container.SELF);
     }
 
     /// @param reply an error if it starts with `-`

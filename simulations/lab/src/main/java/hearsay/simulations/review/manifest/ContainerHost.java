@@ -101,6 +101,7 @@ abstract class ContainerHost implements ScriptHost {
     private boolean isTemporary(String path) {
         Container.VolumeKind volume = container.volumeOf(path);
         return path.startsWith("/tmp/")
-                && (volume == Container.VolumeKind.EPHEMERAL || volume == Container.VolumeKind.NONE);
+                && (volume == Container.VolumeKind.EPHEMERAL
+                        || volume == Container.VolumeKind.NONE);
     }
 }

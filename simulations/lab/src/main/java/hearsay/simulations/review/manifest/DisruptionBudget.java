@@ -17,11 +17,13 @@ public record DisruptionBudget(String name, Set<String> pods, int allowedDisrupt
     static DisruptionBudget read(Resource budget, List<Resource> resources, Notices notices) {
         Set<String> pods = new LinkedHashSet<>();
         for (Resource workload : resources) {
-            if (!workload.kind().matches("StatefulSet|Deployment") || !workload.isInNamespaceOf(budget))
-                continue;
+            if (!workload.kind().matches("StatefulSet|Deployment")
+                    || !workload.isInNamespaceOf(budget)) continue;
             Map<String, String> labels =
                     new HashMap<>(
-                            workload.root().get("spec", "template", "metadata", "labels").textsByKey());
+                            workload.root()
+                                    .get("spec", "template", "metadata", "labels")
+                                    .textsByKey());
             for (String pod : StatefulSetReader.podNames(workload)) {
                 labels.put("statefulset.kubernetes.io/pod-name", pod);
                 labels.put("apps.kubernetes.io/pod-index", pod.substring(pod.lastIndexOf('-') + 1));
@@ -40,7 +42,8 @@ public record DisruptionBudget(String name, Set<String> pods, int allowedDisrupt
         int allowed =
                 spec.get("maxUnavailable")
                         .podCount(total)
-                        .orElseGet(() -> total - spec.get("minAvailable").podCount(total).orElse(0));
+                        .orElseGet(
+                                () -> total - spec.get("minAvailable").podCount(total).orElse(0));
         return new DisruptionBudget(budget.name(), pods, Math.clamp(allowed, 0, total));
     }
 
@@ -50,7 +53,8 @@ public record DisruptionBudget(String name, Set<String> pods, int allowedDisrupt
         Map<String, String> required = selector.get("matchLabels").textsByKey();
         List<Field> expressions = selector.get("matchExpressions").items();
         if (required.isEmpty() && expressions.isEmpty())
-            return selector.isPresent() && budget.root().get("apiVersion").text("").equals("policy/v1");
+            return selector.isPresent()
+                    && budget.root().get("apiVersion").text("").equals("policy/v1");
         return labels.entrySet().containsAll(required.entrySet())
                 && expressions.stream().allMatch(expression -> holds(expression, labels));
     }

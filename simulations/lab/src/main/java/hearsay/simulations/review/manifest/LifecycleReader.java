@@ -85,7 +85,10 @@ final class LifecycleReader {
                         mayFail,
                         field.get("initialDelaySeconds").number(0),
                         positive(field.get("periodSeconds"), 10),
-                        Math.clamp(served.timeLimitMillis() / 1000, 1, positive(field.get("timeoutSeconds"), 1)),
+                        Math.clamp(
+                                served.timeLimitMillis() / 1000,
+                                1,
+                                positive(field.get("timeoutSeconds"), 1)),
                         positive(field.get("failureThreshold"), 3),
                         positive(field.get("successThreshold"), 1)));
     }
@@ -99,7 +102,8 @@ final class LifecycleReader {
     /// container, in one that has passed through the states before it, and in one that has served.
     ///
     /// @return whether the probe needs a reply
-    private boolean interpretProbe(Field probe, ProbedServer served, Set<Phase> mayPass, Set<Phase> mayFail) {
+    private boolean interpretProbe(
+            Field probe, ProbedServer served, Set<Phase> mayPass, Set<Phase> mayFail) {
         if (probe.get("tcpSocket").isPresent()) {
             requireServerPort(portNumber(probe.get("tcpSocket", "port").text()));
             return false;
@@ -133,7 +137,8 @@ final class LifecycleReader {
     private void requireServerPort(String port) {
         if (!ports.contains(UnknownText.requireKnown(port)))
             throw new UnsupportedScriptException(
-                    "it asks port %s, which is not the server's".formatted(UnknownText.excerpt(port)));
+                    "it asks port %s, which is not the server's"
+                            .formatted(UnknownText.excerpt(port)));
     }
 
     /// Returns the command that [#preStop] has found in the hook.
@@ -183,7 +188,9 @@ final class LifecycleReader {
     private PreStop onSigterm(long remainingMillis) {
         boolean failsOver =
                 config.is("cluster-enabled", "yes")
-                        && config.get("shutdown-on-sigterm", "").orElse("").matches("(.* )?failover( .*)?");
+                        && config.get("shutdown-on-sigterm", "")
+                                .orElse("")
+                                .matches("(.* )?failover( .*)?");
         if (!failsOver) return PreStop.NO_FAILOVER;
         return remainingMillis >= SHUTDOWN_MILLIS + CLUSTER_FAILOVER_MILLIS
                 ? PreStop.FAILOVER
@@ -195,7 +202,8 @@ final class LifecycleReader {
             throw UnsupportedScriptException.uses(arguments.getFirst());
         CliCall call = CliCall.parse(arguments, environment);
         if (config.renames(call.command().getFirst()))
-            throw UnsupportedScriptException.uses("the renamed command " + call.command().getFirst());
+            throw UnsupportedScriptException.uses(
+                    "the renamed command " + call.command().getFirst());
         if (config.is("tls-port", call.port()) && !call.usesTls())
             throw new UnsupportedScriptException("it asks the TLS port without --tls");
         return call;
@@ -208,7 +216,8 @@ final class LifecycleReader {
                         || config.has("user")
                         || (config.inexactReason().isPresent()
                                 && container.environment().keySet().stream()
-                                        .anyMatch(name -> name.matches("(REDIS|VALKEY)_PASSWORD.*")));
+                                        .anyMatch(
+                                                name -> name.matches("(REDIS|VALKEY)_PASSWORD.*")));
         return requiresPassword && !call.hasPassword();
     }
 
@@ -217,7 +226,8 @@ final class LifecycleReader {
         requireServerPort(call.port());
         if (isRefused(call)) return call.print("-NOAUTH Authentication required.");
         return call.print(
-                ServerReplies.of(call.command(), state, !config.is("replica-serve-stale-data", "no")));
+                ServerReplies.of(
+                        call.command(), state, !config.is("replica-serve-stale-data", "no")));
     }
 
     private final class ProbedServer extends ContainerHost {
@@ -268,7 +278,8 @@ final class LifecycleReader {
                 start(
                         new FailoverRequest.ToSentinel(arguments.getLast()),
                         SENTINEL_PROMOTION_MILLIS,
-                        Math.max(SENTINEL_DEMOTION_MILLIS, pausedUntilMillis - elapsedMillis() + 1));
+                        Math.max(
+                                SENTINEL_DEMOTION_MILLIS, pausedUntilMillis - elapsedMillis() + 1));
                 return call.print("OK");
             }
             if (isRefused(call)) return call.print("-NOAUTH Authentication required.");
@@ -279,7 +290,10 @@ final class LifecycleReader {
                 if (!call.host().equals(ServerReplies.PEER_ADDRESS))
                     throw new UnsupportedScriptException("it may not ask a replica of this master");
                 losesWrites |= call.command().size() > 2;
-                start(new FailoverRequest.ToReplica(), CLUSTER_FAILOVER_MILLIS, CLUSTER_FAILOVER_MILLIS);
+                start(
+                        new FailoverRequest.ToReplica(),
+                        CLUSTER_FAILOVER_MILLIS,
+                        CLUSTER_FAILOVER_MILLIS);
                 return call.print("OK");
             }
             if (call.isLocal() && command.matches("client pause \\d{1,9}( write| all)?")) {
@@ -287,7 +301,10 @@ final class LifecycleReader {
                 return call.print("OK");
             }
             return askLocalServer(
-                    call, elapsedMillis() >= demotedAtMillis ? ServerState.REPLICATING : ServerState.MASTER);
+                    call,
+                    elapsedMillis() >= demotedAtMillis
+                            ? ServerState.REPLICATING
+                            : ServerState.MASTER);
         }
 
         private void start(FailoverRequest newRequest, long promotionMillis, long demotionMillis) {

@@ -28,7 +28,8 @@ public final class ManifestReader {
         var notices = new Notices();
         try {
             List<Resource> resources = new ArrayList<>();
-            textsBySource.forEach((source, text) -> resources.addAll(Resource.parseAll(text, source)));
+            textsBySource.forEach(
+                    (source, text) -> resources.addAll(Resource.parseAll(text, source)));
             if (resources.size() > MAX_RESOURCES)
                 throw new ManifestException(
                         "The manifests have more than %s objects. Provide those of one installation."
@@ -41,7 +42,8 @@ public final class ManifestReader {
         }
     }
 
-    private static Manifests read(List<Resource> resources, Assumptions assumptions, Notices notices) {
+    private static Manifests read(
+            List<Resource> resources, Assumptions assumptions, Notices notices) {
         List<StatefulSet> sets = new ArrayList<>();
         List<DisruptionBudget> budgets = new ArrayList<>();
         List<String> unmodelled = new ArrayList<>();
@@ -58,7 +60,8 @@ public final class ManifestReader {
                     sets.add(reader.read());
                     unmodelled.addAll(reader.unmodelled());
                 }
-                case "PodDisruptionBudget" -> budgets.add(DisruptionBudget.read(resource, resources, notices));
+                case "PodDisruptionBudget" ->
+                        budgets.add(DisruptionBudget.read(resource, resources, notices));
                 case "Deployment", "DaemonSet" -> {
                     if (StatefulSetReader.runsRedis(resource))
                         notices.doubt(
@@ -67,7 +70,8 @@ public final class ManifestReader {
                 }
                 case "Job" -> {
                     if (StatefulSetReader.runsRedis(resource))
-                        unmodelled.add("the Job %s may change the servers".formatted(resource.name()));
+                        unmodelled.add(
+                                "the Job %s may change the servers".formatted(resource.name()));
                 }
                 default -> {}
             }
@@ -77,7 +81,8 @@ public final class ManifestReader {
                 .directives()
                 .keySet()
                 .forEach(name -> notices.assumption("--assume gives the value of %s.", name));
-        return new Manifests(sets, budgets, unmodelled, assumptions.trustsScripts(), notices.toList());
+        return new Manifests(
+                sets, budgets, unmodelled, assumptions.trustsScripts(), notices.toList());
     }
 
     private static ManifestException noServer(List<Resource> resources) {
@@ -89,10 +94,13 @@ public final class ManifestReader {
                         .invalid(
                                 "is %s, from which an operator creates the StatefulSets. %s"
                                         .formatted(resource.kind(), advice));
-            if (resource.kind().matches("Deployment|DaemonSet") && StatefulSetReader.runsRedis(resource))
+            if (resource.kind().matches("Deployment|DaemonSet")
+                    && StatefulSetReader.runsRedis(resource))
                 return resource.root()
                         .get("kind")
-                        .invalid("is %s, and only StatefulSets are reviewed".formatted(resource.kind()));
+                        .invalid(
+                                "is %s, and only StatefulSets are reviewed"
+                                        .formatted(resource.kind()));
         }
         for (Resource resource : resources)
             if (resource.kind().equals("StatefulSet"))
@@ -103,6 +111,8 @@ public final class ManifestReader {
         List<String> kinds = resources.stream().map(Resource::kind).distinct().limit(5).toList();
         return new ManifestException(
                 "The manifests have no object with kind: StatefulSet%s. %s"
-                        .formatted(kinds.isEmpty() ? "" : ", only " + String.join(", ", kinds), advice));
+                        .formatted(
+                                kinds.isEmpty() ? "" : ", only " + String.join(", ", kinds),
+                                advice));
     }
 }

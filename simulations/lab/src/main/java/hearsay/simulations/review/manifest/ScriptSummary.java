@@ -56,10 +56,13 @@ final class ScriptSummary {
         while (!pending.isEmpty()) {
             String script = pending.pop().replaceAll("(?m)^[ \\t]*+#.*", "");
             text.append(script).append('\n');
-            SCRIPT_PATH.matcher(script).results().forEach(path -> {
-                if (paths.add(path.group()))
-                    pending.add(container.files().getOrDefault(path.group(), ""));
-            });
+            SCRIPT_PATH
+                    .matcher(script)
+                    .results()
+                    .forEach(path -> {
+                        if (paths.add(path.group()))
+                            pending.add(container.files().getOrDefault(path.group(), ""));
+                    });
         }
         String subject =
                 paths.stream()

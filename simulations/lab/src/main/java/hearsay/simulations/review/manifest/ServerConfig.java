@@ -61,8 +61,8 @@ public final class ServerConfig {
         return inexactReason;
     }
 
-    /// Returns the directive's arguments, or the default if it is not set. Empty if the value is
-    /// in a Secret, or the files disagree.
+    /// Returns the directive's arguments, or the default if it is not set. Empty if the value is in
+    /// a Secret, or the files disagree.
     public Optional<String> get(String name, String defaultValue) {
         return Optional.of(directives.getOrDefault(name, defaultValue))
                 .filter(value -> !value.contains(UnknownText.VALUE));
@@ -97,7 +97,9 @@ public final class ServerConfig {
     private static String disklessSyncDefault(Container container) {
         if (container.imageName().startsWith("valkey")) return "yes";
         if (container.image().matches(".*redis[^/:]*:v?[2-6]\\b[^/]*")) return "no";
-        return container.image().matches(".*redis[^/:]*:v?[7-9]\\b[^/]*") ? "yes" : UnknownText.VALUE;
+        return container.image().matches(".*redis[^/:]*:v?[7-9]\\b[^/]*")
+                ? "yes"
+                : UnknownText.VALUE;
     }
 
     private static boolean isOfficial(Container container) {
@@ -140,7 +142,8 @@ public final class ServerConfig {
     }
 
     private void include(String path, Container container) {
-        if (++includeCount > MAX_INCLUDES) throw UnsupportedScriptException.uses("too many includes");
+        if (++includeCount > MAX_INCLUDES)
+            throw UnsupportedScriptException.uses("too many includes");
         for (String line : UnknownText.requireKnown(container.readFile(path)).lines().toList()) {
             List<String> words = ConfigTokenizer.split(line);
             if (words != null && words.size() == 2 && words.getFirst().equalsIgnoreCase("include"))
@@ -151,13 +154,18 @@ public final class ServerConfig {
 
     private void guessFrom(List<Container> pod) {
         for (Container container : pod)
-            container.files().forEach((path, content) -> {
-                if (!path.endsWith(".conf") || path.matches(".*sentinel[^/]*")) return;
-                var file = new ServerConfig();
-                content.lines().forEach(file::add);
-                file.directives.forEach((name, value) ->
-                        directives.merge(name, value, (a, b) -> a.equals(b) ? a : UnknownText.VALUE));
-            });
+            container
+                    .files()
+                    .forEach((path, content) -> {
+                        if (!path.endsWith(".conf") || path.matches(".*sentinel[^/]*")) return;
+                        var file = new ServerConfig();
+                        content.lines().forEach(file::add);
+                        file.directives.forEach((name, value) ->
+                                directives.merge(
+                                        name,
+                                        value,
+                                        (a, b) -> a.equals(b) ? a : UnknownText.VALUE));
+                    });
     }
 
     /// Like the server, this accepts `--name value` as one argument or as several.

@@ -32,7 +32,8 @@ final class ServerReplies {
     /// Leaves out the arguments, which may include a password.
     private static String nameOf(List<String> command) {
         boolean hasSubcommand =
-                command.size() > 1 && command.getFirst().matches("cluster|sentinel|config|info|client");
+                command.size() > 1
+                        && command.getFirst().matches("cluster|sentinel|config|info|client");
         return String.join(" ", command.subList(0, hasSubcommand ? 2 : 1));
     }
 
@@ -52,13 +53,17 @@ final class ServerReplies {
                 cluster_known_nodes:6
                 cluster_size:3
                 """
-                        .formatted(isDown ? "fail" : "ok", isDown ? 10_923 : 16_384, isDown ? 5461 : 0));
+                        .formatted(
+                                isDown ? "fail" : "ok",
+                                isDown ? 10_923 : 16_384,
+                                isDown ? 5461 : 0));
     }
 
     private static String role(ServerState state) {
         if (state.isMaster()) return "master\n1000\n%s\n6379\n1000".formatted(PEER_ADDRESS);
         String link = state.isInTransfer() ? "sync" : state.hasLinkDown() ? "connect" : "connected";
-        return "slave\n%s\n6379\n%s\n%s".formatted(PEER_ADDRESS, link, state.hasLinkDown() ? -1 : 1000);
+        return "slave\n%s\n6379\n%s\n%s"
+                .formatted(PEER_ADDRESS, link, state.hasLinkDown() ? -1 : 1000);
     }
 
     private static String replication(ServerState state) {

@@ -47,7 +47,8 @@ final class StatefulSetReader {
                                 + container.get("command").texts()
                                 + container.get("args").texts())
                 .anyMatch(text ->
-                        text.matches("(\\S*/)?(redis|valkey)(?![^/\\s]*(exporter|operator|insight|commander))[^/\\s]* (?s:.*)")
+                        text.matches(
+                                        "(\\S*/)?(redis|valkey)(?![^/\\s]*(exporter|operator|insight|commander))[^/\\s]* (?s:.*)")
                                 || text.matches("(?s).*\\b(redis|valkey)-(server|sentinel)\\b.*"));
     }
 
@@ -76,7 +77,9 @@ final class StatefulSetReader {
             unmodelled.add(
                     "the operator of the %s %s may fail over, delete or reconfigure the pods of %s"
                             .formatted(
-                                    owner.get("kind").text(), owner.get("name").text(), resource.name()));
+                                    owner.get("kind").text(),
+                                    owner.get("name").text(),
+                                    resource.name()));
         return new StatefulSet(
                 resource.root().get("metadata", "name").text(),
                 pods,
@@ -113,16 +116,20 @@ final class StatefulSetReader {
                                     .formatted(
                                             String.join(
                                                     " and ",
-                                                    servers.stream().map(Container::name).toList())));
+                                                    servers.stream()
+                                                            .map(Container::name)
+                                                            .toList())));
         return Optional.of(servers.getFirst());
     }
 
     private static int serverEvidence(Container container) {
         if (isSentinel(container) || container.imageName().contains("exporter")) return 0;
-        if (String.join(" ", container.commandLine()).matches("(?s).*\\b(redis|valkey)-server\\b.*"))
-            return 3;
+        if (String.join(" ", container.commandLine())
+                .matches("(?s).*\\b(redis|valkey)-server\\b.*")) return 3;
         if (!container.imageName().matches("(redis|valkey).*")) return 0;
-        return container.spec().get("ports").isPresent() || container.commandLine().isEmpty() ? 2 : 1;
+        return container.spec().get("ports").isPresent() || container.commandLine().isEmpty()
+                ? 2
+                : 1;
     }
 
     private static boolean isSentinel(Container container) {
@@ -201,7 +208,8 @@ final class StatefulSetReader {
         if (!matcher.matches()) throw quantity.mustBe("a quantity such as 4Gi");
         String unit = matcher.group(2);
         int exponent = unit.isEmpty() ? 0 : "KMGT".indexOf(unit.replace('k', 'K').charAt(0)) + 1;
-        double factor = Math.pow(unit.endsWith("i") ? 1024 : 1000, unit.equals("m") ? -1 : exponent);
+        double factor =
+                Math.pow(unit.endsWith("i") ? 1024 : 1000, unit.equals("m") ? -1 : exponent);
         return OptionalLong.of((long) (new BigDecimal(matcher.group(1)).doubleValue() * factor));
     }
 
@@ -250,7 +258,8 @@ final class StatefulSetReader {
                                 container.name(),
                                 resource.name(),
                                 hook.get("exec").isPresent()
-                                        ? ScriptSummary.of(hook.get("exec", "command").texts(), container)
+                                        ? ScriptSummary.of(
+                                                hook.get("exec", "command").texts(), container)
                                         : "calls another program"));
     }
 }

@@ -18,7 +18,8 @@ final class Patterns {
         for (int i = 0; i < expression.length(); i++) {
             boolean isEscaped = expression.charAt(i) == '\\' && i + 1 < expression.length();
             char c = expression.charAt(isEscaped ? ++i : i);
-            if (isEscaped && (c == '<' || c == '>' || "sSwWb".indexOf(c) < 0 && Character.isLetter(c)))
+            if (isEscaped
+                    && (c == '<' || c == '>' || "sSwWb".indexOf(c) < 0 && Character.isLetter(c)))
                 throw UnsupportedScriptException.uses("the pattern " + expression);
             boolean isInverted = !isExtended && "+?|(){}".indexOf(c) >= 0;
             java.append(isEscaped == isInverted ? "" : "\\").append(c);

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The container in which a script is interpreted. Each method throws
-/// [UnsupportedScriptException] if it does not know the answer.
+/// The container in which a script is interpreted. Each method throws [UnsupportedScriptException]
+/// if it does not know the answer.
 public interface ScriptHost {
 
     /// Returns the value of a variable that neither the script nor the container's `env` sets, or

@@ -176,8 +176,8 @@ final class ScriptParser {
         return new Conditional(words);
     }
 
-    /// `export a=b` and `local a=b` are parsed as the assignments, with the keyword and the names as
-    /// words.
+    /// `export a=b` and `local a=b` are parsed as the assignments, with the keyword and the names
+    /// as words.
     private Command simpleCommand(List<Redirection> redirections) {
         List<Assignment> assignments = new ArrayList<>();
         List<Word> words = new ArrayList<>();

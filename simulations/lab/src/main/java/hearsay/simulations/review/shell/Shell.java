@@ -150,7 +150,8 @@ public final class Shell {
     private void requireBash(String syntax) {
         if (!isBash)
             throw new UnsupportedScriptException(
-                    "it uses %s without bash, which only some images' sh supports".formatted(syntax));
+                    "it uses %s without bash, which only some images' sh supports"
+                            .formatted(syntax));
     }
 
     private boolean isTrue(Command condition) {
@@ -282,7 +283,8 @@ public final class Shell {
                             name,
                             arguments.isEmpty()
                                     ? variables.lastStatus
-                                    : (int) TestExpression.parseInteger(arguments.getFirst()) & 255);
+                                    : (int) TestExpression.parseInteger(arguments.getFirst())
+                                            & 255);
             case "break", "continue" -> {
                 if (!arguments.isEmpty()) throw UnsupportedScriptException.uses(name + " N");
                 throw new Jump(name, 0);
@@ -320,7 +322,8 @@ public final class Shell {
     private void assign(Assignment assignment) {
         if (assignment.isArray() || assignment.appends()) requireBash("an array or +=");
         List<String> values =
-                new ArrayList<>(assignment.appends() ? variables.array(assignment.name()) : List.of());
+                new ArrayList<>(
+                        assignment.appends() ? variables.array(assignment.name()) : List.of());
         if (assignment.isArray()) values.addAll(expander.fields(assignment.values()));
         else {
             String prefix = values.isEmpty() ? "" : values.removeFirst();
@@ -365,7 +368,10 @@ public final class Shell {
                 if (arguments.isEmpty() || !arguments.getLast().equals("]"))
                     throw UnsupportedScriptException.uses("[ without ]");
                 yield test(
-                        arguments.stream().limit(arguments.size() - 1).map(Shell::operand).toList());
+                        arguments.stream()
+                                .limit(arguments.size() - 1)
+                                .map(Shell::operand)
+                                .toList());
             }
             case "timeout" -> runProgram(withoutTimeout(arguments), environment);
             case "cat" ->

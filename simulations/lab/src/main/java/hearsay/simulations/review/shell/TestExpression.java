@@ -16,7 +16,10 @@ final class TestExpression {
     /// @param glob a Java regular expression for the operand on the right of `==`
     /// @param regex a Java regular expression for the operand on the right of `=~`
     record Operand(
-            String operator, Supplier<String> text, Supplier<String> glob, Supplier<String> regex) {}
+            String operator,
+            Supplier<String> text,
+            Supplier<String> glob,
+            Supplier<String> regex) {}
 
     private final List<Operand> operands;
     private final ScriptHost host;

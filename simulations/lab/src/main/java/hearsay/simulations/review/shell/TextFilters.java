@@ -166,7 +166,8 @@ final class TextFilters {
             if (!Patterns.matcher(filter, line).find()) continue;
             if (program.group(3) == null) printed.add(program.group(4));
             else if (program.group(1) == null)
-                printed.add(field(line.stripLeading(), "[ \t]+", Integer.parseInt(program.group(3))));
+                printed.add(
+                        field(line.stripLeading(), "[ \t]+", Integer.parseInt(program.group(3))));
             else printed.add(field(line, program.group(1), Integer.parseInt(program.group(3))));
         }
         return join(printed.stream());

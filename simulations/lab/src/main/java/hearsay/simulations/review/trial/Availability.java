@@ -60,7 +60,8 @@ final class Availability {
         return false;
     }
 
-    /// Returns true if a master of a cluster accepts writes for its slots without the declared data.
+    /// Returns true if a master of a cluster accepts writes for its slots without the declared
+    /// data.
     boolean servesEmptyShard() {
         for (Host server : servers) {
             var view = server.member();

@@ -12,39 +12,53 @@ import java.util.List;
 /// @param outageMillis the total time for which some slot refused writes
 /// @param losesData whether a master served its slots without the declared data
 public record RolloutTrial(
-        boolean isFinished, long durationMillis, long outageMillis, boolean losesData, TrialScenario scenario) {
+        boolean isFinished,
+        long durationMillis,
+        long outageMillis,
+        boolean losesData,
+        TrialScenario scenario) {
 
     /// Searching the event log is too slow for every step.
     private static final long LOG_CHECK_MILLIS = 2000;
 
-    private record Observation(boolean isFinished, long durationMillis, long outageMillis, boolean losesData) {}
+    private record Observation(
+            boolean isFinished, long durationMillis, long outageMillis, boolean losesData) {}
 
     /// @param writer for a world with `data` and `kubernetes`
     /// @param fault `rolling-update` or `drain`
     public static RolloutTrial run(ScenarioWriter writer, String fault, Duration timeLimit) {
         List<String> faults = List.of("{ at = 1s, %s = all nodes }".formatted(fault));
         String title = fault.replace('-', ' ');
-        Observation result = writer.scenario(title, faults, timeLimit, 1).observe(world -> observe(world, timeLimit));
+        Observation result =
+                writer.scenario(title, faults, timeLimit, 1)
+                        .observe(world -> observe(world, timeLimit));
         return new RolloutTrial(
                 result.isFinished(),
                 result.durationMillis(),
                 result.outageMillis(),
                 result.losesData(),
-                writer.scenario(title, faults, Duration.ofMillis(result.durationMillis() + LOG_CHECK_MILLIS), 1));
+                writer.scenario(
+                        title,
+                        faults,
+                        Duration.ofMillis(result.durationMillis() + LOG_CHECK_MILLIS),
+                        1));
     }
 
     private static Observation observe(World world, Duration timeLimit) {
         var availability = new Availability(world);
         long outageMillis = 0;
         boolean losesData = false;
-        for (long millis = Availability.STEP_MILLIS; millis < timeLimit.toMillis(); millis += Availability.STEP_MILLIS) {
+        for (long millis = Availability.STEP_MILLIS;
+                millis < timeLimit.toMillis();
+                millis += Availability.STEP_MILLIS) {
             availability.step();
             if (!availability.isWritable()) outageMillis += Availability.STEP_MILLIS;
             losesData |= availability.servesEmptyShard();
             if (millis % LOG_CHECK_MILLIS == 0
                     && availability.isWritable()
                     && availability.allReplicasAreConnected()
-                    && Rollout.of(world.eventLog().entries()).stream().anyMatch(rollout -> rollout.endNanos().isPresent()))
+                    && Rollout.of(world.eventLog().entries()).stream()
+                            .anyMatch(rollout -> rollout.endNanos().isPresent()))
                 return new Observation(true, millis, outageMillis, losesData);
         }
         return new Observation(false, timeLimit.toMillis(), outageMillis, losesData);

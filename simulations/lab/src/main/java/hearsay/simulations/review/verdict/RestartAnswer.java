@@ -135,7 +135,8 @@ final class RestartAnswer {
         lines.add(
                 "Before each step, wait until every replica reports master_link_status:up. --ok-to-stop checks that.");
         if (deployment.members().stream().anyMatch(member -> member.place().pod().isPresent()))
-            lines.add("A replaced pod has a new address. Send each command to the pod that its comment names.");
+            lines.add(
+                    "A replaced pod has a new address. Send each command to the pod that its comment names.");
         if (!deployment.isCluster())
             lines.add(
                     "SENTINEL FAILOVER does not stop the old master's writes, so those of its last seconds are lost.");

@@ -19,11 +19,14 @@ class ModeComparisonTest {
 
     @Test
     void different_outcomes_are_both_shown() {
-        ModeComparison comparison = compare(SimulatedPods.run(mode(true), ServerVersion.DEFAULT, 1));
+        ModeComparison comparison =
+                compare(SimulatedPods.run(mode(true), ServerVersion.DEFAULT, 1));
 
         assertThat(comparison.agrees()).isFalse();
         assertThat(comparison.describeOutcome())
-                .contains("real: redis-0 knows 6 of 6 nodes", "simulated: redis-0 knows 1 of 6 nodes");
+                .contains(
+                        "real: redis-0 knows 6 of 6 nodes",
+                        "simulated: redis-0 knows 1 of 6 nodes");
     }
 
     private static ModeComparison compare(Timeline real) {
@@ -33,7 +36,9 @@ class ModeComparisonTest {
     private static Timeline stretch(Timeline timeline, double factor) {
         return new Timeline(
                 timeline.moments().stream()
-                        .map(moment -> new Timeline.Moment(Math.round(moment.millis() * factor), moment.pods()))
+                        .map(moment ->
+                                new Timeline.Moment(
+                                        Math.round(moment.millis() * factor), moment.pods()))
                         .toList());
     }
 

@@ -2,10 +2,10 @@ package hearsay.simulations.experiment.pods;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.node.host.FreePorts;
 import hearsay.simulations.launch.CommandLines;
 import hearsay.simulations.packets.NetworkPrivileges;
 import hearsay.tiers.ExternalTools;
-import hearsay.node.host.FreePorts;
 import hearsay.tiers.Soak;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -24,10 +24,16 @@ class PodExperimentsIT {
 
     @Test
     void calibration_prints_a_rate_for_each_step() {
-        int exitCode = execute(new CalibrateCommand(), "--size=10mb", "--runs=1", "--port=" + FreePorts.reserve());
+        int exitCode =
+                execute(
+                        new CalibrateCommand(),
+                        "--size=10mb",
+                        "--runs=1",
+                        "--port=" + FreePorts.reserve());
 
         assertThat(output.toString())
-                .containsPattern("--rates fork=\\d+mb,snapshot=\\d+mb,transfer=\\d+mb,load=\\d+mb,free=\\d+mb");
+                .containsPattern(
+                        "--rates fork=\\d+mb,snapshot=\\d+mb,transfer=\\d+mb,load=\\d+mb,free=\\d+mb");
         assertThat(exitCode).isZero();
     }
 

@@ -34,7 +34,10 @@ class MasterBalancerTest {
     void skips_a_replica_that_must_not_be_promoted() {
         Deployment cluster = cluster("a b", "a b");
 
-        assertThat(promotions(cluster.replace(cluster.member("0b").with(Setting.NO_FAILOVER, "yes"))))
+        assertThat(
+                        promotions(
+                                cluster.replace(
+                                        cluster.member("0b").with(Setting.NO_FAILOVER, "yes"))))
                 .containsExactly("1b");
     }
 
@@ -52,7 +55,8 @@ class MasterBalancerTest {
         return MasterBalancer.promotions(cluster).stream().map(Member::id).toList();
     }
 
-    /// @param shards the machines of each shard, the master's first; a zone is a machine's first letter
+    /// @param shards the machines of each shard, the master's first; a zone is a machine's first
+    ///   letter
     private static Deployment cluster(String... shards) {
         List<Member> members = new ArrayList<>();
         for (int shard = 0; shard < shards.length; shard++) {
@@ -61,9 +65,12 @@ class MasterBalancerTest {
                 var address = new Address(machine, 7000 + shard);
                 Member member =
                         machine.equals(machines[0])
-                                ? Member.master(shard + machine, address, SlotSet.range(shard, shard))
+                                ? Member.master(
+                                        shard + machine, address, SlotSet.range(shard, shard))
                                 : Member.replica(shard + machine, address, shard + machines[0]);
-                members.add(member.with(new Place(machine, Optional.of(machine.substring(0, 1)), true)));
+                members.add(
+                        member.with(
+                                new Place(machine, Optional.of(machine.substring(0, 1)), true)));
             }
         }
         return Deployment.cluster(members, List.of());

@@ -11,7 +11,8 @@ class ShellIT {
 
     @ParameterizedTest
     @MethodSource("hearsay.simulations.review.shell.ShellTest#scripts")
-    void real_bash_gives_the_expected_status(int status, String script) throws IOException, InterruptedException {
+    void real_bash_gives_the_expected_status(int status, String script)
+            throws IOException, InterruptedException {
         Process bash =
                 new ProcessBuilder("bash", "-c", script)
                         .redirectOutput(Redirect.DISCARD)

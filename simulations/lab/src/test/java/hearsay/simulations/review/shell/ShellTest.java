@@ -63,7 +63,9 @@ class ShellTest {
             """;
 
     static Stream<Arguments> scripts() {
-        return SCRIPTS.lines().map(line -> Arguments.of(Integer.parseInt(line.substring(0, 1)), line.substring(2)));
+        return SCRIPTS.lines()
+                .map(line ->
+                        Arguments.of(Integer.parseInt(line.substring(0, 1)), line.substring(2)));
     }
 
     @ParameterizedTest
@@ -94,7 +96,10 @@ class ShellTest {
     }
 
     private static int run(String script) {
-        return Shell.run(List.of("bash", "-c", script), Map.of("SECRET", UnknownText.VALUE), new EmptyHost());
+        return Shell.run(
+                List.of("bash", "-c", script),
+                Map.of("SECRET", UnknownText.VALUE),
+                new EmptyHost());
     }
 
     private static final class EmptyHost implements ScriptHost {

@@ -106,13 +106,15 @@ public final class PlaceAssigner {
                         machine,
                         zone.isEmpty() ? defaultPlace.zone() : Optional.of(zone),
                         true,
-                        Optional.of(pods.getFirst()).filter(pod -> pods.size() == 1 && !pod.isEmpty())));
+                        Optional.of(pods.getFirst())
+                                .filter(pod -> pods.size() == 1 && !pod.isEmpty())));
     }
 
     /// Falls back to addresses if pod names would not tell the members apart.
     private static Deployment withoutAmbiguousPods(Deployment deployment) {
         List<Member> inPods = deployment.members(member -> member.place().pod().isPresent());
-        if (inPods.stream().map(Member::name).distinct().count() == inPods.size()) return deployment;
+        if (inPods.stream().map(Member::name).distinct().count() == inPods.size())
+            return deployment;
         return deployment.mapMembers(member -> member.with(member.place().inPod(Optional.empty())));
     }
 

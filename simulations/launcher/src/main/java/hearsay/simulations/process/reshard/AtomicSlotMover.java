@@ -28,8 +28,10 @@ public final class AtomicSlotMover {
     /// Time allowed for a node to learn of a finished migration through the bus.
     private static final long CONVERGENCE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    private static final Pattern VERSION = Pattern.compile("(?m)^(redis|valkey)_version:(\\d{1,5}\\.\\d{1,5}\\.\\d{1,5})");
-    private static final Pattern AUTH_FAILURE = Pattern.compile("NOAUTH|WRONGPASS|NOPERM|Failed to AUTH|unauthenticated");
+    private static final Pattern VERSION =
+            Pattern.compile("(?m)^(redis|valkey)_version:(\\d{1,5}\\.\\d{1,5}\\.\\d{1,5})");
+    private static final Pattern AUTH_FAILURE =
+            Pattern.compile("NOAUTH|WRONGPASS|NOPERM|Failed to AUTH|unauthenticated");
 
     private record Route(String from, String to) {}
 
@@ -95,7 +97,8 @@ public final class AtomicSlotMover {
     public SlotMover.Outcome move(List<SlotMove> moves) throws InterruptedException {
         var routes = new LinkedHashMap<Route, SlotSet.Builder>();
         for (SlotMove move : moves)
-            routes.computeIfAbsent(new Route(move.from(), move.to()), route -> new SlotSet.Builder())
+            routes.computeIfAbsent(
+                            new Route(move.from(), move.to()), route -> new SlotSet.Builder())
                     .add(move.slot());
         long slotCount = 0;
         long keyCount = 0;
@@ -131,7 +134,8 @@ public final class AtomicSlotMover {
         stopRequested = true;
     }
 
-    private MigrationDialect.Report migrate(ClusterNodesLine from, ClusterNodesLine to, SlotSet slots)
+    private MigrationDialect.Report migrate(
+            ClusterNodesLine from, ClusterNodesLine to, SlotSet slots)
             throws NodeRequestException, InterruptedException {
         NodeLink driver = connections.link(dialect.driver(from, to));
         String started = driver.call(dialect.startCommand(slots, to.id())).text();

@@ -60,9 +60,12 @@ final class OperatorActions {
             throw ApiException.invalid("target", "expected a master, but " + to + " is a replica");
         if (reshard.hold().isPresent())
             throw ApiException.invalid("hold-in", "is valid only in a scenario; expected no hold");
-        boolean isAtomic = reshard.method() != MigrationMethod.KEY_BY_KEY && cluster.hasAtomicMigration();
+        boolean isAtomic =
+                reshard.method() != MigrationMethod.KEY_BY_KEY && cluster.hasAtomicMigration();
         if (reshard.method() == MigrationMethod.ATOMIC && !isAtomic)
-            throw ApiException.invalid("method", "needs valkey-9.0, valkey-9.1 or redis-8.4; expected auto or key-by-key");
+            throw ApiException.invalid(
+                    "method",
+                    "needs valkey-9.0, valkey-9.1 or redis-8.4; expected auto or key-by-key");
         if (isAtomic) moveAtomically(cluster, reshard, to);
         for (int slot = reshard.first(); slot <= reshard.last() && !isAtomic; slot++) {
             int from = cluster.master(slot);
