@@ -26,7 +26,7 @@ final class AcknowledgedWrites extends InvariantCheck {
                     "An acknowledged write is lost only in a failover or a crash of its master.");
 
     private final MigratedWrites migratedWrites;
-    private final PromotedShards promotedShards;
+    private final AffectedShards affectedShards;
 
     /// Counters that have lost an increment however their replies are read.
     private final Set<String> unexplainedKeys = new HashSet<>(); // never iterated
@@ -34,13 +34,13 @@ final class AcknowledgedWrites extends InvariantCheck {
     AcknowledgedWrites(InvariantContext context) {
         super(INVARIANT, EventKind.EVENT_LOG);
         migratedWrites = new MigratedWrites(context);
-        promotedShards = new PromotedShards(context.nodes());
+        affectedShards = new AffectedShards(context.nodes());
     }
 
     @Override
     void onLogEntry(EventLogEntry entry) {
         migratedWrites.onLogEntry(entry);
-        promotedShards.onLogEntry(entry);
+        affectedShards.onLogEntry(entry);
     }
 
     @Override
@@ -108,7 +108,7 @@ final class AcknowledgedWrites extends InvariantCheck {
     /// Returns the earliest incident that can have lost the write; null if there is none.
     private @Nullable Incident findMasterLoss(
             Operation write, History history, Incidents incidents) {
-        var masterLoss = incidents.findMasterLoss(write, promotedShards);
+        var masterLoss = incidents.findMasterLoss(write, affectedShards);
         var targetCrash = migratedWrites.findCrash(write, history);
         if (masterLoss == null || targetCrash == null)
             return masterLoss == null ? targetCrash : masterLoss;

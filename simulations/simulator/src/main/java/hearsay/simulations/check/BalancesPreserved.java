@@ -1,5 +1,6 @@
 package hearsay.simulations.check;
 
+import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.check.RedisReply.Numbers;
 import java.util.Arrays;
 import java.util.List;
@@ -17,10 +18,17 @@ final class BalancesPreserved extends InvariantCheck {
                     "sums-stay",
                     "The accounts under one hash tag always add up to their initial total.");
 
+    private final AffectedShards affectedShards;
     private int lostAccountSetCount;
 
-    BalancesPreserved() {
-        super(INVARIANT);
+    BalancesPreserved(InvariantContext context) {
+        super(INVARIANT, EventKind.EVENT_LOG);
+        affectedShards = new AffectedShards(context.nodes());
+    }
+
+    @Override
+    void onLogEntry(EventLogEntry entry) {
+        affectedShards.onLogEntry(entry);
     }
 
     @Override
@@ -50,7 +58,7 @@ final class BalancesPreserved extends InvariantCheck {
             boolean beforeCreation = operation.invokedNanos() < createdNanos;
             if (sum == 0
                     && (beforeCreation
-                            || incidents.hasChangeBetween(0, operation.completedNanos()))) {
+                            || incidents.hasChangeInShard(0, operation, affectedShards))) {
                 if (!beforeCreation) lostAccountSetCount++;
                 continue;
             }

@@ -158,6 +158,17 @@ final class Incidents {
         return false;
     }
 
+    /// Returns whether the node that answered an operation, or one in its key's shard, crashed or
+    /// changed its role or master between that time and the reply.
+    boolean hasChangeInShard(long fromNanos, Operation operation, AffectedShards shards) {
+        for (var incident : incidents) {
+            if (incident.nanos > operation.completedNanos()) break;
+            if (incident.nanos < fromNanos || !incident.isRoleChangeOrCrash()) continue;
+            if (incident.subject.equals(operation.node()) || shards.affects(incident, operation.key())) return true;
+        }
+        return false;
+    }
+
     /// Returns whether a failover may have lost the first operation's effect before the second was
     /// answered. If one node answered both: whether it crashed, was promoted or was demoted in
     /// between. For two nodes: whether any node did, or whether one of them had been promoted
@@ -180,7 +191,7 @@ final class Incidents {
     /// or demotion after the write was invoked. Failing that, returns the next promotion in the
     /// key's shard, or null. A master that does not know it was replaced keeps acknowledging writes
     /// after its successor's promotion.
-    @Nullable Incident findMasterLoss(Operation write, PromotedShards shards) {
+    @Nullable Incident findMasterLoss(Operation write, AffectedShards shards) {
         for (var incident : incidents) {
             boolean endsTerm = incident.isTermination() || incident.type.equals(FOLLOWS);
             boolean isAfterInvocation = incident.nanos >= write.invokedNanos();

@@ -71,9 +71,9 @@ public final class Invariants {
         register(Scope.ANY,      AtomicFileReplacement.INVARIANT,      context -> new AtomicFileReplacement());
         register(Scope.ANY,      AtMostOnceExecution.INVARIANT,               context -> new AtMostOnceExecution());
         register(Scope.ANY,      LinearizableKeys.INVARIANT,               context -> new LinearizableKeys());
-        register(Scope.ANY,      MonotonicCounters.INVARIANT,          context -> new MonotonicCounters());
+        register(Scope.ANY,      MonotonicCounters.INVARIANT,          MonotonicCounters::new);
         register(Scope.ANY,      StreamDeliveries.INVARIANT,           context -> new StreamDeliveries());
-        register(Scope.ANY,      BalancesPreserved.INVARIANT,          context -> new BalancesPreserved());
+        register(Scope.ANY,      BalancesPreserved.INVARIANT,          BalancesPreserved::new);
         register(Scope.ANY,      WaitIsAccurate.INVARIANT,             WaitIsAccurate::new);
         register(Scope.ANY,      WorkerGuarantees.INVARIANT,               context -> new WorkerGuarantees());
         register(Scope.ON_REQUEST, RunsOnce.INVARIANT,                 context -> new RunsOnce());

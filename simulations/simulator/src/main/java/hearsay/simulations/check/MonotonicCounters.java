@@ -1,5 +1,6 @@
 package hearsay.simulations.check;
 
+import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.check.RedisReply.Number;
 import java.util.HashMap;
 import java.util.List;
@@ -8,7 +9,7 @@ import java.util.Map;
 
 /// Checks that an increment-only counter never decreases for one client at one master.
 ///
-/// A decrease across a crash or role change is counted as a metric, not as a violation.
+/// A decrease across a crash or role change in its shard is counted as a metric, not as a violation.
 final class MonotonicCounters extends InvariantCheck {
 
     static final Invariant INVARIANT =
@@ -17,10 +18,17 @@ final class MonotonicCounters extends InvariantCheck {
 
     private record Reader(int client, String node) {}
 
+    private final AffectedShards affectedShards;
     private int regressionCount;
 
-    MonotonicCounters() {
-        super(INVARIANT);
+    MonotonicCounters(InvariantContext context) {
+        super(INVARIANT, EventKind.EVENT_LOG);
+        affectedShards = new AffectedShards(context.nodes());
+    }
+
+    @Override
+    void onLogEntry(EventLogEntry entry) {
+        affectedShards.onLogEntry(entry);
     }
 
     @Override
@@ -65,7 +73,7 @@ final class MonotonicCounters extends InvariantCheck {
                 continue;
             }
             if (operation.invokedNanos() < previous.completedNanos()) continue;
-            if (incidents.hasChangeBetween(previous.invokedNanos(), operation.completedNanos()))
+            if (incidents.hasChangeInShard(previous.invokedNanos(), operation, affectedShards))
                 regressionCount++;
             else reportRegression(operation, previous);
             highestRead.put(reader, operation);

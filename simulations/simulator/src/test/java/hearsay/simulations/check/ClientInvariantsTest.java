@@ -276,6 +276,14 @@ class ClientInvariantsTest {
         }
 
         @Test
+        void fails_when_the_only_failover_was_in_another_shard() {
+            run.request(1, "b", ClientCall.GET, 0, Ok.number(7)) // slot 3300, on 7000
+                    .logEvent(run.node(7004), new ClusterLogEvent.ElectionWon())
+                    .request(1, "b", ClientCall.GET, 0, Ok.number(6))
+                    .assertViolated("client 1 got 7 from 7000 at 1.001000 s, and 6 at 1.003000 s");
+        }
+
+        @Test
         void counts_regression_as_metric_after_failover() {
             run.request(1, "c", ClientCall.GET, 0, Ok.number(7));
             simulateFailover(run);
@@ -400,6 +408,14 @@ class ClientInvariantsTest {
             run.request(1, "bank", ClientCall.MGET, 0, Ok.numbers(990, 1000))
                     .assertViolated(
                             "MGET bank → [990, 1000] adds up to 1990, but the initial total was [2000]");
+        }
+
+        @Test
+        void fails_when_accounts_vanish_during_a_failover_in_another_shard() {
+            run.request(1, "b", ClientCall.MSET, 2000, Ok.DONE) // slot 3300, on 7000
+                    .logEvent(run.node(7004), new ClusterLogEvent.ElectionWon())
+                    .request(1, "b", ClientCall.MGET, 0, Ok.numbers(0, 0))
+                    .assertViolated("MGET b → [0, 0] adds up to 0, but the initial total was [2000]");
         }
 
         @Test

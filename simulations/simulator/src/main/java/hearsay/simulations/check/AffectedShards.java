@@ -9,30 +9,30 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Records which slots each promotion in a cluster affected, so that a failover in one shard does
-/// not explain a lost write in another.
-final class PromotedShards {
+/// Records which slots each crash or role change in a cluster affected, so that a failover in one
+/// shard does not explain lost data in another.
+final class AffectedShards {
 
     private final List<? extends InspectedNode> nodes;
-    private final Map<Incident, SlotSet> slotsByPromotion = new HashMap<>(); // never iterated
+    private final Map<Incident, SlotSet> slotsByIncident = new HashMap<>(); // never iterated
 
-    PromotedShards(List<? extends InspectedNode> nodes) {
+    AffectedShards(List<? extends InspectedNode> nodes) {
         this.nodes = nodes;
     }
 
     void onLogEntry(EventLogEntry entry) {
         var incident = new Incident(entry.nanos(), entry.type(), entry.source());
-        if (!incident.isPromotion()) return;
+        if (!incident.isRoleChangeOrCrash()) return;
         for (var node : nodes) {
             var shardId = entry.isFrom(node.name()) ? node.shardId() : null;
-            if (shardId != null) slotsByPromotion.put(incident, slotsOf(shardId));
+            if (shardId != null) slotsByIncident.put(incident, slotsOf(shardId));
         }
     }
 
-    /// Returns whether the promoted node's shard could hold the key. Outside a cluster there is
+    /// Returns whether the affected node's shard could hold the key. Outside a cluster there is
     /// only one shard.
-    boolean affects(Incident promotion, String key) {
-        var slots = slotsByPromotion.get(promotion);
+    boolean affects(Incident incident, String key) {
+        var slots = slotsByIncident.get(incident);
         return slots == null || slots.contains(HashSlot.of(key));
     }
 
