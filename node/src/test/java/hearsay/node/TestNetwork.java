@@ -68,8 +68,8 @@ public final class TestNetwork {
     }
 
     /// Returns a node in cluster mode.
-    public Host member(int port) {
-        return hosts.computeIfAbsent(port, p -> new Host(p, true, version));
+    public Host member(int port, String... directivesAndValues) {
+        return hosts.computeIfAbsent(port, p -> new Host(p, true, version, directivesAndValues));
     }
 
     public long nowMillis() {
@@ -142,7 +142,7 @@ public final class TestNetwork {
         private final @Nullable TestMember member;
         private @Nullable Client client;
 
-        private Host(int port, boolean clustered, String version) {
+        private Host(int port, boolean clustered, String version, String... directivesAndValues) {
             this.port = port;
             Links links = (host, to, timeout, listener) -> open(this, to, timeout, listener);
             var environment =
@@ -158,11 +158,18 @@ public final class TestNetwork {
             settings.assign("enable-debug-command", "yes");
             settings.assign("hearsay-version", version);
             if (clustered) settings.assign("cluster-enabled", "yes");
+            var commands = Commands.table(settings.server().version());
+            for (int i = 0; i < directivesAndValues.length; i += 2) {
+                if (directivesAndValues[i].equals("rename-command")) {
+                    commands = Commands.allVersions().of(settings.server().version());
+                    commands.rename(directivesAndValues[i + 1], "");
+                } else {
+                    settings.assign(directivesAndValues[i], directivesAndValues[i + 1]);
+                }
+            }
             server = new Server(environment, settings, Optional.empty());
             components = NodeComponents.forDataNode(server);
-            dispatcher =
-                    Commands.startDispatcher(
-                            components, Commands.table(settings.server().version()));
+            dispatcher = Commands.startDispatcher(components, commands);
             member = clustered ? new TestMember(TestNetwork.this, this, dispatcher) : null;
         }
 
@@ -424,8 +431,9 @@ public final class TestNetwork {
             schedule(0, this::notifyClosed);
             var target = peer;
             if (target == null) return;
+            // An orderly close arrives after the data.
             schedule(
-                    LATENCY_MILLIS,
+                    now ? LATENCY_MILLIS : Math.max(LATENCY_MILLIS, arrivalMillis - nowMillis),
                     () -> {
                         target.open = false;
                         endpoints.remove(target);

@@ -149,6 +149,8 @@ public enum Difference {
 
     READONLY_WITHOUT_CLUSTER("-", "8.0",
             "READONLY and READWRITE work without cluster mode, where a replica can redirect clients."),
+    DUAL_CHANNEL_REPLICATION("-", "8.0",
+            "With `dual-channel-replication-enabled`, a snapshot has its own connection, and the replica buffers the stream meanwhile."),
     OLD_REPLICAS_GET_OLD_RDB("-", "9.1",
             "A replica that runs Redis or Valkey 8 gets a diskless snapshot in RDB version 11."),
     BLOCKED_CLIENTS_ARE_REDIRECTED("-", "9.0",

@@ -56,7 +56,7 @@ final class NewerDirectives {
         addDirective("-", "8.0",   optional("cluster-announce-client-ipv4",               "",                                   PLANNED)),
         addDirective("-", "8.0",   optional("cluster-announce-client-ipv6",               "",                                   PLANNED)),
         addDirective("-", "8.0",   integer("cluster-blacklist-ttl",                       "", Integer.MIN_VALUE, INT, 60,       PLANNED)),
-        addDirective("-", "8.0",   yesNo("dual-channel-replication-enabled",              "", false,                            PLANNED)),
+        addDirective("-", "8.0",   yesNo("dual-channel-replication-enabled",              "", false,                            SUPPORTED)),
         addDirective("-", "8.0",   integer("events-per-io-thread",                        "", 0, INT, 2,                        INTERNALS)),
         addDirective("-", "8.0",   yesNo("extended-redis-compatibility",                  "", false,                            PLANNED)),
         addDirective("-", "8.0",   integer("prefetch-batch-max-size",                     "", 0, 128, 16,                       INTERNALS)),

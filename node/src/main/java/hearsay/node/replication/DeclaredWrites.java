@@ -45,6 +45,10 @@ final class DeclaredWrites {
         return total - (before == null ? 0 : before.getValue());
     }
 
+    long total() {
+        return total;
+    }
+
     /// Forgets the weights, because the node has adopted another stream.
     void clear() {
         totalByOffset.clear();

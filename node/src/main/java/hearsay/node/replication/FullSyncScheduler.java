@@ -166,6 +166,7 @@ final class FullSyncScheduler {
                 allSupportEof
                         && (settings().disklessSync()
                                 || waitingReplicas.getFirst().withoutKeys
+                                || waitingReplicas.getFirst().isSnapshotConnection
                                 || needsOldRdb(waitingReplicas.getFirst()));
         server.log()
                 .notice(
@@ -196,6 +197,9 @@ final class FullSyncScheduler {
         var stream = replicas.stream();
         stream.resetSelectedDatabase();
         syncs.add(sync);
+        for (var replica : waitingReplicas) {
+            if (replica.isSnapshotConnection) announceEndOffset(replica, database);
+        }
         var policy = server.settings().memory().policy();
         sync.begin(libraries, keyspaces, policy, stream, database, server.nowMillis());
         if (keyspaces != null) sync.include(declaredData());
@@ -204,6 +208,14 @@ final class FullSyncScheduler {
                         "Background RDB transfer started by pid "
                                 + server.environment().machine().processId());
         onStart.run();
+    }
+
+    /// Tells a replica's second connection where the stream for its main connection begins.
+    private void announceEndOffset(Replica replica, int database) {
+        var stream = replicas.stream();
+        long clientId = replica.session.id();
+        replicas.psyncWaits().add(clientId, stream.offset() + 1);
+        Replicas.send(replica, "$ENDOFF:%s %s %s %s\r\n".formatted(stream.offset(), stream.history().id(), database, clientId));
     }
 
     /// Returns the diskless sync in progress, or null.

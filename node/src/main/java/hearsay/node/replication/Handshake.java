@@ -39,7 +39,15 @@ final class Handshake {
             long requestedOffset,
             boolean failover,
             ServerVersion version,
-            String nodeId) {}
+            String nodeId,
+            boolean dualChannel) {
+
+        byte[] authRequest() {
+            return user.isEmpty()
+                    ? encodeCommand("AUTH", password)
+                    : encodeCommand("AUTH", user, password);
+        }
+    }
 
     /// The result of processing a line from the master.
     sealed interface Outcome {
@@ -52,6 +60,9 @@ final class Handshake {
 
         /// @param id the master's replication ID, or empty if it sent none
         record Continue(String id) implements Outcome {}
+
+        /// The master needs a full resync, and offers it as a [DualChannelSync].
+        record DualChannel() implements Outcome {}
 
         /// Fall back to SYNC, to which the master responds with its snapshot.
         record Sync(byte[] request) implements Outcome {}
@@ -78,6 +89,8 @@ final class Handshake {
 
     /// The capability announced by a replica that supports [SetSlotReplication].
     static final String SETSLOT_CAPABILITY = "setslot";
+
+    static final String DUAL_CHANNEL_CAPABILITY = "dual-channel";
 
     private static final Outcome WAIT = new Outcome.Wait();
 
@@ -137,10 +150,7 @@ final class Handshake {
         var out = new ByteArrayOutputStream();
         if (!parameters.password().isEmpty()) {
             expectedReplies.add(Step.AUTH);
-            out.writeBytes(
-                    parameters.user().isEmpty()
-                            ? encodeCommand("AUTH", parameters.password())
-                            : encodeCommand("AUTH", parameters.user(), parameters.password()));
+            out.writeBytes(parameters.authRequest());
         }
         expectedReplies.add(Step.PORT);
         out.writeBytes(
@@ -151,17 +161,11 @@ final class Handshake {
         }
         expectedReplies.add(Step.CAPABILITIES);
         var version = parameters.version();
-        out.writeBytes(
-                version.has(Difference.SETSLOT_REACHES_REPLICAS)
-                        ? encodeCommand(
-                                "REPLCONF",
-                                "capa",
-                                "eof",
-                                "capa",
-                                "psync2",
-                                "capa",
-                                SETSLOT_CAPABILITY)
-                        : encodeCommand("REPLCONF", "capa", "eof", "capa", "psync2"));
+        var capabilities = new ArrayList<>(List.of("REPLCONF", "capa", "eof", "capa", "psync2"));
+        if (version.has(Difference.SETSLOT_REACHES_REPLICAS))
+            capabilities.addAll(List.of("capa", SETSLOT_CAPABILITY));
+        if (parameters.dualChannel()) capabilities.addAll(List.of("capa", DUAL_CHANNEL_CAPABILITY));
+        out.writeBytes(encodeCommand(capabilities.toArray(String[]::new)));
         if (version.has(Difference.SETSLOT_WAITS_FOR_REPLICAS)) {
             expectedReplies.add(Step.VERSION);
             out.writeBytes(encodeCommand("REPLCONF", "version", version.number()));
@@ -223,8 +227,10 @@ final class Handshake {
                 return new Outcome.Failed("Master replied with wrong +FULLRESYNC syntax.", true);
             }
             case "+CONTINUE" -> {
-                return new Outcome.Continue(
-                        tokens.length > 1 && isReplicationId(tokens[1]) ? tokens[1] : "");
+                return new Outcome.Continue(continuedId(line));
+            }
+            case "+DUALCHANNELSYNC" -> {
+                return new Outcome.DualChannel();
             }
             case "-NOMASTERLINK", "-LOADING" -> {
                 return new Outcome.Failed(
@@ -241,6 +247,12 @@ final class Handshake {
                 return new Outcome.Sync(encodeCommand("SYNC"));
             }
         }
+    }
+
+    /// Returns the replication ID in a +CONTINUE reply, or "" if it has none.
+    static String continuedId(String line) {
+        var tokens = line.split(" ");
+        return tokens.length > 1 && isReplicationId(tokens[1]) ? tokens[1] : "";
     }
 
     private static boolean isReplicationId(String token) {

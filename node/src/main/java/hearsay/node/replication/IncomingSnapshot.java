@@ -123,10 +123,15 @@ final class IncomingSnapshot {
     /// script, whose data it would replace.
     boolean acceptsInput() {
         if (conditions.isSet(Condition.BUSY)) return false;
-        if (isInstallingFile || isLoading && loader == null) return false;
+        if (isFileComplete()) return false;
         return loader == null
                 || (pace.hasReached(loader.declaredBytes(), clock.nowMillis())
                         && throttle.canProceed(keyLoadDelay(), clock.nowMillis()));
+    }
+
+    /// Returns whether the snapshot has arrived completely, and is loading from its file.
+    boolean isFileComplete() {
+        return isInstallingFile || (isLoading && loader == null);
     }
 
     /// Returns whether the snapshot has arrived completely, and declared data is loading from it.

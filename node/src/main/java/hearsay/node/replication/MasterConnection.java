@@ -23,6 +23,9 @@ final class MasterConnection implements LinkListener {
         /// Called when the node is in sync and starts following the master's stream.
         void onSynced();
 
+        /// Opens a second connection to the same master.
+        void connect(SnapshotConnection second);
+
         /// Called after all commands received from the master so far have been executed.
         void onCommandsExecuted();
 
@@ -46,6 +49,7 @@ final class MasterConnection implements LinkListener {
     private final Replicas replicas;
     private final DatasetReplacement replacement;
     private final CoordinatedFailover failover;
+    private final MasterLinkStatistics statistics;
     private final Listener listener;
 
     /// Received bytes that cannot be processed yet.
@@ -64,11 +68,13 @@ final class MasterConnection implements LinkListener {
             Replicas replicas,
             DatasetReplacement replacement,
             CoordinatedFailover failover,
+            MasterLinkStatistics statistics,
             Listener listener) {
         this.server = server;
         this.replicas = replicas;
         this.replacement = replacement;
         this.failover = failover;
+        this.statistics = statistics;
         this.listener = listener;
         lastIoMillis = server.nowMillis();
     }
@@ -81,6 +87,10 @@ final class MasterConnection implements LinkListener {
     /// Returns the protocol state, or null if the link is not open.
     @Nullable ReplicaProtocol protocol() {
         return state instanceof State.Open open ? open.protocol() : null;
+    }
+
+    private @Nullable SnapshotConnection snapshotConnection() {
+        return state instanceof State.Open open ? open.protocol().snapshotConnection() : null;
     }
 
     // ---- Link events. ----
@@ -96,7 +106,7 @@ final class MasterConnection implements LinkListener {
         lastIoMillis = server.nowMillis();
         var protocol =
                 new ReplicaProtocol(
-                        server, link, replicas, replacement, failover, new ProtocolListener());
+                        server, link, replicas, replacement, failover, statistics, new ProtocolListener());
         state = new State.Open(link, protocol);
         protocol.begin();
     }
@@ -187,6 +197,11 @@ final class MasterConnection implements LinkListener {
         }
 
         @Override
+        public void connect(SnapshotConnection second) {
+            listener.connect(second);
+        }
+
+        @Override
         public void acceptsInput() {
             if (state instanceof State.Open open) resume(open);
         }
@@ -200,6 +215,8 @@ final class MasterConnection implements LinkListener {
     // ---- Timers. ----
 
     void everyTick() {
+        var second = snapshotConnection();
+        if (second != null) second.everyTick();
         if (isClosePending && state instanceof State.Open lost) closed(lost.link());
         if (pendingInput.size() == 0 || !(state instanceof State.Open open)) return;
         lastIoMillis = server.nowMillis();
@@ -208,7 +225,9 @@ final class MasterConnection implements LinkListener {
 
     void everySecond() {
         long timeoutMillis = server.settings().replication().timeoutSeconds() * 1000L;
-        boolean timedOut = server.nowMillis() - lastIoMillis > timeoutMillis;
+        var second = snapshotConnection();
+        long progressMillis = second == null ? lastIoMillis : second.lastIoMillis();
+        boolean timedOut = server.nowMillis() - progressMillis > timeoutMillis;
         switch (state) {
             case State.Connecting connecting -> {
                 if (timedOut) fail("Timeout connecting to the MASTER...");

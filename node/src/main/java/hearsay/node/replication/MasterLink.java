@@ -1,5 +1,6 @@
 package hearsay.node.replication;
 
+import hearsay.node.link.LinkListener;
 import hearsay.node.persistence.LoadProgress;
 import hearsay.node.server.Conditions.Condition;
 import hearsay.node.server.Server;
@@ -138,12 +139,16 @@ public final class MasterLink {
         server.log().notice("Connecting to MASTER " + host + ":" + port);
         var newConnection =
                 new MasterConnection(
-                        server, replicas, replacement, failover, new ConnectionListener());
+                        server, replicas, replacement, failover, statistics, new ConnectionListener());
         connection = newConnection;
         statistics.onConnectAttempt();
-        long timeoutMillis = server.settings().replication().timeoutSeconds() * 1000L;
-        server.environment().links().open(host, port, timeoutMillis, newConnection);
+        open(newConnection);
         server.log().notice("MASTER <-> REPLICA sync started");
+    }
+
+    private void open(LinkListener linkListener) {
+        long timeoutMillis = server.settings().replication().timeoutSeconds() * 1000L;
+        server.environment().links().open(host, port, timeoutMillis, linkListener);
     }
 
     /// Disconnects from the master permanently.
@@ -179,6 +184,11 @@ public final class MasterLink {
         public void onSynced() {
             statistics.onLinkUp(server.nowMillis());
             listener.onStateChanged();
+        }
+
+        @Override
+        public void connect(SnapshotConnection second) {
+            open(second);
         }
 
         @Override

@@ -8,6 +8,8 @@ final class MasterLinkStatistics {
     private long upSinceMillis;
     private long downSinceMillis;
     private long downMillis;
+    private long bufferedBytes;
+    private long peakBufferedBytes;
 
     /// @param downMillis the accumulated downtime since the node first followed a master
     /// @param downSinceMillis the start of the current downtime in Unix milliseconds, or 0 if the
@@ -55,5 +57,19 @@ final class MasterLinkStatistics {
     /// Returns the total downtime since the node first followed a master.
     long downMillis(long nowMillis) {
         return downMillis + (downSinceMillis == 0 ? 0 : nowMillis - downSinceMillis);
+    }
+
+    /// Returns the size of the stream that a [DualChannelSync] has buffered.
+    long bufferedBytes() {
+        return bufferedBytes;
+    }
+
+    long peakBufferedBytes() {
+        return peakBufferedBytes;
+    }
+
+    void setBufferedBytes(long bytes) {
+        bufferedBytes = bytes;
+        peakBufferedBytes = Math.max(peakBufferedBytes, bytes);
     }
 }

@@ -48,7 +48,7 @@ public final class PsyncHandler {
             return "ERR SYNC and PSYNC are invalid with pending output";
         }
         var replica = replicas.of(session);
-        if (replica.withoutKeys && !replica.supportsEof) {
+        if ((replica.withoutKeys || replica.isSnapshotConnection) && !replica.supportsEof) {
             return "ERR Filtered replica requires EOF capability";
         }
         server.log().notice("Replica " + replica.name() + " asks for synchronization");
@@ -68,6 +68,11 @@ public final class PsyncHandler {
         if (replicationId != null && !replicationId.startsWith("?")) {
             server.statistics().partialSyncsRefused++;
         }
+        if (replicationId != null && replica.supportsDualChannel) {
+            server.log().notice("Dual channel replication: Replica %s is capable of dual channel synchronization, and partial sync isn't possible. Full sync will continue with dedicated RDB channel.".formatted(replica.name()));
+            Replicas.send(replica, "+DUALCHANNELSYNC\r\n");
+            return null;
+        }
         server.statistics().fullSyncs++;
         if (replicas.count() == 0) feed.ensureBacklog();
         replicas.waitForSnapshot(replica);
@@ -81,7 +86,8 @@ public final class PsyncHandler {
             return false;
         }
         var backlog = stream.backlog();
-        long declaredBytes = replicas.declaredWrites().bytesAfter(requestedOffset - 1);
+        long declaredBytes =
+                replicas.psyncWaits().contains(replica.snapshotClientId) ? 0 : replicas.declaredWrites().bytesAfter(requestedOffset - 1);
         if (backlog != null
                 && backlog.contains(requestedOffset)
                 && declaredBytes <= server.settings().replication().backlogSize()) return true;

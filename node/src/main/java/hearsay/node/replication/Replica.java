@@ -11,6 +11,7 @@ import hearsay.node.server.Session;
 /// REPLCONF …   PSYNC                                     first REPLCONF ACK
 /// Handshaking ──┬──→ Waiting ─┬─→ SendingDiskless ──→ Loading ──┐
 ///               │             └─→ Saving ──→ SendingFile ───────┤
+///               ├──→ Buffering (dual-channel sync) ─────────────┤
 ///               └──────────── partial resync ───────────────────┴──→ Streaming
 /// ```
 final class Replica {
@@ -35,6 +36,11 @@ final class Replica {
         /// acknowledgement, because the replica looks for the EOF marker at the end of its input.
         record Loading(FullSync sync) implements State {}
 
+        /// The replica buffers the stream while it gets the snapshot on a second connection.
+        ///
+        /// @param declaredBefore the declared writes up to the snapshot
+        record Buffering(long declaredBefore) implements State {}
+
         record Streaming() implements State {}
     }
 
@@ -51,6 +57,13 @@ final class Replica {
     boolean supportsEof;
     boolean supportsPsync2;
     boolean supportsSetSlot;
+    boolean supportsDualChannel;
+
+    /// Whether this is the second connection of a [DualChannelSync].
+    boolean isSnapshotConnection;
+
+    /// The client ID of the replica's second connection, or 0 if it has none.
+    long snapshotClientId;
 
     /// Whether the replica has announced Valkey 9 or later, and so reads Valkey's own RDB format.
     boolean readsValkeyRdb;
@@ -69,7 +82,7 @@ final class Replica {
 
     /// Returns whether both replicas want the same snapshot contents.
     boolean hasSameFilters(Replica other) {
-        return withoutKeys == other.withoutKeys && withoutFunctions == other.withoutFunctions;
+        return withoutKeys == other.withoutKeys && withoutFunctions == other.withoutFunctions && isSnapshotConnection == other.isSnapshotConnection;
     }
 
     /// Returns whether this replica can share a snapshot that is being saved for `other`.
@@ -123,8 +136,9 @@ final class Replica {
         return state instanceof State.Streaming || state instanceof State.Loading;
     }
 
+    /// Returns whether the replica is being sent the stream.
     boolean isStreaming() {
-        return state instanceof State.Streaming;
+        return state instanceof State.Streaming || state instanceof State.Buffering;
     }
 
     /// Returns whether the replica counts towards `min-replicas-to-write`.
@@ -157,7 +171,14 @@ final class Replica {
             case State.SendingDiskless sendingDiskless -> "wait_bgsave";
             case State.SendingFile sendingFile -> "send_bulk";
             case State.Loading loading -> "online";
+            case State.Buffering buffering -> "bg_transfer";
             case State.Streaming streaming -> "online";
         };
+    }
+
+    /// Returns the connection's type for Valkey's INFO.
+    String typeName() {
+        if (isSnapshotConnection) return "rdb-channel";
+        return state instanceof State.Buffering ? "main-channel" : "replica";
     }
 }

@@ -7,17 +7,16 @@ import hearsay.node.persistence.RdbException;
 import hearsay.node.resp.ProtocolException;
 import hearsay.node.server.Server;
 import hearsay.node.server.Session;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /// The replica's side of the replication protocol on one link.
 ///
 /// ```
 /// Handshaking ──→ Receiving ──→ Streaming
-///      │ partial resync            ↑
-///      └───────────────────────────┘
+///      ├──────→ DualChannel ───────┤
+///      └────── partial resync ─────┘
 /// ```
 ///
 /// First the two sides agree where the replica resumes ([Handshake]). Then a snapshot may follow
@@ -29,6 +28,9 @@ final class ReplicaProtocol {
 
         /// Called when the node is in sync and starts following the master's stream.
         void onSynced();
+
+        /// Opens a second connection to the same master.
+        void connect(SnapshotConnection second);
 
         /// Called when a snapshot has been loaded, so that buffered input can be processed.
         void acceptsInput();
@@ -42,6 +44,8 @@ final class ReplicaProtocol {
 
         record Receiving(IncomingSnapshot snapshot) implements Phase {}
 
+        record DualChannel(DualChannelSync sync) implements Phase {}
+
         record Streaming(MasterStream stream) implements Phase {}
 
         record Closed() implements Phase {}
@@ -53,8 +57,9 @@ final class ReplicaProtocol {
     private final ReplicationStream stream;
     private final DatasetReplacement replacement;
     private final CoordinatedFailover failover;
+    private final MasterLinkStatistics statistics;
     private final Listener listener;
-    private final ByteArrayOutputStream lineBuffer = new ByteArrayOutputStream();
+    private final LineReader lines = new LineReader();
     private Phase phase;
     private boolean ackPending;
 
@@ -64,12 +69,14 @@ final class ReplicaProtocol {
             Replicas replicas,
             DatasetReplacement replacement,
             CoordinatedFailover failover,
+            MasterLinkStatistics statistics,
             Listener listener) {
         this.server = server;
         this.link = link;
         this.replicas = replicas;
         this.replacement = replacement;
         this.failover = failover;
+        this.statistics = statistics;
         this.listener = listener;
         stream = replicas.stream();
         phase = new Phase.Handshaking(new Handshake(handshakeParameters()));
@@ -100,12 +107,19 @@ final class ReplicaProtocol {
                 isResumable ? stream.offset() + 1 : -1,
                 failover.isRequestingPromotion(),
                 server.settings().server().version(),
-                replicas.ownNodeId());
+                replicas.ownNodeId(),
+                replicationSettings.dualChannel());
     }
 
     /// Returns the snapshot being received, or null.
     @Nullable IncomingSnapshot snapshot() {
+        if (phase instanceof Phase.DualChannel(DualChannelSync sync)) return sync.snapshot();
         return phase instanceof Phase.Receiving receiving ? receiving.snapshot() : null;
+    }
+
+    /// Returns the second connection of a dual-channel sync, or null.
+    @Nullable SnapshotConnection snapshotConnection() {
+        return phase instanceof Phase.DualChannel(DualChannelSync sync) ? sync.connection() : null;
     }
 
     /// Returns the session that executes the master's commands, or null if the stream is not being
@@ -119,6 +133,7 @@ final class ReplicaProtocol {
         return switch (phase) {
             case Phase.Handshaking handshaking -> "handshake";
             case Phase.Receiving receiving -> "sync";
+            case Phase.DualChannel(DualChannelSync sync) -> sync.snapshot() == null ? "handshake" : "sync";
             case Phase.Streaming streaming -> "connected";
             case Phase.Closed closed -> "connect";
         };
@@ -127,6 +142,7 @@ final class ReplicaProtocol {
     /// Returns whether input is accepted now. It is not while a snapshot loads from its file or is
     /// throttled.
     boolean acceptsInput() {
+        if (phase instanceof Phase.DualChannel(DualChannelSync sync)) return sync.acceptsInput();
         var snapshot = snapshot();
         return snapshot == null || snapshot.acceptsInput();
     }
@@ -137,7 +153,8 @@ final class ReplicaProtocol {
     int feed(byte[] bytes, int from, int to) {
         return switch (phase) {
             case Phase.Handshaking(Handshake handshake) ->
-                    feedHandshake(handshake, bytes, from, to);
+                    lines.feed(bytes, from, to, line -> onHandshakeLine(handshake, line));
+            case Phase.DualChannel(DualChannelSync sync) -> sync.feedMain(bytes, from, to);
             case Phase.Receiving(IncomingSnapshot snapshot) ->
                     feedSnapshot(snapshot, bytes, from, to);
             case Phase.Streaming(MasterStream streaming) -> feedStream(streaming, bytes, from, to);
@@ -147,15 +164,8 @@ final class ReplicaProtocol {
 
     // ---- Handshake. ----
 
-    /// Consumes at most one line and returns the number of bytes consumed.
-    private int feedHandshake(Handshake handshake, byte[] bytes, int from, int to) {
-        int pos = from;
-        while (pos < to && bytes[pos] != '\n') pos++;
-        lineBuffer.write(bytes, from, pos - from);
-        if (pos == to) return pos - from;
-        var text = lineBuffer.toString(StandardCharsets.UTF_8).stripTrailing();
-        lineBuffer.reset();
-        var outcome = handshake.onLine(text);
+    private void onHandshakeLine(Handshake handshake, String line) {
+        var outcome = handshake.onLine(line);
         for (var message : handshake.takeLogMessages()) server.log().notice(message);
         switch (outcome) {
             case Handshake.Outcome.Wait wait -> {}
@@ -174,6 +184,7 @@ final class ReplicaProtocol {
                 failover.onAccepted();
                 continueWith(id);
             }
+            case Handshake.Outcome.DualChannel offered -> beginDualChannelSync();
             case Handshake.Outcome.Refused rejected -> failover.onRefused();
             case Handshake.Outcome.Failed(String reason, boolean severe) -> {
                 if (severe) {
@@ -184,7 +195,6 @@ final class ReplicaProtocol {
                 listener.onFailed();
             }
         }
-        return pos + 1 - from;
     }
 
     private void continueWith(String id) {
@@ -202,10 +212,13 @@ final class ReplicaProtocol {
     // ---- Snapshot transfer. ----
 
     private void awaitSnapshot(String id, long offset) {
+        phase = new Phase.Receiving(newSnapshot(id, offset));
+    }
+
+    private IncomingSnapshot newSnapshot(String id, long offset) {
         if (stream.isResumable()) server.log().notice("Discarding previously cached master state.");
         stream.setResumable(false);
-        var snapshot =
-                new IncomingSnapshot(
+        return new IncomingSnapshot(
                         replacement,
                         server.conditions(),
                         server.clock(),
@@ -215,7 +228,6 @@ final class ReplicaProtocol {
                         offset,
                         new SnapshotLoadListener(),
                         () -> send(new byte[] {'\n'}));
-        phase = new Phase.Receiving(snapshot);
     }
 
     private int feedSnapshot(IncomingSnapshot snapshot, byte[] bytes, int from, int to) {
@@ -243,6 +255,10 @@ final class ReplicaProtocol {
 
         @Override
         public void onLoaded(int streamDatabase) {
+            if (phase instanceof Phase.DualChannel(DualChannelSync sync)) {
+                sync.onLoaded(streamDatabase);
+                return;
+            }
             var snapshot = snapshot();
             if (snapshot == null) return;
             startStreaming(streamDatabase, snapshot.hasOffsets());
@@ -253,6 +269,51 @@ final class ReplicaProtocol {
         @Override
         public void onFailed(String reason) {
             fail(reason);
+        }
+    }
+
+    // ---- Dual-channel sync. ----
+
+    private void beginDualChannelSync() {
+        server.log().notice("Dual channel replication: PSYNC is not possible, initialize RDB channel.");
+        var sync = new DualChannelSync(server, handshakeParameters(), statistics, new MainConnection());
+        phase = new Phase.DualChannel(sync);
+        listener.connect(sync.connection());
+    }
+
+    private final class MainConnection implements DualChannelSync.MainConnection {
+
+        @Override
+        public void send(byte[] bytes) {
+            ReplicaProtocol.this.send(bytes);
+        }
+
+        @Override
+        public IncomingSnapshot receiveSnapshot(String id, long offset) {
+            return newSnapshot(id, offset);
+        }
+
+        @Override
+        public int feed(IncomingSnapshot snapshot, byte[] bytes, int from, int to) {
+            return feedSnapshot(snapshot, bytes, from, to);
+        }
+
+        @Override
+        public void onComplete(String id, int database, Queue<byte[]> buffered) {
+            if (!id.isEmpty()) stream.continueAs(id);
+            startStreaming(database, true);
+            while (!buffered.isEmpty()) {
+                var bytes = buffered.remove();
+                ReplicaProtocol.this.feed(bytes, 0, bytes.length);
+            }
+            server.log().notice("Dual channel replication: Successfully streamed replication data into memory");
+            server.log().notice("MASTER <-> REPLICA sync: Finished with success");
+            listener.acceptsInput();
+        }
+
+        @Override
+        public void fail(String reason) {
+            ReplicaProtocol.this.fail(reason);
         }
     }
 
@@ -328,6 +389,11 @@ final class ReplicaProtocol {
         var snapshot = snapshot();
         var session = session();
         if (session != null) stream.saveSelectedDatabase(session.database());
+        if (phase instanceof Phase.DualChannel(DualChannelSync sync)) {
+            sync.cancel();
+            // Valkey does not resume from a snapshot whose stream it never followed.
+            if (snapshot != null) stream.setResumable(false);
+        }
         phase = new Phase.Closed();
         if (snapshot != null) snapshot.cancel();
     }

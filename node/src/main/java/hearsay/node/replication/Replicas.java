@@ -1,6 +1,7 @@
 package hearsay.node.replication;
 
 import hearsay.gossip.version.Difference;
+import hearsay.node.config.OutputLimits.ClientClass;
 import hearsay.node.config.ReplicationSettings;
 import hearsay.node.replication.Replica.State;
 import hearsay.node.resp.Arguments;
@@ -41,7 +42,6 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
 
     private static final Arguments PING = Arguments.of("PING");
     private static final Arguments GET_ACK = Arguments.of("REPLCONF", "GETACK", "*");
-    private static final byte[] NEWLINE = {'\n'};
 
     /// Maximum number of unsent bytes per link. The rest waits in the backlog.
     private static final long MAX_UNSENT_BYTES = 4L * 1024 * 1024;
@@ -53,6 +53,7 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
     private final List<Replica> attached = new ArrayList<>();
     private final FullSyncScheduler syncs;
     private final DeclaredWrites declaredWrites;
+    private final PsyncWaits psyncWaits = new PsyncWaits();
     private Supplier<String> ownNodeId = () -> "";
     private int goodCount;
 
@@ -104,6 +105,10 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
 
     DeclaredWrites declaredWrites() {
         return declaredWrites;
+    }
+
+    PsyncWaits psyncWaits() {
+        return psyncWaits;
     }
 
     /// Returns this node's ID in the cluster, which it sends to its own master, or "" outside
@@ -194,11 +199,13 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
         of(session).announcedAddress = address;
     }
 
-    /// @param capability `eof`, `psync2` or [Handshake#SETSLOT_CAPABILITY]; others are meant for
+    /// @param capability `eof`, `psync2`, `dual-channel` or [Handshake#SETSLOT_CAPABILITY]; others are meant for
     ///   future versions and are ignored
     public void addCapability(Session session, String capability) {
         if (capability.equalsIgnoreCase("eof")) of(session).supportsEof = true;
         if (capability.equalsIgnoreCase("psync2")) of(session).supportsPsync2 = true;
+        if (capability.equalsIgnoreCase(Handshake.DUAL_CHANNEL_CAPABILITY))
+            of(session).supportsDualChannel = settings().dualChannel() && settings().disklessSync();
         if (capability.equalsIgnoreCase(Handshake.SETSLOT_CAPABILITY)
                 && server.settings().server().version().has(Difference.SETSLOT_REACHES_REPLICAS)) {
             of(session).supportsSetSlot = true;
@@ -213,6 +220,19 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
 
     public void setSnapshotOnly(Session session, boolean snapshotOnly) {
         of(session).snapshotOnly = snapshotOnly;
+    }
+
+    /// Marks a session as the second connection of a [DualChannelSync].
+    public void setSnapshotConnection(Session session, boolean isSnapshotConnection) {
+        of(session).isSnapshotConnection = isSnapshotConnection;
+    }
+
+    /// Makes a session the main connection of the [DualChannelSync] whose second connection has this
+    /// client ID. Returns false if no such sync waits for one.
+    public boolean pairWithSnapshotConnection(Session session, long clientId) {
+        if (!psyncWaits.contains(clientId)) return false;
+        of(session).snapshotClientId = clientId;
+        return true;
     }
 
     public void excludeKeys(Session session, boolean wantsFunctions) {
@@ -236,6 +256,11 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
         replica.acknowledgedMillis = server.nowMillis();
         if (replica.state() instanceof State.Loading(FullSync sync))
             syncs.startStreaming(replica, sync);
+        if (replica.state() instanceof State.Buffering) {
+            server.log().notice("Synchronization with replica " + replica.name() + " succeeded");
+            startStreaming(replica);
+            updateGoodCount();
+        }
         listener.acknowledged();
     }
 
@@ -281,8 +306,11 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
                 replica.supportsPsync2
                         ? "+CONTINUE " + stream.history().id() + "\r\n"
                         : "+CONTINUE\r\n";
-        send(replica, reply.getBytes(StandardCharsets.US_ASCII));
-        replica.transitionTo(new State.Streaming());
+        send(replica, reply);
+        replica.transitionTo(
+                psyncWaits.remove(replica.snapshotClientId)
+                        ? new State.Buffering(declaredWrites.total() - declaredWrites.bytesAfter(offset - 1))
+                        : new State.Streaming());
         replica.acknowledgedMillis = server.nowMillis();
         replica.next = offset;
         replica.knownOffset = offset - 1;
@@ -313,6 +341,7 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
             attached.remove(replica);
             server.log().verbose("Connection with replica " + replica.name() + " lost.");
             syncs.onDisconnected(replica);
+            psyncWaits.onSnapshotConnectionClosed(session.id(), server.nowMillis());
             var backlog = stream.backlog();
             if (backlog != null) backlog.trim();
             if (attached.isEmpty()) noReplicasSinceMillis = server.nowMillis();
@@ -324,6 +353,7 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
     /// Disconnects all replicas, so that they reconnect and learn of the new replication history.
     void disconnectAll() {
         for (var replica : List.copyOf(attached)) server.close(replica.session, true);
+        psyncWaits.clear();
     }
 
     void resetBacklogTtl(long nowMillis) {
@@ -339,13 +369,19 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
 
     @Override
     public long oldestNeededOffset() {
-        long oldest = Long.MAX_VALUE;
+        long oldest = psyncWaits.oldestNeededOffset();
         for (int i = 0; i < attached.size(); i++) {
             var replica = attached.get(i);
-            boolean isWaiting = replica.state() instanceof State.Waiting;
-            if (!isWaiting) oldest = Math.min(oldest, replica.next - unsentBytes(replica));
+            if (needsStream(replica)) oldest = Math.min(oldest, replica.next - unsentBytes(replica));
         }
         return oldest;
+    }
+
+    /// Returns whether the stream is retained for this connection. For a snapshot connection that
+    /// ends when the main connection takes over.
+    private boolean needsStream(Replica replica) {
+        if (replica.isSnapshotConnection) return psyncWaits.contains(replica.session.id());
+        return !(replica.state() instanceof State.Waiting);
     }
 
     /// Returns the number of stream bytes queued on the replica's link.
@@ -355,13 +391,18 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
 
     /// Returns the number of stream bytes not yet sent to the replica.
     private long backlogBytes(Replica replica) {
-        if (replica.state() instanceof State.Waiting) return 0;
+        if (!needsStream(replica)) return 0;
         return stream.offset() + 1 - replica.next + unsentBytes(replica) + declaredBytes(replica);
     }
 
     /// Returns the declared writes that wait for the replica. A streaming replica acknowledges once
-    /// a second, so it is assumed to have the last second's.
+    /// a second, so it is assumed to have the last second's. A buffering replica is assumed to have
+    /// this node's buffer limit, and holds that much itself.
     private long declaredBytes(Replica replica) {
+        if (replica.state() instanceof State.Buffering(long declaredBefore)) {
+            long limit = server.settings().clientOutputBufferLimit(ClientClass.REPLICA).hardBytes();
+            return limit <= 0 ? 0 : Math.max(0, declaredWrites.total() - declaredBefore - limit);
+        }
         long bytes = declaredWrites.bytesAfter(replica.knownOffset);
         return replica.isStreaming() ? Math.max(0, bytes - declaredWrites.bytesPerSecond()) : bytes;
     }
@@ -485,6 +526,7 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
             trackProgress(replica);
             if (server.limits().exceedsOutputLimit(replica.session, backlogBytes(replica))) {
                 server.statistics().outputLimitDisconnections++;
+                psyncWaits.remove(replica.session.id());
                 server.log()
                         .warning(
                                 "Client id #%s (replica %s) scheduled to be closed ASAP for overcoming of output buffer limits."
@@ -507,6 +549,8 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
     /// @param canPing true if a PING may be appended to the stream
     void everySecond(boolean canPing) {
         secondsElapsed++;
+        if (psyncWaits.expire(server.nowMillis()))
+            server.log().notice("Dual channel replication: Replica main channel failed to establish PSYNC within the grace period (60 seconds).");
         if (canPing
                 && !attached.isEmpty()
                 && (secondsElapsed - 1) % settings().pingPeriodSeconds() == 0) {
@@ -528,7 +572,7 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
     private void sendKeepAlive(Replica replica) {
         boolean isWaiting =
                 replica.state() instanceof State.Waiting || replica.state() instanceof State.Saving;
-        if (isWaiting) send(replica, NEWLINE);
+        if (isWaiting) send(replica, "\n");
     }
 
     private void trackProgress(Replica replica) {
@@ -546,6 +590,7 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
         return switch (replica.state()) {
             case State.Handshaking ignored -> "";
             case State.Waiting waiting -> "";
+            case State.Buffering buffering -> "";
             // No timeout is needed: a replica that does not read its file delays no others.
             case State.Saving saving -> "";
             case State.SendingFile fetching -> "";
@@ -575,7 +620,9 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
         listener.onGoodCountChanged();
     }
 
-    private static void send(Replica replica, byte[] bytes) {
+    /// Sends a replica text that is not part of the stream.
+    static void send(Replica replica, String text) {
+        var bytes = text.getBytes(StandardCharsets.US_ASCII);
         replica.sink.write(bytes, 0, bytes.length);
         replica.session.link().flush();
     }

@@ -40,7 +40,7 @@ final class ReplicationInfo {
             text.decimal("master_sync_perc", percent);
             text.line("master_sync_last_io_seconds_ago", (nowMillis - link.lastIoMillis()) / 1000);
         }
-        writeReplicaBuffer(version, text);
+        writeReplicaBuffer(link.statistics(), version, text);
         boolean reportsAttempts = version.has(Difference.INFO_SYNC_ATTEMPTS);
         if (reportsAttempts) {
             text.line("master_current_sync_attempts", link.statistics().attempts());
@@ -64,15 +64,13 @@ final class ReplicationInfo {
         text.line("replica_announced", settings.announced() ? 1 : 0);
     }
 
-    /// Reports the replica-side sync buffer as 0, because commands are buffered on the master until
-    /// the snapshot is loaded.
-    private static void writeReplicaBuffer(ServerVersion version, InfoText text) {
+    private static void writeReplicaBuffer(MasterLinkStatistics statistics, ServerVersion version, InfoText text) {
         String name;
         if (version.has(Difference.INFO_REPLICAS_BUFFER)) name = "replicas_repl_buffer_";
         else if (version.has(Difference.INFO_FULL_SYNC_BUFFER)) name = "replica_full_sync_buffer_";
         else return;
-        text.line(name + "size", 0);
-        text.line(name + "peak", 0);
+        text.line(name + "size", statistics.bufferedBytes());
+        text.line(name + "peak", statistics.peakBufferedBytes());
     }
 
     static void writeReplicas(
@@ -96,12 +94,14 @@ final class ReplicationInfo {
                                             replica.stateName(),
                                             replica.acknowledgedOffset,
                                             replica.lagSeconds(nowMillis))
-                            + typeSuffix(version));
+                            + typeSuffix(replica, version));
         }
+        if (version.has(Difference.DUAL_CHANNEL_REPLICATION))
+            text.line("replicas_waiting_psync", replicas.psyncWaits().size());
     }
 
-    private static String typeSuffix(ServerVersion version) {
-        if (version.has(Difference.INFO_REPLICAS_BUFFER)) return ",type=replica";
+    private static String typeSuffix(Replica replica, ServerVersion version) {
+        if (version.has(Difference.INFO_REPLICAS_BUFFER)) return ",type=" + replica.typeName();
         return version.has(Difference.INFO_FULL_SYNC_BUFFER) ? ",io-thread=0" : "";
     }
 

@@ -6,8 +6,8 @@ import hearsay.node.version.ServerVersion;
 import hearsay.node.version.Since;
 import java.util.List;
 
-/// INFO fields for features that newer servers have and a Hearsay node lacks: I/O threads, atomic
-/// slot migration and a second connection for snapshots. All are accurately reported as 0.
+/// INFO fields of newer servers that a Hearsay node reports as 0: it has no I/O threads, and does not
+/// account for the buffers and traffic of slot migrations and syncs separately.
 final class UnsupportedInfoFields {
 
     private record FieldGroup(String section, Since since, List<String> names) {}
@@ -23,8 +23,7 @@ final class UnsupportedInfoFields {
             fieldGroup("Stats",       "-",   "8.1", "io_threaded_accept_processed"),
             fieldGroup("Stats",       "-",   "9.1", "acl_access_denied_db"),
             fieldGroup("Memory",      "-",   "9.1", "mem_replicas_repl_buffer"),
-            fieldGroup("Stats",       "-",   "9.0", "total_net_cluster_slot_import_bytes total_net_cluster_slot_export_bytes acl_access_denied_tls_cert"),
-            fieldGroup("Replication", "-",   "8.0", "replicas_waiting_psync"));
+            fieldGroup("Stats",       "-",   "9.0", "total_net_cluster_slot_import_bytes total_net_cluster_slot_export_bytes acl_access_denied_tls_cert"));
     // spotless:on
 
     private UnsupportedInfoFields() {}

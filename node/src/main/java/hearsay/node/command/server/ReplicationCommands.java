@@ -207,15 +207,24 @@ public final class ReplicationCommands {
                 throw new CommandError("ERR Unknown node " + id);
             replicas.setNodeId(session, id);
         } else if (call.is(index, "RDB-ONLY")) {
-            long rdbOnly =
-                    call.integer(
-                            index + 1, 0, 1, "ERR value is out of range, must be between 0 and 1");
-            replicas.setSnapshotOnly(session, rdbOnly == 1);
+            replicas.setSnapshotOnly(session, flag(call, index + 1));
+        } else if (call.is(index, "RDB-CHANNEL")
+                && call.version().has(Difference.DUAL_CHANNEL_REPLICATION)) {
+            replicas.setSnapshotConnection(session, flag(call, index + 1));
+        } else if (call.is(index, "SET-RDB-CLIENT-ID")
+                && call.version().has(Difference.DUAL_CHANNEL_REPLICATION)) {
+            long clientId = call.integer(index + 1);
+            if (!replicas.pairWithSnapshotConnection(session, clientId))
+                throw new CommandError("ERR Unrecognized RDB client id " + clientId);
         } else if (call.is(index, "RDB-FILTER-ONLY")) {
             applyRdbFilter(call, replicas, index + 1);
         } else {
             throw new CommandError("ERR Unrecognized REPLCONF option: " + call.text(index));
         }
+    }
+
+    private static boolean flag(Call call, int index) {
+        return call.integer(index, 0, 1, "ERR value is out of range, must be between 0 and 1") == 1;
     }
 
     private static void applyRdbFilter(Call call, Replicas replicas, int index) {
