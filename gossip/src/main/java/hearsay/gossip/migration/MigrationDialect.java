@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /// The commands with which an operator starts, watches and cancels an atomic migration, and the
 /// meaning of their replies.
@@ -30,14 +29,9 @@ public enum MigrationDialect {
     /// @param error the server's reason for a failure, or ""
     public record Report(Outcome outcome, String state, String error) {
 
-        /// Returns whether a Valkey source is about to hand over the slots. A cancellation would
-        /// make it accept writes again although the target may already own them.
-        public boolean isHandingOver() {
-            return Stream.of(
-                            MigrationState.WAITING_TO_PAUSE,
-                            MigrationState.PAUSED,
-                            MigrationState.AWAITING_TAKEOVER)
-                    .anyMatch(known -> known.id().equals(state));
+        /// Returns whether the target may own the slots although no success was reported.
+        public boolean mayHaveSucceeded() {
+            return state.equals("unknown") || error.contains("may have succeeded");
         }
     }
 

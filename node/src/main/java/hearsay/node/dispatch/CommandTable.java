@@ -105,6 +105,13 @@ public final class CommandTable {
         return command.subcommand(request);
     }
 
+    /// Like [#lookup], for a command that the node propagates. Those that it generates itself have
+    /// their original names, even if they are renamed or disabled.
+    @Nullable Command lookupPropagated(Arguments request) {
+        var command = lookup(request);
+        return command != null ? command : allVersions.lookup(request);
+    }
+
     /// Returns the command with this name, ignoring case, or null.
     public @Nullable Command find(byte[] bytes, int offset, int length) {
         int index = hash(bytes, offset, length);

@@ -313,7 +313,7 @@ public final class Dispatcher implements RequestRunner {
 
     @Override
     public void forEachKey(Arguments request, IntConsumer visitor) {
-        var command = table.lookup(request);
+        var command = table.lookupPropagated(request);
         if (command != null) command.forEachKey(request, visitor);
     }
 

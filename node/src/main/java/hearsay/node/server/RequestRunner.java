@@ -22,7 +22,7 @@ public interface RequestRunner {
     /// Returns whether the request names a known command.
     boolean isKnownCommand(Arguments request);
 
-    /// Visits the positions of the keys of a request. An unknown command has none.
+    /// Visits the positions of the keys of a propagated command. An unknown command has none.
     void forEachKey(Arguments request, IntConsumer visitor);
 
     /// Resumes a session that has been unblocked.

@@ -1,5 +1,6 @@
 package hearsay.node.slotmigration;
 
+import java.util.BitSet;
 import hearsay.gossip.model.Slot;
 import hearsay.gossip.model.SlotSet;
 import hearsay.gossip.routing.HashSlot;
@@ -48,6 +49,9 @@ final class SlotStream implements Propagation.Sink {
     private final ArrayDeque<PendingKey> pending = new ArrayDeque<>();
 
     private final LinkedHashSet<Bytes> dirty = new LinkedHashSet<>();
+
+    /// The databases to which keys have been copied. The target may not have the others.
+    private final BitSet usedDatabases = new BitSet();
 
     /// The slot being copied, or the next one. All smaller slots have been copied.
     private int currentSlot;
@@ -108,16 +112,18 @@ final class SlotStream implements Propagation.Sink {
     }
 
     private void copy(PendingKey key) {
-        if (!key.entry.isRemoved()) keyWriter.accept(key.database, key.entry);
+        if (key.entry.isRemoved()) return;
+        usedDatabases.set(key.database);
+        keyWriter.accept(key.database, key.entry);
     }
 
     /// Replaces a key in all databases, because MOVE and COPY change it in one that they do not run
     /// in.
     private void resend(byte[] key) {
         for (var db : server.keyspaces().all()) {
-            writer.write(db.index(), Arguments.of(DEL, key));
+            if (usedDatabases.get(db.index())) writer.write(db.index(), Arguments.of(DEL, key));
             var entry = db.find(key);
-            if (entry != null) keyWriter.accept(db.index(), entry);
+            if (entry != null) copy(new PendingKey(db.index(), entry));
         }
     }
 

@@ -79,6 +79,49 @@ class MigrateSlotsTest {
     }
 
     @Test
+    void moves_the_keys_of_every_database() {
+        String[] settings = {"cluster-databases", "2"};
+        var two = new MigrationCluster("valkey-9.1", settings, settings);
+        two.source.call("SET b zero");
+        two.source.call("SELECT 1");
+        two.source.call("SET b one");
+        two.migrate();
+        two.network.advance(500);
+
+        assertThat(two.target.call("GET b")).isEqualTo("\"zero\"");
+        two.target.call("SELECT 1");
+        assertThat(two.target.call("GET b")).isEqualTo("\"one\"");
+    }
+
+    @Test
+    void rewritten_key_is_not_deleted_in_databases_that_the_target_lacks() {
+        var unequal = new MigrationCluster("valkey-9.1", new String[] {"cluster-databases", "16"});
+        unequal.source.call("DEBUG POPULATE 9000 {b}");
+        unequal.migrate();
+        for (int i = 0; i < 50; i++) {
+            unequal.source.client().send("APPEND {b}:0 x");
+            unequal.network.advance(1);
+        }
+        unequal.network.advance(500);
+
+        assertThat(job(unequal.source).state()).isEqualTo(MigrationState.SUCCESS);
+    }
+
+    @Test
+    void effect_is_forwarded_although_its_command_is_disabled() {
+        var renamed = new MigrationCluster("valkey-9.1", new String[] {"rename-command", "SREM"});
+        renamed.source.call("SADD b x y");
+        renamed.hold(MigrationState.WAITING_TO_PAUSE, true);
+        renamed.migrate();
+        renamed.network.advance(100);
+        renamed.source.call("SPOP b");
+        renamed.hold(MigrationState.WAITING_TO_PAUSE, false);
+        renamed.network.advance(100);
+
+        assertThat(renamed.target.call("SCARD b")).isEqualTo("(integer) 1");
+    }
+
+    @Test
     void imported_keys_are_hidden_and_do_not_expire_until_the_takeover() {
         source.call("SET b v PX 50");
         source.call("DEBUG SET-ACTIVE-EXPIRE 0");

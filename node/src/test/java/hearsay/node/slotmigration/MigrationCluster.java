@@ -20,11 +20,16 @@ final class MigrationCluster {
     final Host targetReplica;
 
     MigrationCluster(String version) {
+        this(version, new String[0]);
+    }
+
+    /// Each side's settings are directives and values in turn.
+    MigrationCluster(String version, String[] sourceSettings, String... targetSettings) {
         network = new TestNetwork(version);
-        source = network.member(7000);
-        target = network.member(7001);
-        sourceReplica = network.member(7002);
-        targetReplica = network.member(7003);
+        source = network.member(7000, sourceSettings);
+        target = network.member(7001, targetSettings);
+        sourceReplica = network.member(7002, sourceSettings);
+        targetReplica = network.member(7003, targetSettings);
         source.call("CLUSTER ADDSLOTSRANGE 0 8191");
         target.call("CLUSTER ADDSLOTSRANGE 8192 16383");
         for (var host : List.of(target, sourceReplica, targetReplica))

@@ -141,7 +141,8 @@ abstract class SlotMoveCommand implements Callable<Integer> {
             var shutdownHook =
                     new Thread(() -> {
                         atomicMover.ifPresent(AtomicSlotMover::stop);
-                        stopAndAwait(mover, done);
+                        mover.stop();
+                        awaitStop(done, atomicMover);
                     });
             Runtime.getRuntime().addShutdownHook(shutdownHook);
             SlotMover.Outcome outcome;
@@ -198,7 +199,9 @@ abstract class SlotMoveCommand implements Callable<Integer> {
                                         outcome.slots(),
                                         plannedSlotCount,
                                         moved));
-        if (outcome.open().isEmpty()) {
+        if (outcome.undecided()) {
+            out().println(undecidedAdvice());
+        } else if (outcome.open().isEmpty()) {
             out().println("No slot is half moved. Run the same command for the remaining slots.");
         } else {
             out().println("These slots are half moved, with keys on both nodes:");
@@ -212,11 +215,19 @@ abstract class SlotMoveCommand implements Callable<Integer> {
         out().flush();
     }
 
-    private static void stopAndAwait(SlotMover mover, java.util.concurrent.CountDownLatch done) {
-        mover.stop();
+    private String undecidedAdvice() {
+        return "The last migration may still be running, or may have moved its slots. Before you"
+                + " repeat the command, see who owns them:  "
+                + ProgramName.NAME
+                + " status"
+                + addressOptions.toCommandLine();
+    }
+
+    private void awaitStop(java.util.concurrent.CountDownLatch done, Optional<AtomicSlotMover> atomicMover) {
         try {
-            boolean finished = done.await(SHUTDOWN_GRACE_MILLIS, TimeUnit.MILLISECONDS);
-            if (!finished)
+            if (done.await(SHUTDOWN_GRACE_MILLIS, TimeUnit.MILLISECONDS)) return;
+            if (atomicMover.filter(AtomicSlotMover::isUndecided).isPresent()) System.err.println(undecidedAdvice());
+            else
                 System.err.println(
                         "Some slots may be half moved: "
                                 + ProgramName.NAME

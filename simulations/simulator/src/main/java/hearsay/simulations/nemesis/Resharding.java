@@ -1,5 +1,6 @@
 package hearsay.simulations.nemesis;
 
+import hearsay.gossip.migration.OtherDatabases;
 import hearsay.client.connection.Reply;
 import hearsay.node.link.Links;
 import hearsay.simulations.eventlog.WorldEvent;
@@ -104,7 +105,19 @@ final class Resharding {
         return args.toArray(String[]::new);
     }
 
+    private boolean hasKeysInOtherDatabases(Host host) {
+        var components = host.components();
+        if (components == null) return false;
+        for (var db : components.server().keyspaces().all())
+            if (db.index() > 0 && db.slotKeys().count(slot) > 0) return true;
+        return false;
+    }
+
     private void close(Host from, Host to) {
+        if (from != to && hasKeysInOtherDatabases(from)) {
+            retry(from + ": " + OtherDatabases.REFUSAL);
+            return;
+        }
         setSlot(
                 to,
                 "NODE",

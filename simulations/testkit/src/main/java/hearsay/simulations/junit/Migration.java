@@ -1,5 +1,6 @@
 package hearsay.simulations.junit;
 
+import hearsay.gossip.migration.OtherDatabases;
 import hearsay.client.connection.Reply;
 import hearsay.simulations.hosting.ClusterGroup;
 import java.util.ArrayList;
@@ -87,6 +88,8 @@ public final class Migration {
     /// new owner.
     public void finish() {
         moveAllKeys();
+        if (OtherDatabases.haveKeys(from.call("INFO", "keyspace").text()))
+            throw new IllegalStateException(from + ": " + OtherDatabases.REFUSAL);
         setSlot(to, "NODE", to.id());
         setSlot(from, "NODE", to.id());
         Nodes.translateTimeout(() -> group.awaitOwner(slot, to.port()));

@@ -41,6 +41,9 @@ public final class AtomicSlotMover {
     private final SlotMover.MigrationListener listener;
     private volatile boolean stopRequested;
 
+    /// Whether a migration has been started whose result is not known.
+    private volatile boolean isUndecided;
+
     public AtomicSlotMover(
             ClusterConnections connections,
             MergedTopology topology,
@@ -116,7 +119,7 @@ public final class AtomicSlotMover {
                     keyCount += keys;
                     listener.keys(keys);
                     listener.slots(slots.size());
-                } else if (!stopRequested) {
+                } else {
                     errors.add(
                             "The migration from %s to %s failed: %s"
                                     .formatted(from.address(), to.address(), report.error()));
@@ -126,41 +129,50 @@ public final class AtomicSlotMover {
             }
         }
         return new SlotMover.Outcome(
-                slotCount, keyCount, List.of(), errors, stopRequested && slotCount < moves.size());
+                slotCount, keyCount, List.of(), errors, stopRequested && slotCount < moves.size(), isUndecided);
     }
 
-    /// Cancels the migration in progress, unless its handover has begun, and starts no other.
+    /// Starts no further migration. The one in progress is not cancelled: a cancellation that meets
+    /// the handover makes a Valkey source accept writes for slots that the target takes.
     public void stop() {
         stopRequested = true;
+    }
+
+    /// Returns whether a migration has been started whose result is not known.
+    public boolean isUndecided() {
+        return isUndecided;
     }
 
     private MigrationDialect.Report migrate(
             ClusterNodesLine from, ClusterNodesLine to, SlotSet slots)
             throws NodeRequestException, InterruptedException {
         NodeLink driver = connections.link(dialect.driver(from, to));
-        String started = driver.call(dialect.startCommand(slots, to.id())).text();
+        String started = start(driver, dialect.startCommand(slots, to.id()));
         var report = poll(driver, started, slots);
-        while (report.outcome() == MigrationDialect.Outcome.RUNNING && !stopRequested) {
+        while (report.outcome() == MigrationDialect.Outcome.RUNNING) {
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
             report = poll(driver, started, slots);
         }
-        long deadlineNanos = System.nanoTime() + CONVERGENCE_TIMEOUT_NANOS;
-        while (report.isHandingOver() && System.nanoTime() - deadlineNanos < 0) {
-            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-            report = poll(driver, started, slots);
-        }
-        boolean mayContinue =
-                report.outcome() == MigrationDialect.Outcome.RUNNING
-                        || (report.outcome() == MigrationDialect.Outcome.FAILED
-                                && dialect == MigrationDialect.REDIS);
-        if (mayContinue) {
-            // The reply may be an error, if the migration has just ended.
+        if (report.outcome() == MigrationDialect.Outcome.FAILED && dialect == MigrationDialect.REDIS) {
+            // The target would try again. The reply may be an error, if it has just succeeded.
             driver.await(driver.send(NodeLink.encode(dialect.cancelCommand(started))));
             var last = poll(driver, started, slots);
             if (last.outcome() == MigrationDialect.Outcome.SUCCEEDED) report = last;
         }
+        isUndecided = report.mayHaveSucceeded();
         if (report.outcome() == MigrationDialect.Outcome.SUCCEEDED) awaitRelease(from, slots);
         return report;
+    }
+
+    private String start(NodeLink driver, String[] command)
+            throws NodeRequestException, InterruptedException {
+        isUndecided = true;
+        try {
+            return driver.call(command).text();
+        } catch (NodeRequestException failure) {
+            isUndecided = !failure.isErrorReply();
+            throw failure;
+        }
     }
 
     private MigrationDialect.Report poll(NodeLink driver, String started, SlotSet slots)

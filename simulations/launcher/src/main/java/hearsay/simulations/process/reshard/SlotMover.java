@@ -1,5 +1,6 @@
 package hearsay.simulations.process.reshard;
 
+import hearsay.gossip.migration.OtherDatabases;
 import hearsay.client.connection.Reply;
 import hearsay.simulations.reshard.ClusterNodesLine;
 import hearsay.simulations.reshard.MergedTopology;
@@ -63,8 +64,9 @@ public final class SlotMover {
 
     /// @param open slots left half migrated by an error
     /// @param errors error messages; empty on success
+    /// @param undecided true if an atomic migration may still run, or may have succeeded
     public record Outcome(
-            long slots, long keys, List<SlotMove> open, List<String> errors, boolean stopped) {
+            long slots, long keys, List<SlotMove> open, List<String> errors, boolean stopped, boolean undecided) {
         public boolean isComplete() {
             return errors.isEmpty() && !stopped;
         }
@@ -108,7 +110,7 @@ public final class SlotMover {
                     migrator.movedKeyCount(),
                     List.copyOf(open),
                     List.copyOf(errors),
-                    stopRequested && slotsMoved.get() < moves.size());
+                    stopRequested && slotsMoved.get() < moves.size(), false);
         }
     }
 
@@ -125,6 +127,7 @@ public final class SlotMover {
             List<SlotMove> previous = List.of();
             List<SlotMove> next = nextGroup(queue, keyCounts);
             while (!next.isEmpty() || !previous.isEmpty()) {
+                if (!previous.isEmpty()) requireOneDatabase(previous.getFirst().from());
                 inFlight.addAll(next);
                 List<Reply> keys = closeAndOpen(previous, next);
                 inFlight.removeAll(previous);
@@ -150,14 +153,12 @@ public final class SlotMover {
         }
     }
 
-    /// MIGRATE moves the keys of database 0 only. The source would delete the others with the slot.
+    /// Also called before each group is closed, because a client may have written such a key since.
     private void requireOneDatabase(String id) throws NodeRequestException, InterruptedException {
         NodeLink source = link(id);
         String databases = source.await(source.send(NodeLink.encode("INFO", "keyspace"))).text();
-        if (databases.lines().anyMatch(line -> line.matches("db[1-9]\\d*:.*")))
-            throw NodeRequestException.unsupported(
-                    node(id).address(),
-                    "it has keys outside database 0, which only --method atomic moves");
+        if (OtherDatabases.haveKeys(databases))
+            throw NodeRequestException.unsupported(node(id).address(), OtherDatabases.REFUSAL);
     }
 
     private void recordMoved(List<SlotMove> group) {

@@ -1,5 +1,6 @@
 package hearsay.simulations.serve.nemesis;
 
+import hearsay.gossip.migration.OtherDatabases;
 import hearsay.client.connection.Reply;
 import hearsay.gossip.migration.MigrationMethod;
 import hearsay.gossip.model.SlotSet;
@@ -89,6 +90,7 @@ final class OperatorActions {
     }
 
     private void migrate(ClusterGroup cluster, String slot, int from, int to) {
+        requireOneDatabase(from);
         call(to, "CLUSTER", "SETSLOT", slot, "IMPORTING", cluster.id(from));
         call(from, "CLUSTER", "SETSLOT", slot, "MIGRATING", cluster.id(to));
         while (true) {
@@ -97,10 +99,16 @@ final class OperatorActions {
             control.moveKeys(
                     from, to, keys.stream().map(key -> ((Reply.Bulk) key).bytes()).toList());
         }
+        requireOneDatabase(from);
         call(to, "CLUSTER", "SETSLOT", slot, "NODE", cluster.id(to));
         // A master that has just lost its last slot may already be a replica, which rejects this.
         if (group.call(from, "CLUSTER", "SETSLOT", slot, "NODE", cluster.id(to))[0].equals('-'))
             cluster.awaitOwner(Integer.parseInt(slot), to);
+    }
+
+    private void requireOneDatabase(int port) {
+        if (OtherDatabases.haveKeys(control.call(port, "INFO", "keyspace").text()))
+            throw new IllegalStateException(port + ": " + OtherDatabases.REFUSAL);
     }
 
     /// Sends a command line to each node. `id-of:7001` becomes the ID of the node on that port.
