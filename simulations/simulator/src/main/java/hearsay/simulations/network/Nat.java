@@ -34,6 +34,10 @@ public final class Nat {
         reassigned.put(ip, targets);
     }
 
+    boolean translates(String ip, int port) {
+        return reassigned.containsKey(ip) || forwards.containsKey(new Target(ip, port));
+    }
+
     Target target(String ip, int port) {
         var targets = reassigned.isEmpty() ? null : reassigned.get(ip);
         if (targets != null) return targets.apply(port);

@@ -107,6 +107,11 @@ public final class Network {
         return nat;
     }
 
+    /// Returns whether an address belongs to a machine of this network, or is translated to one.
+    public boolean isKnown(String ip, int port) {
+        return machinesByIp.containsKey(ip) || nat.translates(ip, port);
+    }
+
     /// Reports that a machine's clock has jumped or changed its rate.
     public void onClockChanged() {
         deliveries.recordChange();

@@ -1,0 +1,140 @@
+package hearsay.simulations.jvm.thread;
+
+import hearsay.simulations.jvm.jdk.IdentityHashes;
+import hearsay.simulations.jvm.jdk.JdkInternals;
+import java.lang.ref.Reference;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinWorkerThread;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.management.MBeanServer;
+import javax.management.MBeanServerFactory;
+import org.jspecify.annotations.Nullable;
+
+/// One simulation's replacement for the state that the JDK keeps once per JVM.
+public final class JdkState {
+
+    /// The number of processors that applications see, whatever the machine has.
+    public static final int PROCESSORS = 4;
+
+    private static final long RANDOM_SEED = threadField("threadLocalRandomSeed");
+    private static final long RANDOM_PROBE = threadField("threadLocalRandomProbe");
+    private static final long RANDOM_SECONDARY = threadField("threadLocalRandomSecondarySeed");
+
+    private final Random random;
+    private final SplittableRandom hashSeeds;
+    private final AtomicInteger nameCounter = new AtomicInteger(1);
+    private final List<Object> retained = new ArrayList<>();
+    private final Properties originalProperties = (Properties) System.getProperties().clone();
+    private final Thread.@Nullable UncaughtExceptionHandler originalHandler =
+            Thread.getDefaultUncaughtExceptionHandler();
+    private final List<String> changedProperties = new ArrayList<>();
+    private int nextHashSeed;
+    private @Nullable ForkJoinPool commonPool;
+    private @Nullable MBeanServer mbeanServer;
+
+    JdkState(SplittableRandom seeds) {
+        random = new Random(seeds.nextLong());
+        hashSeeds = seeds.split();
+        nextHashSeed = hashSeeds.nextInt();
+    }
+
+    public static JdkState current() {
+        return Scheduler.current().scheduler().jdkState();
+    }
+
+    /// Returns the source of all random values and seeds that applications get from the JDK.
+    public Random random() {
+        return random;
+    }
+
+    /// Returns the counter for the default names of threads, pools and timers.
+    public AtomicInteger nameCounter() {
+        return nameCounter;
+    }
+
+    /// Returns the identity hash of an object, which gets a seeded one if it has none yet.
+    public int identityHash(Object object) {
+        int hash = IdentityHashes.assign(object, nextHashSeed);
+        if (hash == IdentityHashes.hashFor(nextHashSeed)) nextHashSeed = hashSeeds.nextInt();
+        return hash;
+    }
+
+    /// Keeps the target of a [Reference] until the simulation ends, so that no application can
+    /// observe when the garbage collector runs.
+    public void retain(Object referent) {
+        retained.add(referent);
+    }
+
+    /// Records a system property that the application changes, to be restored afterwards.
+    public void onPropertyChanged(String name) {
+        changedProperties.add(name);
+    }
+
+    public ForkJoinPool commonPool() {
+        if (commonPool == null) commonPool = new CommonPool();
+        return commonPool;
+    }
+
+    public MBeanServer mbeanServer() {
+        if (mbeanServer == null) mbeanServer = MBeanServerFactory.newMBeanServer();
+        return mbeanServer;
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    boolean hasOwnDefaultHandler() {
+        return Thread.getDefaultUncaughtExceptionHandler() != originalHandler;
+    }
+
+    void seedThreadLocalRandom(Thread thread) {
+        JdkInternals.putLong(thread, RANDOM_SEED, random.nextLong());
+        // Zero would mean "not initialized".
+        JdkInternals.putInt(thread, RANDOM_PROBE, 1);
+        JdkInternals.putInt(thread, RANDOM_SECONDARY, random.nextInt() | 1);
+    }
+
+    void close() {
+        // Static fields of the application keep this object reachable until they are reset.
+        retained.clear();
+        Thread.setDefaultUncaughtExceptionHandler(originalHandler);
+        for (String name : changedProperties) {
+            String original = originalProperties.getProperty(name);
+            if (original == null) System.clearProperty(name);
+            else System.setProperty(name, original);
+        }
+    }
+
+    private static long threadField(String name) {
+        return JdkInternals.fieldOffset(Thread.class, name);
+    }
+
+    /// Like the JDK's common pool, it cannot be shut down.
+    private static final class CommonPool extends ForkJoinPool {
+
+        CommonPool() {
+            super(PROCESSORS - 1, CommonPool::newWorker, null, false);
+        }
+
+        private static ForkJoinWorkerThread newWorker(ForkJoinPool pool) {
+            var worker = new ForkJoinWorkerThread(pool) {};
+            int number = current().nameCounter.getAndIncrement();
+            worker.setName("ForkJoinPool.commonPool-worker-" + number);
+            return worker;
+        }
+
+        @Override
+        public void shutdown() {}
+
+        @Override
+        public List<Runnable> shutdownNow() {
+            return List.of();
+        }
+
+        @Override
+        public void close() {}
+    }
+}

@@ -1,0 +1,83 @@
+package hearsay.simulations.jvm.thread;
+
+import java.util.concurrent.atomic.AtomicLong;
+
+/// Stops an application thread that never ends its turn.
+///
+/// The thread is first asked to stop at its next loop iteration. If it does not, it is stuck inside
+/// the JDK, and the simulation's thread is abandoned with it.
+public final class Watchdog extends Thread {
+
+    /// The system property with the real time that one turn may take, in milliseconds.
+    public static final String TIMEOUT_PROPERTY = "hearsay.virtual.turnTimeoutMillis";
+
+    static final String ADVICE =
+            "Virtual time stands still until a thread blocks: wait with a lock, a future or Thread.sleep instead of a loop or real I/O. If it only computes for long, raise -D"
+                    + TIMEOUT_PROPERTY
+                    + ".";
+
+    private static final long DEFAULT_TIMEOUT_MILLIS = 10_000;
+
+    /// The timeout is counted in checks, so that a JVM that a debugger has suspended does not
+    /// exceed it.
+    private static final int CHECKS_PER_TIMEOUT = 10;
+
+    private static final int CHECKS_UNTIL_ABANDONED = 2 * CHECKS_PER_TIMEOUT;
+
+    private static final AtomicLong PROGRESS = new AtomicLong();
+
+    private final Scheduler scheduler;
+    private final Thread simulationThread;
+
+    Watchdog(Scheduler scheduler, Thread simulationThread) {
+        super("hearsay-watchdog");
+        this.scheduler = scheduler;
+        this.simulationThread = simulationThread;
+        setDaemon(true);
+    }
+
+    /// Restarts the timeout. Called for each turn, and for each loaded class, because a first turn
+    /// may load thousands.
+    public static void recordProgress() {
+        PROGRESS.lazySet(PROGRESS.get() + 1);
+    }
+
+    static String action() {
+        return "has not yielded for %s ms of real time".formatted(timeoutMillis());
+    }
+
+    private static long timeoutMillis() {
+        return Math.max(CHECKS_PER_TIMEOUT, Long.getLong(TIMEOUT_PROPERTY, DEFAULT_TIMEOUT_MILLIS));
+    }
+
+    @Override
+    public void run() {
+        long lastProgress = -1;
+        int stalledChecks = 0;
+        while (true) {
+            try {
+                Thread.sleep(timeoutMillis() / CHECKS_PER_TIMEOUT);
+            } catch (InterruptedException closed) {
+                return;
+            }
+            long progress = PROGRESS.get();
+            var running = scheduler.running();
+            stalledChecks = running != null && progress == lastProgress ? stalledChecks + 1 : 0;
+            lastProgress = progress;
+            if (stalledChecks == CHECKS_PER_TIMEOUT) Scheduler.requestStop();
+            if (running != null && stalledChecks == CHECKS_UNTIL_ABANDONED) {
+                abandon(running);
+                return;
+            }
+        }
+    }
+
+    private void abandon(SimulatedThread stuck) {
+        var stack = SimulationEscapeException.applicationFrames(simulationThread.getStackTrace());
+        var escape =
+                new SimulationEscapeException(stuck.identity().getName(), action(), ADVICE, stack);
+        scheduler.close();
+        if (simulationThread instanceof SupervisedThread<?> supervised) supervised.abandon(escape);
+        else getUncaughtExceptionHandler().uncaughtException(simulationThread, escape);
+    }
+}
