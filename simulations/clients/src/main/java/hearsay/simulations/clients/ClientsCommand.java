@@ -255,6 +255,7 @@ public final class ClientsCommand implements Callable<Integer> {
                         factory,
                         usesRealServers(),
                         limits,
+                        line -> showProgress(line.replaceAll("\\p{Cc}+", " ")),
                         result -> {
                             results.add(result);
                             report.writeCell(result);
@@ -367,12 +368,15 @@ public final class ClientsCommand implements Callable<Integer> {
             PrintWriter output, EarlierResults earlier, Results results) {
         List<String> differences = earlier.differences(results);
         int common = earlier.common(results).size();
+        List<String> otherTimes = earlier.otherTimeClasses(results);
+        otherTimes.forEach(output::println);
         differences.forEach(output::println);
         output.println(
-                "%s of %s cells that both runs have differ in their verdict."
-                        .formatted(differences.size(), common));
+                "%s of %s cells that both runs have differ in their verdict or main finding, and %s only in their time class."
+                        .formatted(differences.size(), common, otherTimes.size()));
         output.flush();
         JsonReport.put(output, "differences", differences);
+        JsonReport.put(output, "otherTimeClasses", otherTimes);
         if (!differences.isEmpty()) return CommandFailedException.FAILED;
         return common == 0 ? INCOMPLETE : 0;
     }
@@ -405,7 +409,7 @@ public final class ClientsCommand implements Callable<Integer> {
         try (var run =
                 new ApplicationRun(topology, factory(firstPort), parseTime("--watch", watch))) {
             output.println(
-                    "Point your application at %s, and keep it busy. %s situations follow."
+                    "Point your application at %s, and keep it busy. Situations to run: %s."
                             .formatted(run.describeAddresses(), selected.size()));
             output.flush();
             for (Situation situation : selected) {

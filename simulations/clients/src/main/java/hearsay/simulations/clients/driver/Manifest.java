@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 /// @param files the contents of the driver's files, by name
 /// @param isShared whether one process serves many sessions
 /// @param isBlocking whether it reads no order while a call runs
+/// @param shufflesSeeds whether the library asks its seeds in random order
 /// @param install the shell script that installs the library; empty for none
 /// @param run the shell command that starts the driver
 /// @param settings the code of the tuned configuration
@@ -33,6 +34,7 @@ public record Manifest(
         Set<Topology> topologies,
         boolean isShared,
         boolean isBlocking,
+        boolean shufflesSeeds,
         List<Need> needs,
         String install,
         String run,
@@ -86,6 +88,7 @@ public record Manifest(
                 Set.of(Topology.values()),
                 false,
                 false,
+                false,
                 List.of(),
                 "",
                 command,
@@ -135,6 +138,7 @@ public record Manifest(
                 topologies,
                 isShared,
                 isBlocking,
+                shufflesSeeds,
                 needs,
                 install,
                 run,
@@ -149,6 +153,11 @@ public record Manifest(
         if (VERSION.matcher(text).matches()) return text;
         throw new IllegalArgumentException(
                 "expected a version such as 5.3.2, but was '" + text + "'");
+    }
+
+    /// Returns whether the manifest lists tuned settings, but none for this topology.
+    public boolean keepsDefaults(Topology topology) {
+        return !settings.isEmpty() && !settings.containsKey(topology);
     }
 
     public Optional<Note> tradeOff(Finding finding, String situation, Settings used) {

@@ -103,6 +103,7 @@ public final class Manifests {
                                 : Set.of(Topology.values()),
                         file.flag("shared", false),
                         file.flag("blocking", false),
+                        file.flag("shuffles-seeds", false),
                         file.sections("needs").stream().map(Manifests::readNeed).toList(),
                         file.text("install", ""),
                         file.text("run"),

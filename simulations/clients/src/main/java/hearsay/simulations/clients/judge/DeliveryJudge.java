@@ -1,9 +1,11 @@
 package hearsay.simulations.clients.judge;
 
+import hearsay.node.fault.LoggedCommand;
 import hearsay.simulations.clients.driver.Call;
 import hearsay.simulations.clients.driver.Order;
 import hearsay.simulations.clients.load.Item;
 import hearsay.simulations.clients.load.Load;
+import hearsay.simulations.clients.situation.Step;
 import hearsay.simulations.clients.verdict.Finding;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -96,11 +98,23 @@ final class DeliveryJudge {
                             .formatted(Load.STREAK));
     }
 
+    private static boolean hitOnlyEmptyReplies(Evidence evidence) {
+        List<LoggedCommand> hits =
+                evidence.log().stream().filter(entry -> entry.faultId() != 0).toList();
+        return evidence.situation().steps().stream().allMatch(Step::isPerClient)
+                && !hits.isEmpty()
+                && hits.stream()
+                        .allMatch(entry ->
+                                entry.command().startsWith("b") && entry.reply().equals("(nil)"));
+    }
+
     static void judgeJobs(Evidence evidence, Assessment assessment) {
         Map<String, List<Call.Message>> runs =
                 evidence.calls(Order.Op.WORK).stream()
                         .flatMap(worker -> worker.messages().stream())
                         .collect(Collectors.groupingBy(Call.Message::text));
+        if (hitOnlyEmptyReplies(evidence))
+            assessment.doubt("the fault hit only a blocking read that had timed out");
         var missing = new ArrayList<Call>();
         long firstRunAt = Long.MAX_VALUE;
         long lastRunAt = 0;

@@ -1,6 +1,5 @@
 package hearsay.simulations.clients.judge;
 
-import hearsay.node.fault.LoggedCommand;
 import hearsay.simulations.clients.driver.Manifest;
 import hearsay.simulations.clients.driver.Settings;
 import hearsay.simulations.clients.situation.Situation;
@@ -11,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /// Gives the verdict for one cell. A proven "wrong" stands; otherwise any doubt makes it "not
 /// measured".
@@ -20,20 +18,20 @@ public final class Judge {
     /// A client that pauses 20 ms between attempts stays below this.
     public static final int MAX_CONNECTIONS_PER_SECOND = 50;
 
-    private static final int MAX_COMMANDS_PER_SECOND = 500;
-
     private Judge() {}
 
     public static Judgement judge(Evidence evidence, Manifest manifest, Settings settings) {
         var assessment = new Assessment();
+        var writes = new WriteJudge(evidence);
         switch (evidence.workload().kind()) {
             case SUBSCRIBE, SHARDED_SUBSCRIBE ->
                     DeliveryJudge.judgeSubscriptions(evidence, assessment);
             case POP -> DeliveryJudge.judgePops(evidence, assessment);
             case JOBS -> DeliveryJudge.judgeJobs(evidence, assessment);
-            default -> new WriteJudge(evidence).judge(assessment);
+            default -> writes.judge(assessment);
         }
-        if (evidence.requires(Situation.Requirement.BACKOFF)) judgeRates(evidence, assessment);
+        if (evidence.requires(Situation.Requirement.BACKOFF))
+            new StormJudge(evidence, writes.attemptsByCall()).judge(assessment);
 
         var observations = new ArrayList<Judgement.Observation>();
         assessment
@@ -69,27 +67,5 @@ public final class Judge {
                 };
         return new Judgement.Observation(
                 finding, examples.size(), examples.getFirst(), isTradeOff, note);
-    }
-
-    private static void judgeRates(Evidence evidence, Assessment assessment) {
-        long millis = Math.max(1000, evidence.readyAt() - evidence.faultAt());
-        Predicate<LoggedCommand> isDuringFault =
-                entry ->
-                        entry.timeMillis() >= evidence.faultAt()
-                                && entry.timeMillis() < evidence.readyAt();
-        long opened =
-                new ConnectionStates(evidence.log())
-                        .firstCommands().stream().filter(isDuringFault).count();
-        long connectionRate = 1000 * (opened + evidence.refusedConnections()) / millis;
-        long commandRate = 1000 * evidence.log().stream().filter(isDuringFault).count() / millis;
-        if (connectionRate > MAX_CONNECTIONS_PER_SECOND)
-            assessment.add(
-                    Finding.STORM,
-                    "%s new connections per second, for %s s"
-                            .formatted(connectionRate, millis / 1000));
-        else if (commandRate > MAX_COMMANDS_PER_SECOND)
-            assessment.add(
-                    Finding.STORM,
-                    "%s commands per second, for %s s".formatted(commandRate, millis / 1000));
     }
 }

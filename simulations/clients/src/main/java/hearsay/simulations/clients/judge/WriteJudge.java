@@ -28,9 +28,9 @@ final class WriteJudge {
 
     private static final long LATE_ON_OLD_CONNECTION_MILLIS = 5_000;
 
-    /// Time for a client to act on a Sentinel's event. Redis demotes the old master after 8 s or
-    /// more.
-    private static final long STALE_MILLIS = 3_000;
+    /// Separates the clients that follow the Sentinels, which takes up to 5 s, from those that stay
+    /// until the old master is demoted, which takes 8 s or more.
+    private static final long STALE_MILLIS = 7_000;
 
     /// Matches errors that a busy machine can cause, whatever the server answered.
     private static final Pattern TIMEOUT = Pattern.compile("(?i)time ?out|timed ?out");
@@ -73,8 +73,18 @@ final class WriteJudge {
         }
         for (Call call : after) inspect(call, hasUser, assessment);
         if (evidence.workload().kind() == Workload.Kind.SLOW_WATCH) checkPause(after, assessment);
-        checkFaultsWereMet(assessment);
+        if (evidence.requires(Situation.Requirement.REDIRECTS)) inspectTimeouts(after, assessment);
+        inspectStarts(assessment);
+        checkFaultsWereMet(after, assessment);
         judgeRecovery(after, assessment);
+    }
+
+    /// Returns the commands that the servers received for each call since the first fault.
+    List<List<LoggedCommand>> attemptsByCall() {
+        return calls.stream()
+                .filter(call -> call.sentAt() >= evidence.faultAt())
+                .map(this::attempts)
+                .toList();
     }
 
     private void inspect(Call call, boolean hasUser, Assessment assessment) {
@@ -106,6 +116,10 @@ final class WriteJudge {
         else if (executions.size() + uncertain > 1)
             assessment.doubt("the log does not show how often " + describe(write) + " ran");
 
+        if (executions.stream().anyMatch(entry -> splitsKey(write, entry)))
+            assessment.add(
+                    Finding.SPLIT_KEY, describe(write) + " created its key on a second node");
+
         Optional<String> result = call.result(index);
         if (result.isEmpty()
                 || executions.stream().anyMatch(entry -> entry.reply().equals(result.get())))
@@ -122,6 +136,19 @@ final class WriteJudge {
                                     describe(write),
                                     result.get(),
                                     entries(write).stream().map(LoggedCommand::reply).toList()));
+    }
+
+    /// A reply that equals the amount shows that the key did not exist on that node.
+    private boolean splitsKey(Order.Write write, LoggedCommand execution) {
+        return evidence.situation().steps().stream().anyMatch(Step::startsMigration)
+                && execution.reply().equals("" + write.amount())
+                && calls.stream()
+                        .flatMap(call -> call.order().writes().stream())
+                        .filter(other -> other.key().equals(write.key()))
+                        .flatMap(other -> executions(other).stream())
+                        .anyMatch(earlier ->
+                                earlier.sequence() < execution.sequence()
+                                        && earlier.node() != execution.node());
     }
 
     private void inspectExecution(
@@ -168,6 +195,7 @@ final class WriteJudge {
     /// sent, so their time of arrival proves nothing.
     private boolean isLate(Call call, LoggedCommand entry) {
         if (!call.isAnswered() || call.succeeded() || call.is(Order.Op.CANCEL)) return false;
+        if (followsLaterCall(call, entry)) return true;
         for (Step step : evidence.situation().steps()) {
             if (step.keyword().equals("silence") || step.keyword().equals("delay-command"))
                 return false;
@@ -178,6 +206,17 @@ final class WriteJudge {
         boolean isNewConnection = states.before(entry).openedAt() > call.answeredAt();
         return entry.timeMillis() - call.answeredAt()
                 > (isNewConnection ? LATE_ON_NEW_CONNECTION_MILLIS : LATE_ON_OLD_CONNECTION_MILLIS);
+    }
+
+    /// A connection keeps the order of its commands, so this needs no allowance for slow servers.
+    private boolean followsLaterCall(Call call, LoggedCommand entry) {
+        String connection = ConnectionStates.connectionOf(entry);
+        return calls.stream()
+                .filter(later -> later.sentAt() > call.answeredAt())
+                .flatMap(later -> executions(later).stream())
+                .anyMatch(other ->
+                        other.sequence() < entry.sequence()
+                                && ConnectionStates.connectionOf(other).equals(connection));
     }
 
     private void inspectTransaction(Call call, Assessment assessment) {
@@ -219,22 +258,63 @@ final class WriteJudge {
     /// Finds the refusals that a client should have handled: those that were a write's last
     /// attempt.
     private void inspectFailure(Call call, Assessment assessment) {
-        if (TIMEOUT.matcher(call.answerText()).find()) return;
         for (Order.Write write : call.order().writes()) {
-            List<LoggedCommand> attempts = entries(write);
-            if (attempts.isEmpty() || !executions(write).isEmpty()) continue;
-            LoggedCommand last = attempts.getLast();
+            LoggedCommand last = finalRefusal(write).orElse(null);
+            if (last == null) continue;
             String example =
                     "%s got '%s', and the call returned %s"
                             .formatted(describe(write), last.reply(), call.answerText());
+            if (evidence.requires(Situation.Requirement.RETRIES) && last.faultId() != 0)
+                assessment.add(Finding.ERROR_SURFACED, example);
+            if (isTimeout(call)) continue;
             if (last.reply().startsWith("NOSCRIPT") && !call.answerText().contains("READONLY"))
                 assessment.add(Finding.NO_SCRIPT, example);
             else if (evidence.requires(Situation.Requirement.REDIRECTS)
                     && REDIRECTION.matcher(last.reply()).find())
                 assessment.add(Finding.REDIRECT_FAILED, example);
-            else if (evidence.requires(Situation.Requirement.RETRIES) && last.faultId() != 0)
-                assessment.add(Finding.ERROR_SURFACED, example);
         }
+    }
+
+    /// One timeout after MOVED may be the machine's fault. If the next call meets the same end, the
+    /// client has not understood the redirection.
+    private void inspectTimeouts(List<Call> after, Assessment assessment) {
+        for (int i = 1; i < after.size(); i++) {
+            Call call = after.get(i);
+            if (isTimeout(call) && endedWithMoved(call) && endedWithMoved(after.get(i - 1)))
+                assessment.add(
+                        Finding.REDIRECT_FAILED,
+                        "%s got MOVED and timed out, and the call before had failed likewise"
+                                .formatted(describe(call.order().writes().getFirst())));
+        }
+    }
+
+    private boolean endedWithMoved(Call call) {
+        return finalRefusal(call.order().writes().getFirst())
+                .filter(entry -> entry.reply().startsWith("MOVED "))
+                .isPresent();
+    }
+
+    /// Returns the last attempt of a write that was never executed.
+    private Optional<LoggedCommand> finalRefusal(Order.Write write) {
+        return executions(write).isEmpty()
+                ? entries(write).reversed().stream().findFirst()
+                : Optional.empty();
+    }
+
+    private static boolean isTimeout(Call call) {
+        return TIMEOUT.matcher(call.answerText()).find();
+    }
+
+    /// A client that starts late is created only once the servers are ready, so it has no reason to
+    /// fail.
+    private void inspectStarts(Assessment assessment) {
+        for (Call call : evidence.calls(Order.Op.CONNECT))
+            if (call.sentAt() >= evidence.faultAt()
+                    && call.isAnswered()
+                    && !call.succeeded()
+                    && !isTimeout(call))
+                assessment.add(
+                        Finding.ERROR_SURFACED, "creating the client failed: " + call.answerText());
     }
 
     /// The faults must fall between the slow call's WATCH and its answer.
@@ -252,15 +332,21 @@ final class WriteJudge {
     }
 
     /// Covers the faults that all clients share, whose hits the nemesis cannot count for each.
-    private void checkFaultsWereMet(Assessment assessment) {
+    private void checkFaultsWereMet(List<Call> after, Assessment assessment) {
         for (Step step : evidence.situation().steps()) {
             if (step.startsMigration()
-                    && evidence.log().stream().noneMatch(entry -> entry.reply().startsWith("ASK ")))
-                assessment.doubt("the client got no ASK while the slot migrated");
+                    && !assessment.examples().containsKey(Finding.REDIRECT_FAILED)
+                    && after.stream().noneMatch(this::followedAsk))
+                assessment.doubt("no call got ASK and then succeeded while the slot migrated");
             if (step.keyword().equals("error-reply")
                     && evidence.log().stream().allMatch(entry -> entry.faultId() == 0))
                 assessment.doubt("the error reply matched none of the client's commands");
         }
+    }
+
+    private boolean followedAsk(Call call) {
+        return call.succeeded()
+                && attempts(call).stream().anyMatch(entry -> entry.reply().startsWith("ASK "));
     }
 
     private void judgeRecovery(List<Call> after, Assessment assessment) {
@@ -345,6 +431,10 @@ final class WriteJudge {
         return entriesByAmount.getOrDefault("" + write.amount(), List.of()).stream()
                 .filter(entry -> entry.keys().contains(write.key()))
                 .toList();
+    }
+
+    private List<LoggedCommand> attempts(Call call) {
+        return call.order().writes().stream().flatMap(write -> entries(write).stream()).toList();
     }
 
     /// A script that fails has not incremented, although the log counts it as executed.

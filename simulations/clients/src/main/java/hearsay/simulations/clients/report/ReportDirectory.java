@@ -10,6 +10,7 @@ import hearsay.simulations.clients.run.Cell;
 import hearsay.simulations.clients.run.CellResult;
 import hearsay.simulations.clients.run.Client;
 import hearsay.simulations.clients.situation.Situation;
+import hearsay.simulations.clients.situation.Topology;
 import hearsay.simulations.clients.verdict.Finding;
 import hearsay.simulations.clients.verdict.Judgement;
 import hearsay.simulations.console.JsonObject;
@@ -150,10 +151,15 @@ public final class ReportDirectory {
                                 + manifest.title()
                                 + " "
                                 + results.versionOf(manifest)));
-        manifest.settings()
-                .forEach((topology, code) ->
-                        html.append(element("h3", Keywords.of(topology)))
-                                .append(element("pre", code)));
+        for (Topology topology : Topology.values()) {
+            if (!manifest.topologies().contains(topology)) continue;
+            String code = manifest.settings().get(topology);
+            html.append(element("h3", Keywords.of(topology)))
+                    .append(
+                            code == null
+                                    ? element("p", "No setting was found that does better.")
+                                    : element("pre", code));
+        }
     }
 
     /// A driver's output may contain unpaired surrogates, which [Files#writeString] would reject.

@@ -1,6 +1,7 @@
 package hearsay.simulations.clients.run;
 
 import hearsay.simulations.clients.driver.Manifest;
+import hearsay.simulations.clients.driver.Settings;
 import hearsay.simulations.clients.input.Keywords;
 import hearsay.simulations.clients.situation.Situation;
 import hearsay.simulations.clients.situation.Topology;
@@ -18,6 +19,15 @@ public record Cell(Client client, Situation situation) {
                         + "-"
                         + situation.name())
                 .replaceAll("[^\\w.@-]", "_");
+    }
+
+    /// Returns whether this is a tuned cell that would only repeat the other, with default settings.
+    boolean repeats(Cell other) {
+        return client.settings() == Settings.TUNED
+                && other.client.settings() == Settings.DEFAULTS
+                && situation.name().equals(other.situation.name())
+                && client.manifest().name().equals(other.client.manifest().name())
+                && client.manifest().keepsDefaults(situation.world().topology());
     }
 
     Workload workload() {

@@ -24,4 +24,9 @@ public record CellResult(
     static CellResult withoutRun(Cell cell, Judgement judgement) {
         return new CellResult(cell, judgement, "", 0, List.of(), List.of(), List.of(), "");
     }
+
+    /// Returns this result for a cell that runs the same configuration.
+    CellResult copyFor(Cell other) {
+        return new CellResult(other, judgement, version, faultAt, marks, calls, log, driverOutput);
+    }
 }

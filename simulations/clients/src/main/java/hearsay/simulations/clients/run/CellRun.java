@@ -40,6 +40,13 @@ final class CellRun implements AutoCloseable {
     private static final int MAX_CONNECT_ATTEMPTS = 3;
     private static final int MAX_WARM_UP_ERRORS = 20;
 
+    /// A library that shuffles six seeds avoids the bad one this often in fewer than 1 of 1000
+    /// runs.
+    private static final int SHUFFLED_STARTS = 40;
+
+    /// A start that takes this long has waited for a seed.
+    private static final long SLOW_START_MILLIS = 2_000;
+
     private final Cell cell;
     private final Namespace names;
     private final Servers servers;
@@ -56,9 +63,14 @@ final class CellRun implements AutoCloseable {
     private @Nullable Judgement exclusion;
 
     private long hitAt = Long.MAX_VALUE;
+
+    /// The time of the start that counts, if a client that shuffles its seeds has made several.
+    private long restartedAt;
+
     private long lastTickAt;
     private long watchedMillis;
     private boolean isSettled;
+    private boolean isDriverHung;
 
     CellRun(Cell cell, Namespace names, Servers servers, Operator operator, Limits limits) {
         this.cell = cell;
@@ -94,7 +106,7 @@ final class CellRun implements AutoCloseable {
 
     private void connect() throws InterruptedException {
         for (int attempt = 1; ; attempt++) {
-            Call call = session().call(connectOrder(), limits.start());
+            Call call = session().call(connectOrder(operator.seeds()), limits.start());
             if (checkDriver()) return;
             if (call.succeeded()) {
                 version = call.answerText();
@@ -113,14 +125,14 @@ final class CellRun implements AutoCloseable {
         }
     }
 
-    private Order connectOrder() {
+    private Order connectOrder(List<Integer> seeds) {
         return Order.of(
                 Order.Op.CONNECT,
                 new JsonObject()
                         .put("topology", Keywords.of(cell.situation().world().topology()))
                         .put(
                                 "nodes",
-                                operator.seeds().stream()
+                                seeds.stream()
                                         .map(port ->
                                                 new JsonObject()
                                                         .put("host", Servers.HOST)
@@ -215,8 +227,9 @@ final class CellRun implements AutoCloseable {
                 && !cell.client().manifest().isBlocking())
             session().send(Order.of(Order.Op.PING, new JsonObject()));
         if (remainingMillis <= 0 && hasLasted) {
+            isDriverHung = !pingsSince(nemesis.readyAt()).stream().allMatch(Call::isAnswered);
             if (!isHit) exclude("the fault matched none of the client's commands");
-            else if (!pingsSince(nemesis.readyAt()).stream().allMatch(Call::isAnswered))
+            else if (isDriverHung)
                 exclude(
                         "the driver hangs: it does not answer ping. If it cannot while a call runs, set blocking = true in its manifest");
             return true;
@@ -225,12 +238,32 @@ final class CellRun implements AutoCloseable {
         return false;
     }
 
-    /// Creates the client as an application would that is restarted until it comes up.
+    /// Creates the client as an application would that is restarted until it comes up. Luck is taken
+    /// out for a library that shuffles its seeds: it is restarted until it has met the bad one, and
+    /// is spared that seed after a failure.
     private void connectLate() {
         List<Call> connects = session().calls(Order.Op.CONNECT);
-        if (connects.stream().anyMatch(Call::succeeded))
+        if (!connects.stream().allMatch(Call::isAnswered)) return;
+        boolean shuffles =
+                cell.client().manifest().shufflesSeeds()
+                        && cell.situation().world().topology() == Topology.CLUSTER;
+        if (connects.isEmpty()) {
+            session().send(connectOrder(operator.seeds()));
+        } else if (!connects.getLast().succeeded()) {
+            session().send(connectOrder(shuffles ? operator.responsiveSeeds() : operator.seeds()));
+        } else if (shuffles
+                && connects.size() < SHUFFLED_STARTS
+                && connects.stream().allMatch(CellRun::wasSmooth)) {
+            restartedAt = System.currentTimeMillis();
+            watchedMillis = 0;
+            session().send(connectOrder(operator.seeds()));
+        } else {
             load = Loads.create(cell.workload(), session(), names, servers, operator);
-        else if (connects.stream().allMatch(Call::isAnswered)) session().send(connectOrder());
+        }
+    }
+
+    private static boolean wasSmooth(Call connect) {
+        return connect.succeeded() && connect.answeredAt() - connect.sentAt() < SLOW_START_MILLIS;
     }
 
     private List<Call> pingsSince(long time) {
@@ -250,6 +283,15 @@ final class CellRun implements AutoCloseable {
                         Judgement.notSupported(
                                 Keywords.of(call.order().op()) + ": " + call.answerText());
         return isExcluded();
+    }
+
+    /// Returns whether the driver has worked before and is still in order, so that a cell without a
+    /// verdict may get one in another run.
+    boolean isDriverSound() {
+        return session != null
+                && session.failure().isEmpty()
+                && !isDriverHung
+                && cell.client().hasStarted();
     }
 
     void exclude(String reason) {
@@ -290,7 +332,7 @@ final class CellRun implements AutoCloseable {
                             load == null ? List.of() : load.items(),
                             log,
                             nemesis.startedAt(),
-                            nemesis.readyAt(),
+                            Math.max(nemesis.readyAt(), restartedAt),
                             now,
                             isSettled,
                             nemesis.formerMaster(),

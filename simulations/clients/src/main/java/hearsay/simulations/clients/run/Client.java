@@ -44,6 +44,10 @@ public final class Client {
         hasStarted = true;
     }
 
+    synchronized boolean hasStarted() {
+        return hasStarted;
+    }
+
     synchronized void onStartFailed(Topology topology, String reason) {
         startFailures.computeIfAbsent(topology, key -> new ArrayList<>()).add(reason);
     }

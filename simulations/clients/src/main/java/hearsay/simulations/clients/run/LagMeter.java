@@ -10,7 +10,7 @@ final class LagMeter {
     private static final long SLEEP_MILLIS = 10;
 
     /// Well below the shortest default timeout of a library, which is 250 ms.
-    private static final long MAX_MEAN_LAG_MILLIS = 30;
+    private static final long MAX_MEAN_LAG_MILLIS = 10;
 
     private LagMeter() {}
 

@@ -10,6 +10,7 @@ import hearsay.simulations.clients.servers.Operator;
 import hearsay.simulations.clients.servers.Servers;
 import hearsay.simulations.clients.situation.Situation;
 import hearsay.simulations.clients.verdict.Judgement;
+import hearsay.simulations.clients.verdict.Verdict;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -44,9 +45,8 @@ final class SituationRun implements Audience {
 
     /// Receives each cell's result once.
     interface Listener {
-        /// @param isServersFault whether the servers spoiled the cell, so that another run may
-        ///   succeed
-        void onResult(CellResult result, boolean isServersFault);
+        /// @param isSpoiled whether the cell has no verdict, but may get one in another run
+        void onResult(CellResult result, boolean isSpoiled);
     }
 
     private interface Task {
@@ -178,9 +178,12 @@ final class SituationRun implements Audience {
         for (int i = 0; i < over.size(); i++) {
             CellRun run = over.get(i);
             CellResult result = run.finish(nemesis, calls.get(i), commandsOf(run.names(), log));
+            boolean isSpoiled =
+                    result.judgement().verdict() == Verdict.NOT_MEASURED
+                            && (isServersFault || run.isDriverSound());
             finished.add(run);
             run.close();
-            listener.onResult(result, isServersFault);
+            listener.onResult(result, isSpoiled);
         }
     }
 

@@ -16,9 +16,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/// Runs cells, as many at once as the limits and the machine allow. A cell that the servers spoil
-/// is run once more.
+/// Runs cells, as many at once as the limits and the machine allow. A cell that the servers or the
+/// machine spoil is run again at the end.
 public final class TableRun {
+
+    /// The reason of the cells that real servers cannot stage.
+    public static final String HIDDEN_BY_PROXY =
+            "the proxy in front of real servers would hide this fault";
+
+    private static final int MAX_ATTEMPTS = 3;
 
     /// A group takes 100 client faults, and each client needs its own.
     private static final int MAX_CLIENTS_PER_GROUP = 24;
@@ -33,6 +39,7 @@ public final class TableRun {
     private final boolean isReal;
     private final Limits limits;
     private final Consumer<CellResult> listener;
+    private final Consumer<String> progress;
     private final Semaphore freeCells;
     private final Semaphore freeNodes;
     private final Semaphore preparations = new Semaphore(MAX_PREPARING_GROUPS);
@@ -42,7 +49,12 @@ public final class TableRun {
     /// @param isReal whether the factory starts real servers
     /// @param listener receives each cell's result once, on any thread
     public TableRun(
-            Servers.Factory factory, boolean isReal, Limits limits, Consumer<CellResult> listener) {
+            Servers.Factory factory,
+            boolean isReal,
+            Limits limits,
+            Consumer<String> progress,
+            Consumer<CellResult> listener) {
+        this.progress = progress;
         this.factory = factory;
         this.isReal = isReal;
         this.limits = limits;
@@ -56,21 +68,36 @@ public final class TableRun {
         for (Cell cell : cells) {
             Optional<Judgement> excluded = cell.findUnsupported().map(Judgement::notSupported);
             if (excluded.isEmpty() && isReal && !cell.situation().runsOnRealServers())
-                excluded =
-                        Optional.of(
-                                Judgement.notMeasured(
-                                        "the proxy in front of real servers would hide this fault"));
+                excluded = Optional.of(Judgement.notMeasured(HIDDEN_BY_PROXY));
             if (excluded.isPresent()) listener.accept(CellResult.withoutRun(cell, excluded.get()));
             else runnable.add(cell);
         }
-        var spoiled = new CopyOnWriteArrayList<Cell>();
-        runAll(
-                runnable,
-                (result, isServersFault) -> {
-                    if (isServersFault) spoiled.add(result.cell());
-                    else listener.accept(result);
-                });
-        runAll(spoiled, (result, isServersFault) -> listener.accept(result));
+        List<Cell> open =
+                runnable.stream()
+                        .filter(cell -> runnable.stream().noneMatch(cell::repeats))
+                        .toList();
+        for (int attempt = 1; !open.isEmpty(); attempt++) {
+            boolean isLast = attempt == MAX_ATTEMPTS;
+            var spoiled = new CopyOnWriteArrayList<Cell>();
+            runAll(
+                    open,
+                    (result, isSpoiled) -> {
+                        if (isSpoiled && !isLast) postpone(result, spoiled);
+                        else report(result, runnable);
+                    });
+            open = spoiled;
+        }
+    }
+
+    private void postpone(CellResult result, List<Cell> spoiled) {
+        spoiled.add(result.cell());
+        progress.accept(result.cell().id() + " will run again: " + result.judgement().reason());
+    }
+
+    private void report(CellResult result, List<Cell> cells) {
+        listener.accept(result);
+        for (Cell cell : cells)
+            if (cell.repeats(result.cell())) listener.accept(result.copyFor(cell));
     }
 
     private void runAll(List<Cell> cells, SituationRun.Listener results)
@@ -112,10 +139,10 @@ public final class TableRun {
             new SituationRun(
                             batch,
                             limits,
-                            (result, isServersFault) -> {
+                            (result, isSpoiled) -> {
                                 held.decrementAndGet();
                                 freeCells.release();
-                                results.onResult(result, isServersFault);
+                                results.onResult(result, isSpoiled);
                             })
                     .run(factory, starts, onPrepared);
         } finally {

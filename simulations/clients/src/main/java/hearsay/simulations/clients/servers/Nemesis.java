@@ -97,6 +97,7 @@ public final class Nemesis {
         OptionalInt serving = operator.servingMaster(audience.slot());
         if (serving.isPresent()) {
             master = serving.getAsInt();
+            if (!refusalRules.isEmpty()) mark(refusedConnections() + " connections were refused");
             mark("the servers are ready; the master is " + servers.clientPort(master));
             readyAt = lastChangeAt;
         } else if (System.currentTimeMillis() - lastChangeAt > READY_TIMEOUT_MILLIS) {
@@ -287,7 +288,9 @@ public final class Nemesis {
             List<String> keys =
                     operator.callForList(from, "CLUSTER", "GETKEYSINSLOT", slot, "1000");
             if (keys.isEmpty()) break;
-            var migrate = Stream.of("MIGRATE", Servers.HOST, "" + to, "", "0", "5000", "KEYS");
+            // A client that misuses ASKING can have created a key on the target too.
+            var migrate =
+                    Stream.of("MIGRATE", Servers.HOST, "" + to, "", "0", "5000", "REPLACE", "KEYS");
             operator.call(from, Stream.concat(migrate, keys.stream()).toArray(String[]::new));
         }
         operator.call(to, "CLUSTER", "SETSLOT", slot, "NODE", toId);

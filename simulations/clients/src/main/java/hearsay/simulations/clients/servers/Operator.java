@@ -19,6 +19,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 
 /// Asks servers for their state and sends them commands, past the client faults and the command
 /// log. It speaks only RESP, so in-process and real servers are treated alike. Thread-safe.
@@ -93,9 +94,17 @@ public final class Operator implements AutoCloseable {
 
     /// Returns the ports that a client is configured with.
     public List<Integer> seeds() {
+        return seeds(port -> true);
+    }
+
+    public List<Integer> responsiveSeeds() {
+        return seeds(servers::isResponsive);
+    }
+
+    private List<Integer> seeds(Predicate<Integer> isWanted) {
         if (world.topology() == Topology.MANAGED) return List.of(servers.primaryPort());
         List<Integer> ports = world.topology() == Topology.CLUSTER ? dataNodes() : sentinels();
-        return ports.stream().map(servers::clientPort).toList();
+        return ports.stream().filter(isWanted).map(servers::clientPort).toList();
     }
 
     private List<Integer> dataNodes() {
@@ -114,8 +123,8 @@ public final class Operator implements AutoCloseable {
         return sentinels().stream().filter(servers::isResponsive).toList();
     }
 
-    /// Returns the master of a slot if the servers are ready: it answers, and every node that a
-    /// client can ask names it.
+    /// Returns the master of a slot if the servers are ready: it answers, every node that a client
+    /// can ask names it, and no other shard is about to fail over.
     public OptionalInt servingMaster(int slot) {
         try {
             Set<Integer> named = namedMasters(slot);
@@ -132,10 +141,12 @@ public final class Operator implements AutoCloseable {
         switch (world.topology()) {
             case CLUSTER -> {
                 for (int port : responsiveDataNodes()) {
-                    for (var line : clusterNodes(port))
+                    for (var line : clusterNodes(port)) {
+                        if (line.slots().isEmpty()) continue;
+                        if (!servers.isResponsive(line.port())) return Set.of();
                         if (line.slots().contains(slot)) named.add(line.port());
-                    if (named.size() > 1 || !named.stream().allMatch(servers::isResponsive))
-                        return Set.of();
+                    }
+                    if (named.size() > 1) return Set.of();
                     if (!"ok".equals(callForFields(port, "CLUSTER", "INFO").get("cluster_state")))
                         return Set.of();
                 }

@@ -15,6 +15,10 @@ public enum Finding {
     WRONG_SESSION(
             Tolerance.NEVER, "session", "A command ran as another user or in another database."),
     REORDERED(Tolerance.NEVER, "order", "A pipeline's commands on one key ran out of order."),
+    SPLIT_KEY(
+            Tolerance.NEVER,
+            "key split",
+            "A write went to the importing node while its key was still on the old one."),
     NO_RECOVERY(
             Tolerance.NEVER, "never", "The client did not work again, although the servers did."),
     SILENT_SUBSCRIPTION(

@@ -115,7 +115,11 @@ final class Protocol {
         for (String line = input.readLine(); line != null; line = input.readLine()) {
             Order order = JSON.fromJson(line, Order.class);
             if (order.op().equals("connect")) {
-                sessions.put(order.session(), open(order, connect, versionOf(library)));
+                Session earlier =
+                        sessions.put(order.session(), open(order, connect, versionOf(library)));
+                if (earlier != null) {
+                    earlier.client().thenAcceptAsync(Client::close);
+                }
                 continue;
             }
             Session session = sessions.get(order.session());

@@ -87,11 +87,89 @@ class JudgeTest {
     void a_client_that_never_met_the_fault_is_not_measured() {
         assertFinds(warmedUp("cluster-slot-migrating").settle(), Verdict.NOT_MEASURED);
         assertFinds(warmedUp("cluster-refresh-fails").settle(), Verdict.NOT_MEASURED);
-        assertFinds(
+    }
+
+    @Test
+    void a_client_that_only_times_out_after_ask_has_not_shown_that_it_follows_it() {
+        history =
                 warmedUp("cluster-slot-migrating")
                         .log(write, Outcome.REJECTED, "ASK 0 :7001")
-                        .settle(),
-                Verdict.CORRECT);
+                        .incr(write, ERROR, "timed out");
+        assertFinds(history.settle(), Verdict.NOT_MEASURED);
+
+        history.log(second, Outcome.REJECTED, "ASK 0 :7001")
+                .execute(second)
+                .incr(second, VALUE, second.amount());
+        assertFinds(history.settle(), Verdict.CORRECT);
+    }
+
+    @Test
+    void a_key_must_not_be_created_on_the_importing_node_too() {
+        history =
+                warmedUp("cluster-pipeline-migrating")
+                        .execute(write)
+                        .incr(write, VALUE, write.amount())
+                        .on(7002)
+                        .execute(second)
+                        .incr(second, VALUE, second.amount());
+
+        assertFinds(history.settle(), Verdict.WRONG, Finding.SPLIT_KEY);
+    }
+
+    @Test
+    void a_second_timeout_in_a_row_after_moved_is_a_failed_redirection() {
+        history = warmedUp("cluster-slot-moved");
+        for (var each : List.of(write, second))
+            history.log(each, Outcome.REJECTED, "MOVED 0 :7001").incr(each, ERROR, "timed out");
+
+        assertFinds(history.settle(), Verdict.WRONG, Finding.REDIRECT_FAILED);
+    }
+
+    @Test
+    void a_timeout_instead_of_a_retry_is_an_error_too() {
+        history =
+                warmedUp("cluster-tryagain")
+                        .log(write, Outcome.NOT_EXECUTED, "TRYAGAIN")
+                        .incr(write, ERROR, "timed out");
+
+        assertFinds(history.settle(), Verdict.TRADE_OFF, Finding.ERROR_SURFACED);
+    }
+
+    @Test
+    void a_write_behind_a_later_call_on_its_connection_is_late_however_soon_it_arrives() {
+        history.log(write, Outcome.NOT_EXECUTED, "TRYAGAIN")
+                .incr(write, ERROR, "timed out")
+                .at(2_200)
+                .succeed(1)
+                .execute(write);
+
+        assertFinds(history.settle(), Verdict.WRONG, Finding.LATE_EXECUTION);
+    }
+
+    @Test
+    void a_start_that_fails_while_the_servers_are_ready_is_an_error() {
+        history =
+                warmedUp("cluster-first-seed-frozen")
+                        .call(Order.of(Order.Op.CONNECT, new JsonObject()), ERROR, "read error");
+
+        assertFinds(history.settle(), Verdict.TRADE_OFF, Finding.ERROR_SURFACED);
+    }
+
+    @Test
+    void retries_without_a_pause_are_a_storm_only_if_they_have_no_limit() {
+        history = warmedUp("cluster-moved-to-itself").at(1_500);
+        for (int call = 0; call < 4; call++) failAfter(16, history.write("key"));
+        assertFinds(history.at(2_100).settle(), Verdict.CORRECT);
+
+        history = warmedUp("cluster-moved-to-itself").at(1_500);
+        failAfter(51, write);
+        assertFinds(history.at(2_100).settle(), Verdict.WRONG, Finding.STORM);
+    }
+
+    private void failAfter(int attempts, Order.Write failing) {
+        for (int i = 0; i < attempts; i++)
+            history.reconnect(History.USER).log(failing, Outcome.NOT_EXECUTED, "MOVED 0 :7001");
+        history.incr(failing, ERROR, "too many redirections");
     }
 
     @Test
@@ -258,7 +336,7 @@ class JudgeTest {
     void writes_to_the_old_master_are_no_recovery() {
         var judgement =
                 history.on(History.OLD_MASTER)
-                        .at(8_000)
+                        .at(10_000)
                         .succeed(Load.STREAK)
                         .on(History.MASTER)
                         .at(13_000)

@@ -22,11 +22,8 @@ def create_app(target: Order) -> Any:
     transport: dict[str, object] = {"global_keyprefix": target["queue"]}
     if target["topology"] == "sentinel":
         transport["master_name"] = target["master"]
-    if target["tuned"]:
-        transport |= {"socket_timeout": 5, "socket_connect_timeout": 2}
-    return celery.Celery(
-        broker=";".join(urls), broker_transport_options=transport, broker_channel_error_retry=target["tuned"]
-    )
+    is_tuned = target["tuned"] and target["topology"] == "managed"
+    return celery.Celery(broker=";".join(urls), broker_transport_options=transport, broker_channel_error_retry=is_tuned)
 
 
 class Driver:

@@ -4,7 +4,7 @@ import { compute, describe, emit, forever, lazy, serve, Unsupported } from "./pr
 /** @import { Batch, ClusterBatch, GlideClient, GlideClusterClient, PubSubMsg } from "@valkey/valkey-glide" */
 /** @import { Order } from "./protocol.mjs" */
 
-const TUNED = { requestTimeout: 2000 };
+const TUNED = { requestTimeout: 5000 };
 
 // GLIDE logs to standard output, which belongs to the protocol.
 glide.Logger.init("off");
@@ -57,9 +57,9 @@ await serve("@valkey/valkey-glide", async (target) => {
  * @returns {Promise<GlideClient | GlideClusterClient>}
  */
 function open({ topology, nodes, username, password, database, tuned }, extra) {
-  const options = { addresses: nodes, credentials: { username, password }, ...(tuned && TUNED), ...extra };
+  const options = { addresses: nodes, credentials: { username, password }, ...extra };
   return topology === "cluster"
-    ? glide.GlideClusterClient.createClient(options)
+    ? glide.GlideClusterClient.createClient({ ...options, ...(tuned && TUNED) })
     : glide.GlideClient.createClient({ ...options, databaseId: database });
 }
 

@@ -9,8 +9,14 @@ const TUNED = {
   socket: { socketTimeout: 3000, reconnectStrategy: () => 200 + Math.random() * 300 },
 };
 
+/** @type {RedisClientType | undefined} */
+let earlierClient;
+
 await serve("redis", async (target) => {
+  earlierClient?.destroy?.();
+  earlierClient = undefined;
   const client = await open(target);
+  earlierClient = client;
   const blocking = lazy(() => open(target));
   const subscriber = lazy(() => open(target));
   // Scripts can be registered only when a client is created.
@@ -83,7 +89,7 @@ function create({ topology, nodes, master, username, password, database, tuned }
         sentinelRootNodes: nodes,
         nodeClientOptions: { ...options, database },
         scripts,
-        ...(tuned && { maxCommandRediscovers: 0 }),
+        ...(tuned && { maxCommandRediscovers: 0, sentinelClientOptions: TUNED }),
       });
     case "managed":
       return redis.createClient({ ...options, socket: { ...options.socket, ...nodes[0] }, database, scripts });

@@ -21,7 +21,9 @@ def open_client(target: Order, blocking: bool = False) -> Any:
     options = {"username": target["username"], "password": target["password"], "decode_responses": True}
     tuned: dict[str, Any] = {}
     if target["tuned"]:
-        tuned = {"socket_timeout": 2, "retry": Retry(NoBackoff(), 0)}
+        tuned = {"socket_timeout": 2}
+        if target["topology"] != "cluster":
+            tuned["retry"] = Retry(NoBackoff(), 0)
         if target["topology"] == "managed":
             tuned["retry_on_error"] = [redis.ReadOnlyError]
     options |= tuned

@@ -1,0 +1,69 @@
+package hearsay.simulations.clients.judge;
+
+import hearsay.node.fault.LoggedCommand;
+import hearsay.simulations.clients.verdict.Finding;
+import java.util.List;
+
+/// Finds clients that reconnect or retry without a pause and without a limit.
+final class StormJudge {
+
+    private static final int MAX_COMMANDS_PER_SECOND = 500;
+    private static final int MAX_ATTEMPTS_PER_SECOND = 50;
+
+    /// A call may make this many attempts without a pause: libraries give up after 3 to 16
+    /// redirections. Their rate follows the application and the machine, so it is not counted.
+    private static final int FREE_ATTEMPTS = 20;
+
+    /// An attempt may open one connection for the command and one for the slot map.
+    private static final int CONNECTIONS_PER_ATTEMPT = 2;
+
+    private static final int COMMANDS_PER_ATTEMPT = 15;
+
+    private final Evidence evidence;
+    private final List<List<LoggedCommand>> attemptsByCall;
+
+    StormJudge(Evidence evidence, List<List<LoggedCommand>> attemptsByCall) {
+        this.evidence = evidence;
+        this.attemptsByCall = attemptsByCall;
+    }
+
+    void judge(Assessment assessment) {
+        long millis = Math.max(1000, evidence.readyAt() - evidence.faultAt());
+        long free =
+                attemptsByCall.stream()
+                        .mapToLong(attempts -> Math.min(FREE_ATTEMPTS, countDuringFault(attempts)))
+                        .sum();
+        long connections =
+                countDuringFault(new ConnectionStates(evidence.log()).firstCommands())
+                        + evidence.refusedConnections();
+        long commands = countDuringFault(evidence.log());
+        if (1000 * (connections - CONNECTIONS_PER_ATTEMPT * free) / millis
+                > Judge.MAX_CONNECTIONS_PER_SECOND)
+            assessment.add(
+                    Finding.STORM,
+                    "%s new connections in %s s".formatted(connections, millis / 1000));
+        else if (1000 * (commands - COMMANDS_PER_ATTEMPT * free) / millis > MAX_COMMANDS_PER_SECOND)
+            assessment.add(Finding.STORM, "%s commands in %s s".formatted(commands, millis / 1000));
+        else if (attemptsByCall.stream().anyMatch(StormJudge::hasBurst))
+            assessment.add(
+                    Finding.STORM,
+                    "one call was sent more than %s times in a second"
+                            .formatted(MAX_ATTEMPTS_PER_SECOND));
+    }
+
+    private long countDuringFault(List<LoggedCommand> entries) {
+        return entries.stream()
+                .filter(entry ->
+                        entry.timeMillis() >= evidence.faultAt()
+                                && entry.timeMillis() < evidence.readyAt())
+                .count();
+    }
+
+    /// The fastest second shows a tight loop even where a busy machine lowers the mean rate.
+    private static boolean hasBurst(List<LoggedCommand> attempts) {
+        long[] times = attempts.stream().mapToLong(LoggedCommand::timeMillis).sorted().toArray();
+        for (int i = MAX_ATTEMPTS_PER_SECOND; i < times.length; i++)
+            if (times[i] - times[i - MAX_ATTEMPTS_PER_SECOND] < 1000) return true;
+        return false;
+    }
+}
