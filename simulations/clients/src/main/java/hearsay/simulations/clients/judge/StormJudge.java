@@ -1,6 +1,7 @@
 package hearsay.simulations.clients.judge;
 
 import hearsay.node.fault.LoggedCommand;
+import hearsay.simulations.clients.load.Load;
 import hearsay.simulations.clients.verdict.Finding;
 import java.util.List;
 
@@ -18,6 +19,8 @@ final class StormJudge {
     private static final int CONNECTIONS_PER_ATTEMPT = 2;
 
     private static final int COMMANDS_PER_ATTEMPT = 15;
+
+    private static final long MAX_ROUND_TRIP_MILLIS = 10;
 
     private final Evidence evidence;
     private final List<List<LoggedCommand>> attemptsByCall;
@@ -49,6 +52,19 @@ final class StormJudge {
                     Finding.STORM,
                     "one call was sent more than %s times in a second"
                             .formatted(MAX_ATTEMPTS_PER_SECOND));
+        else if (attemptsByCall.stream().anyMatch(attempts -> attempts.size() > FREE_ATTEMPTS)
+                && slowestSuccessMillis() > MAX_ROUND_TRIP_MILLIS)
+            assessment.doubt("the machine was too slow to tell a pause from a round trip");
+    }
+
+    /// Looks at the last calls, which met no fault.
+    private long slowestSuccessMillis() {
+        return evidence.calls().reversed().stream()
+                .filter(call -> call.succeeded() && !call.order().writes().isEmpty())
+                .limit(Load.STREAK - 1)
+                .mapToLong(call -> call.answeredAt() - call.sentAt())
+                .max()
+                .orElse(0);
     }
 
     private long countDuringFault(List<LoggedCommand> entries) {

@@ -4,6 +4,7 @@ import hearsay.node.fault.LoggedCommand;
 import hearsay.node.fault.LoggedCommand.Delivery;
 import hearsay.node.fault.LoggedCommand.Outcome;
 import hearsay.simulations.clients.driver.Call;
+import hearsay.simulations.clients.driver.Order;
 import hearsay.simulations.clients.input.Keywords;
 import hearsay.simulations.clients.run.CellResult;
 import hearsay.simulations.clients.servers.Mark;
@@ -63,7 +64,8 @@ final class Transcript {
     static String wireLog(CellResult result) {
         var lines = new ArrayList<Line>();
         for (Mark mark : result.marks()) lines.add(new Line(mark.at(), "=== " + mark.text()));
-        for (Call call : result.calls())
+        List<Call> calls = result.calls().stream().filter(call -> !call.is(Order.Op.PING)).toList();
+        for (Call call : calls)
             lines.add(
                     new Line(
                             call.sentAt(),
@@ -73,7 +75,7 @@ final class Transcript {
                                             call.order().fields())));
         for (LoggedCommand entry : result.log())
             lines.add(new Line(entry.timeMillis(), describe(entry)));
-        for (Call call : result.calls()) {
+        for (Call call : calls) {
             for (Call.Message message : call.messages())
                 lines.add(new Line(message.at(), "application receives " + message.text()));
             Call.Answer answer = call.answer();

@@ -44,8 +44,14 @@ final class CellRun implements AutoCloseable {
     /// runs.
     private static final int SHUFFLED_STARTS = 40;
 
-    /// A start that takes this long has waited for a seed.
-    private static final long SLOW_START_MILLIS = 2_000;
+    /// A start that takes this long has waited for a seed, even on a busy machine.
+    private static final long SLOW_START_MILLIS = 20_000;
+
+    private static final long PING_INTERVAL_MILLIS = 2_000;
+
+    /// Libraries time out after 2 s and more, so a driver that stalls this long has faults of its
+    /// own.
+    private static final long MAX_PING_MILLIS = 2_000;
 
     private final Cell cell;
     private final Namespace names;
@@ -63,11 +69,8 @@ final class CellRun implements AutoCloseable {
     private @Nullable Judgement exclusion;
 
     private long hitAt = Long.MAX_VALUE;
-
-    /// The time of the start that counts, if a client that shuffles its seeds has made several.
-    private long restartedAt;
-
     private long lastTickAt;
+    private long lastPingAt;
     private long watchedMillis;
     private boolean isSettled;
     private boolean isDriverHung;
@@ -207,6 +210,7 @@ final class CellRun implements AutoCloseable {
     /// @param isHit whether the faults that are aimed at this client have fired
     boolean tick(Nemesis nemesis, boolean isHit) throws IOException {
         if (checkDriver()) return true;
+        ping();
         if (!nemesis.isReady()) {
             if (load != null) load.tick(Load.Phase.FAULT, nemesis.master());
             return false;
@@ -221,13 +225,12 @@ final class CellRun implements AutoCloseable {
         }
         watchedMillis += Math.min(MAX_TICK_MILLIS, now - Math.max(lastTickAt, nemesis.readyAt()));
         lastTickAt = now;
-        long remainingMillis = limits.watch().toMillis() - watchedMillis;
-        if (remainingMillis <= limits.watch().toMillis() / 4
-                && pingsSince(nemesis.readyAt()).isEmpty()
-                && !cell.client().manifest().isBlocking())
-            session().send(Order.of(Order.Op.PING, new JsonObject()));
-        if (remainingMillis <= 0 && hasLasted) {
-            isDriverHung = !pingsSince(nemesis.readyAt()).stream().allMatch(Call::isAnswered);
+        if (watchedMillis >= limits.watch().toMillis() && hasLasted) {
+            isDriverHung =
+                    pingsSince(nemesis.startedAt()).stream()
+                            .anyMatch(ping ->
+                                    !ping.isAnswered()
+                                            && now - ping.sentAt() > limits.watch().toMillis() / 4);
             if (!isHit) exclude("the fault matched none of the client's commands");
             else if (isDriverHung)
                 exclude(
@@ -239,14 +242,12 @@ final class CellRun implements AutoCloseable {
     }
 
     /// Creates the client as an application would that is restarted until it comes up. Luck is taken
-    /// out for a library that shuffles its seeds: it is restarted until it has met the bad one, and
-    /// is spared that seed after a failure.
+    /// out for a library that shuffles its seeds: it is restarted many times, and is spared the bad
+    /// seed after a failure.
     private void connectLate() {
         List<Call> connects = session().calls(Order.Op.CONNECT);
         if (!connects.stream().allMatch(Call::isAnswered)) return;
-        boolean shuffles =
-                cell.client().manifest().shufflesSeeds()
-                        && cell.situation().world().topology() == Topology.CLUSTER;
+        boolean shuffles = shufflesSeeds();
         if (connects.isEmpty()) {
             session().send(connectOrder(operator.seeds()));
         } else if (!connects.getLast().succeeded()) {
@@ -254,7 +255,6 @@ final class CellRun implements AutoCloseable {
         } else if (shuffles
                 && connects.size() < SHUFFLED_STARTS
                 && connects.stream().allMatch(CellRun::wasSmooth)) {
-            restartedAt = System.currentTimeMillis();
             watchedMillis = 0;
             session().send(connectOrder(operator.seeds()));
         } else {
@@ -264,6 +264,42 @@ final class CellRun implements AutoCloseable {
 
     private static boolean wasSmooth(Call connect) {
         return connect.succeeded() && connect.answeredAt() - connect.sentAt() < SLOW_START_MILLIS;
+    }
+
+    /// Returns the time from which recovery counts. Of several starts, only the slowest counts.
+    private long readyAt(Nemesis nemesis) {
+        List<Call> starts =
+                session().calls(Order.Op.CONNECT).stream()
+                        .filter(call -> call.sentAt() >= nemesis.readyAt())
+                        .toList();
+        if (!shufflesSeeds() || starts.size() < 2) return nemesis.readyAt();
+        List<Call> smooth = starts.stream().takeWhile(CellRun::wasSmooth).toList();
+        if (smooth.size() < starts.size()) return starts.get(smooth.size()).sentAt();
+        return starts.getLast().answeredAt()
+                - starts.stream().mapToLong(call -> call.answeredAt() - call.sentAt()).max().orElse(0);
+    }
+
+    private boolean shufflesSeeds() {
+        return cell.client().manifest().shufflesSeeds()
+                && cell.situation().world().topology() == Topology.CLUSTER;
+    }
+
+    /// Pings show a driver that hangs, or that the machine or another session stalls.
+    private void ping() {
+        long now = System.currentTimeMillis();
+        if (cell.client().manifest().isBlocking() || now - lastPingAt < PING_INTERVAL_MILLIS) return;
+        lastPingAt = now;
+        session().send(Order.of(Order.Op.PING, new JsonObject()));
+    }
+
+    private void excludeIfStalled(long since, long now) {
+        for (Call ping : pingsSince(since)) {
+            long millis = Math.min(now, ping.answeredAt()) - ping.sentAt();
+            if (millis > MAX_PING_MILLIS)
+                exclude(
+                        "the driver took %s ms to answer ping; the machine may be overloaded. If it cannot answer while a call runs, set blocking = true in its manifest"
+                                .formatted(millis));
+        }
     }
 
     private List<Call> pingsSince(long time) {
@@ -285,11 +321,11 @@ final class CellRun implements AutoCloseable {
         return isExcluded();
     }
 
-    /// Returns whether the driver has worked before and is still in order, so that a cell without a
-    /// verdict may get one in another run.
+    /// Returns whether the driver has worked before and has not failed, so that a cell without a
+    /// verdict may get one in another run. A shared driver may have failed in another session.
     boolean isDriverSound() {
         return session != null
-                && session.failure().isEmpty()
+                && (session.failure().isEmpty() || cell.client().manifest().isShared())
                 && !isDriverHung
                 && cell.client().hasStarted();
     }
@@ -321,6 +357,7 @@ final class CellRun implements AutoCloseable {
                     calls,
                     log,
                     output);
+        if (session != null) excludeIfStalled(nemesis.startedAt(), now);
         Judgement judgement = exclusion;
         if (judgement == null) {
             var evidence =
@@ -332,7 +369,7 @@ final class CellRun implements AutoCloseable {
                             load == null ? List.of() : load.items(),
                             log,
                             nemesis.startedAt(),
-                            Math.max(nemesis.readyAt(), restartedAt),
+                            readyAt(nemesis),
                             now,
                             isSettled,
                             nemesis.formerMaster(),

@@ -33,7 +33,10 @@ public final class TableRun {
     private static final int MAX_PREPARING_GROUPS = 3;
 
     /// Groups spend most of their time waiting for a client to time out, so a few cost little.
-    private static final int NODES_DESPITE_OVERLOAD = 36;
+    private static final int NODES_DESPITE_OVERLOAD = 18;
+
+    /// Time for a new group's load to show, before the machine is measured for the next.
+    private static final long ADMISSION_MILLIS = 1_000;
 
     private final Servers.Factory factory;
     private final boolean isReal;
@@ -110,8 +113,10 @@ public final class TableRun {
                 int nodes =
                         Math.min(limits.nodes(), batch.getFirst().situation().world().nodeCount());
                 preparations.acquire();
-                while (limits.nodes() - freeNodes.availablePermits() > NODES_DESPITE_OVERLOAD
-                        && LagMeter.isOverloaded()) Thread.sleep(500);
+                while (limits.nodes() - freeNodes.availablePermits() > NODES_DESPITE_OVERLOAD) {
+                    Thread.sleep(ADMISSION_MILLIS);
+                    if (!LagMeter.isOverloaded()) break;
+                }
                 freeCells.acquire(batch.size());
                 freeNodes.acquire(nodes);
                 pending.add(

@@ -1,4 +1,5 @@
 // The JSON-lines protocol of the Node.js drivers; see docs/guides/write-a-driver.md.
+import { AsyncLocalStorage } from "node:async_hooks";
 import { readFileSync } from "node:fs";
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -7,14 +8,18 @@ import { setTimeout as sleep } from "node:timers/promises";
  * An order from the harness. Each operation uses only some of the fields.
  *
  * @typedef {{
- *   id: number, op: string,
+ *   id: number, session: number, op: string,
  *   topology: "cluster" | "sentinel" | "managed", nodes: { host: string, port: number }[], master: string,
  *   username: string, password: string, database: number, tuned: boolean, queue: string,
  *   key: string, amount: number, keys: string[], amounts: number[], watch?: string, pause?: number,
  *   source?: string, after: number, channel: string, sharded: boolean, job: string, millis: number
  * }} Order
  * @typedef {Record<string, (order: Order) => Promise<unknown>>} Operations
+ * @typedef {{ operations: Operations, closers: (() => unknown)[], isClosed: boolean }} Session
  */
+
+/** @type {AsyncLocalStorage<Session>} */
+const currentSession = new AsyncLocalStorage();
 
 /** Thrown for an order that the library has no means to carry out. */
 export class Unsupported extends Error {}
@@ -26,17 +31,32 @@ export class Unsupported extends Error {}
  * @param {(order: Order) => Promise<Operations>} connect creates the client
  */
 export async function serve(library, connect) {
-  /** @type {Operations} */
-  let operations = {};
+  /** @type {Map<number, Session>} */
+  const sessions = new Map();
+  const version = versionOf(library);
+
+  // A library's crash ends the driver, as it would an application, unless closing its client has caused it.
+  process.on("uncaughtException", (error) => {
+    if (currentSession.getStore()?.isClosed) return;
+    console.error(error);
+    process.exit(1);
+  });
 
   /** @param {Order} order */
   async function run(order) {
-    if (order.op === "connect") {
-      operations = await connect(order);
-      return versionOf(library);
+    const session = sessions.get(order.session);
+    if (order.op === "connect" || order.op === "close") {
+      sessions.delete(order.session);
+      if (session) close(session);
+      if (order.op === "close") return "OK";
+      /** @type {Session} */
+      const created = { operations: {}, closers: [], isClosed: false };
+      sessions.set(order.session, created);
+      created.operations = await currentSession.run(created, connect, order);
+      return version;
     }
-    if (!Object.hasOwn(operations, order.op)) throw new Unsupported(`${library} has no means to ${order.op}`);
-    return operations[order.op](order);
+    if (!session || !Object.hasOwn(session.operations, order.op)) throw new Unsupported(`${library} has no means to ${order.op}`);
+    return currentSession.run(session, session.operations[order.op], order);
   }
 
   for await (const line of createInterface({ input: process.stdin })) {
@@ -48,6 +68,27 @@ export async function serve(library, connect) {
     );
   }
   process.exit(0);
+}
+
+/**
+ * Registers a function that closes a connection when the current session is over.
+ *
+ * @param {() => unknown} closer
+ */
+export function onClose(closer) {
+  const session = currentSession.getStore();
+  if (!session) throw new Error("onClose was called outside a session");
+  session.closers.push(closer);
+  if (session.isClosed) close(session);
+}
+
+/** @param {Session} session */
+function close(session) {
+  session.isClosed = true;
+  for (const closer of session.closers.splice(0)) {
+    // A client that has failed may refuse to be closed.
+    currentSession.run(session, async () => closer()).catch(() => {});
+  }
 }
 
 /**

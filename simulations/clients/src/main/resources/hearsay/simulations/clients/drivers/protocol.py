@@ -18,13 +18,13 @@ class Unsupported(Exception):
 
 def serve(version: str, connect: Callable[[Order], object]) -> NoReturn:
     """Carries out each order on a thread of its own, with the method of that name of the object that `connect` returns."""
-    client: object = None
+    clients: dict[int, object] = {}
 
     def run(order: Order) -> object:
-        nonlocal client
         if order["op"] == "connect":
-            client = connect(order)
+            clients[order["session"]] = connect(order)
             return version
+        client = clients.pop(order["session"], None) if order["op"] == "close" else clients.get(order["session"])
         method = getattr(client, order["op"].replace("-", "_"), None)
         if method is None:
             raise Unsupported(f"The driver has no operation {order['op']}")

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import bullmq from "bullmq";
 import ioredis from "ioredis";
-import { emit, forever, log, serve } from "./protocol.mjs";
+import { emit, forever, log, onClose, serve } from "./protocol.mjs";
 
 /** @import { ConnectionOptions } from "bullmq" */
 /** @import { Order } from "./protocol.mjs" */
@@ -19,6 +19,7 @@ const TUNED = {
 await serve("bullmq", async (target) => {
   const queue = new bullmq.Queue(target.queue, { connection: connection(target) });
   queue.on("error", log);
+  onClose(() => queue.disconnect());
 
   return {
     // A job with an id is added only once, however often the command is sent (guide, "Job Ids").
@@ -29,7 +30,9 @@ await serve("bullmq", async (target) => {
         emit(order, data.job);
         await sleep(order.millis);
       };
-      new bullmq.Worker(target.queue, handler, { connection: connection(target) }).on("error", log);
+      const worker = new bullmq.Worker(target.queue, handler, { connection: connection(target) }).on("error", log);
+      onClose(() => worker.close(true));
+      onClose(() => worker.disconnect());
       return forever();
     },
   };
@@ -42,8 +45,12 @@ await serve("bullmq", async (target) => {
 function connection({ topology, nodes, master, username, password, database, tuned }) {
   const options = { username, password, ...(tuned && TUNED[topology]) };
   switch (topology) {
-    case "cluster":
-      return new ioredis.Cluster(nodes, { redisOptions: options }).on("error", log);
+    case "cluster": {
+      // The worker would wait for ever for a reconnect whose ready check has found the cluster down.
+      const cluster = new ioredis.Cluster(nodes, { enableReadyCheck: !tuned, redisOptions: options }).on("error", log);
+      onClose(() => cluster.disconnect());
+      return cluster;
+    }
     case "sentinel":
       return { ...options, sentinels: nodes, name: master, db: database };
     case "managed":

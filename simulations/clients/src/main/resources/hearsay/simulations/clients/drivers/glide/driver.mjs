@@ -1,5 +1,5 @@
 import glide from "@valkey/valkey-glide";
-import { compute, describe, emit, forever, lazy, serve, Unsupported } from "./protocol.mjs";
+import { compute, describe, emit, forever, lazy, onClose, serve, Unsupported } from "./protocol.mjs";
 
 /** @import { Batch, ClusterBatch, GlideClient, GlideClusterClient, PubSubMsg } from "@valkey/valkey-glide" */
 /** @import { Order } from "./protocol.mjs" */
@@ -56,11 +56,13 @@ await serve("@valkey/valkey-glide", async (target) => {
  * @param {object} [extra]
  * @returns {Promise<GlideClient | GlideClusterClient>}
  */
-function open({ topology, nodes, username, password, database, tuned }, extra) {
+async function open({ topology, nodes, username, password, database, tuned }, extra) {
   const options = { addresses: nodes, credentials: { username, password }, ...extra };
-  return topology === "cluster"
+  const client = await (topology === "cluster"
     ? glide.GlideClusterClient.createClient({ ...options, ...(tuned && TUNED) })
-    : glide.GlideClient.createClient({ ...options, databaseId: database });
+    : glide.GlideClient.createClient({ ...options, databaseId: database }));
+  onClose(() => client.close());
+  return client;
 }
 
 /**

@@ -1,5 +1,5 @@
 import ioredis from "ioredis";
-import { compute, describe, emit, forever, lazy, log, serve, Unsupported, versionOf } from "./protocol.mjs";
+import { compute, describe, emit, forever, lazy, log, onClose, serve, Unsupported, versionOf } from "./protocol.mjs";
 
 /** @import { ChainableCommander, Cluster, Redis } from "ioredis" */
 /** @import { Order } from "./protocol.mjs" */
@@ -67,6 +67,17 @@ await serve("ioredis", async (target) => {
  * @returns {Redis | Cluster}
  */
 function open(target, shardedSubscribers = false) {
+  const client = create(target, shardedSubscribers);
+  onClose(() => client.disconnect());
+  return client;
+}
+
+/**
+ * @param {Order} target
+ * @param {boolean} shardedSubscribers
+ * @returns {Redis | Cluster}
+ */
+function create(target, shardedSubscribers) {
   const { topology, nodes, tuned } = target;
   if (topology === "cluster") {
     const redisOptions = { ...credentials(target), ...(tuned && TUNED.cluster.redisOptions) };

@@ -1,5 +1,5 @@
 import redis from "redis";
-import { compute, describe, emit, forever, lazy, log, serve, Unsupported } from "./protocol.mjs";
+import { compute, describe, emit, forever, lazy, log, onClose, serve, Unsupported } from "./protocol.mjs";
 
 /** @import { CommandParser, RedisClientType, RedisClusterType, RedisSentinelType } from "redis" */
 /** @import { Order } from "./protocol.mjs" */
@@ -9,14 +9,8 @@ const TUNED = {
   socket: { socketTimeout: 3000, reconnectStrategy: () => 200 + Math.random() * 300 },
 };
 
-/** @type {RedisClientType | undefined} */
-let earlierClient;
-
 await serve("redis", async (target) => {
-  earlierClient?.destroy?.();
-  earlierClient = undefined;
   const client = await open(target);
-  earlierClient = client;
   const blocking = lazy(() => open(target));
   const subscriber = lazy(() => open(target));
   // Scripts can be registered only when a client is created.
@@ -68,6 +62,8 @@ await serve("redis", async (target) => {
 async function open(target, scripts) {
   const client = asClient(create(target, scripts));
   client.on("error", log);
+  // Version 5 renamed disconnect to destroy.
+  onClose(() => (client.destroy ? client.destroy() : client.disconnect()));
   await client.connect();
   return client;
 }

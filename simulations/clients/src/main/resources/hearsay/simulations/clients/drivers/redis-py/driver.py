@@ -92,6 +92,13 @@ class Driver:
             ended = self._subscribers[sharded].subscribe(order)
         return ended.result()
 
+    def close(self, _order: Order) -> None:
+        for subscriber in list(self._subscribers.values()):
+            subscriber.has_ended = True
+        for client in (self._client, self._blocking_client):
+            if client:
+                client.close()
+
 
 class Subscriber:
     """Polls one PubSub object for all subscriptions. PubSub is not thread-safe, hence the lock."""
@@ -114,7 +121,7 @@ class Subscriber:
 
     def _poll(self) -> None:
         try:
-            while True:
+            while not self.has_ended:
                 with self._lock:
                     while self._subscriptions and (message := self._next_message()):
                         self._dispatch(message)

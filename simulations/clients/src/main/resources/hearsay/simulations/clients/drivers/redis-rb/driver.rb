@@ -51,6 +51,11 @@ class Driver
     raise 'the call to subscribe returned'
   end
 
+  def close(_order)
+    @client.close
+    nil
+  end
+
   private
 
   def add_commands(batch, order)
@@ -76,19 +81,23 @@ class Driver
   end
 end
 
+# The driver of each session. A call that hangs ends when its servers stop.
+DRIVERS = {} # rubocop:disable Style/MutableConstant
+
 def reply(order, fields)
   $stdout.write("#{JSON.generate(id: order[:id], **fields)}\n")
 end
 
 def run(order)
   if order[:op] == 'connect'
-    @driver = Driver.new(order)
+    DRIVERS[order[:session]] = Driver.new(order)
     return Redis::VERSION
   end
   raise Unsupported, 'redis-rb leaves the caching of scripts to the application' if order[:source]
   raise Unsupported, "redis-rb has no means to #{order[:op]}" unless Driver.public_method_defined?(order[:op], false)
 
-  @driver.public_send(order[:op], order)
+  driver = order[:op] == 'close' ? DRIVERS.delete(order[:session]) : DRIVERS[order[:session]]
+  driver&.public_send(order[:op], order)
 end
 
 def answer(order)
