@@ -18,7 +18,7 @@ public final class Mechanisms {
             detectors.add(new DisruptionDetector(result, nodes));
             detectors.add(new ReplacedPodDetector(result, nodes));
         }
-        if (world.hasNames()) detectors.add(new StaleNameDetector(world, result.history()));
+        if (world.hasNames()) detectors.add(new StaleNameDetector(world, result.history(), nodes));
         detectors.add(new SyncLoopDetector(world));
         detectors.add(new StallFailoverDetector(world, nodes));
 

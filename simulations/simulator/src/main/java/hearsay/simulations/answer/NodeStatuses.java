@@ -112,6 +112,14 @@ final class NodeStatuses {
         return entry.is(LogLine.TYPE) && entry.text().equals(FULL_SYNC_ENDS);
     }
 
+    static boolean isEndOfPartialSync(EventLogEntry entry) {
+        return entry.is(LogLine.TYPE) && entry.text().startsWith(PARTIAL_SYNC_ENDS);
+    }
+
+    static boolean isEndOfSync(EventLogEntry entry) {
+        return isEndOfFullSync(entry) || isEndOfPartialSync(entry);
+    }
+
     /// Returns the host and port of the master that the entry reports a connection to.
     static Optional<Endpoint> connectedMaster(EventLogEntry entry) {
         if (!entry.is(LogLine.TYPE)) return Optional.empty();
@@ -165,9 +173,7 @@ final class NodeStatuses {
                 node.hasSynced = false;
                 node.hasRequestedSnapshot = true;
             }
-            case LogLine.TYPE ->
-                    node.hasSynced |=
-                            isEndOfFullSync(entry) || entry.text().startsWith(PARTIAL_SYNC_ENDS);
+            case LogLine.TYPE -> node.hasSynced |= isEndOfSync(entry);
             default -> {}
         }
     }

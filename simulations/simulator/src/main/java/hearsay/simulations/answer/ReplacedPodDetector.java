@@ -22,6 +22,9 @@ final class ReplacedPodDetector implements MechanismDetector {
     /// A node that has run for less at the end may yet be found.
     private static final long MIN_UPTIME_NANOS = 10_000_000_000L;
 
+    private static final String MEET_REMEDY =
+            "a CLUSTER MEET with the other pods at each start, or a stable address for each pod";
+
     private final RunResult result;
     private final WorldPlan world;
     private final NodeStatuses nodes;
@@ -38,6 +41,9 @@ final class ReplacedPodDetector implements MechanismDetector {
 
     /// The last reuse of an address in each shard that it concerns, as the start of a sentence.
     private final Map<Integer, String> reuses = new HashMap<>(); // never iterated
+
+    /// The node that got each node's former address.
+    private final Map<String, String> successors = new HashMap<>(); // never iterated
 
     ReplacedPodDetector(RunResult result, NodeStatuses nodes) {
         this.result = result;
@@ -72,6 +78,7 @@ final class ReplacedPodDetector implements MechanismDetector {
                     String text = node.name + " got the former address of " + former.name;
                     reuses.put(node.shard, text);
                     reuses.put(former.shard, text);
+                    if (former != node) successors.put(former.name, node.name);
                 });
     }
 
@@ -108,7 +115,18 @@ final class ReplacedPodDetector implements MechanismDetector {
         }
         moved.removeIf(name -> !isLost(Objects.requireNonNull(nodes.get(name))));
         if (!moved.isEmpty()) addStaleAddresses();
+        if (world.isCluster())
+            moved.stream().filter(successors::containsKey).findFirst().ifPresent(this::addReuse);
         return List.copyOf(found.values());
+    }
+
+    /// In a cluster, node IDs keep the data apart. A reuse does harm only until the node is found.
+    private void addReuse(String lost) {
+        add(
+                Mechanism.Kind.ADDRESS_REUSED,
+                "%s got the former address of %s. A node that finds another ID there marks %2$s as noaddr, and stops pinging it."
+                        .formatted(successors.get(lost), lost),
+                MEET_REMEDY);
     }
 
     private void addStrangers() {
@@ -148,7 +166,7 @@ final class ReplacedPodDetector implements MechanismDetector {
                     Mechanism.Kind.STALE_ADDRESSES,
                     subject
                             + " that no other node learned: nodes.conf lists only the old addresses, so no node reaches another.",
-                    "a CLUSTER MEET with the other pods at each start, or a stable address for each pod");
+                    MEET_REMEDY);
         else
             add(
                     Mechanism.Kind.STALE_ADDRESSES,

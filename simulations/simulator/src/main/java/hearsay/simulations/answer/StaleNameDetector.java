@@ -1,5 +1,7 @@
 package hearsay.simulations.answer;
 
+import hearsay.gossip.routing.HashSlot;
+import hearsay.gossip.topology.ClusterPlan;
 import hearsay.simulations.check.History;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.PlatformEvents;
@@ -9,13 +11,14 @@ import hearsay.simulations.scenario.Outages;
 import hearsay.simulations.text.Durations;
 import hearsay.simulations.world.WorldPlan;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 
-/// Finds the name whose outdated answer was served longest during an outage. Names are stale after
-/// every change, which matters only if clients notice.
+/// Finds the name whose outdated answer was served longest during an outage that it can explain.
+/// Names are stale after every change, which matters only if clients notice.
 final class StaleNameDetector implements MechanismDetector {
 
     /// A shorter time is lost in a failover or a pod's start.
@@ -24,7 +27,18 @@ final class StaleNameDetector implements MechanismDetector {
     /// Stale answers further apart than this belong to different changes.
     private static final long MAX_GAP_NANOS = 10_000_000_000L;
 
-    private record Period(String name, boolean isClientCache, long fromNanos, long untilNanos) {
+    /// @param outage the outage in which the last stale answer was given
+    private record Period(
+            String name,
+            boolean isClientCache,
+            long fromNanos,
+            long untilNanos,
+            Outages.Outage outage) {
+
+        /// An outage that never ends, although the name has long been correct, has another cause.
+        boolean explainsOutage() {
+            return !outage.isOngoing() || outage.untilNanos() - untilNanos <= MAX_GAP_NANOS;
+        }
 
         long nanos() {
             return untilNanos - fromNanos;
@@ -33,26 +47,37 @@ final class StaleNameDetector implements MechanismDetector {
 
     private final DnsPlan dns;
     private final Map<String, Period> current = new HashMap<>(); // never iterated
-    private @Nullable Period longest;
+    private final List<Period> periods = new ArrayList<>();
 
-    private final List<Outages.Outage> outages = new ArrayList<>();
+    private final Map<Integer, List<Outages.Outage>> outagesByShard;
+    private final Map<String, NodeStatuses.Status> nodesByName = new HashMap<>(); // never iterated
 
-    StaleNameDetector(WorldPlan world, History history) {
+    StaleNameDetector(WorldPlan world, History history, NodeStatuses nodes) {
         dns = world.platform().dns();
-        Outages.of(history, key -> Outages.shardOf(key, world), MIN_NANOS)
-                .values()
-                .forEach(outages::addAll);
+        outagesByShard = Outages.of(history, key -> shardIndexOf(key, world), MIN_NANOS);
+        if (world.platform().kubernetes().isPresent())
+            for (var node : nodes.all())
+                nodesByName.put(world.podName(Integer.parseInt(node.name)), node);
+    }
+
+    /// Returns the index of the key's initial master. Clients of Sentinels use only the first.
+    private static int shardIndexOf(String key, WorldPlan world) {
+        if (!world.isCluster()) return 0;
+        int slot = HashSlot.of(key);
+        var found = world.found();
+        for (int i = 0; i < found.size(); i++) if (found.get(i).slots().contains(slot)) return i;
+        return (int)
+                ClusterPlan.splitSlots(world.masters()).stream()
+                        .filter(range -> range.last() < slot)
+                        .count();
     }
 
     @Override
     public void onEntry(EventLogEntry entry) {
         if (!entry.is(PlatformEvents.STALE_NAME)) return;
-        long now = entry.nanos();
-        if (outages.stream()
-                .noneMatch(outage ->
-                        outage.fromNanos() <= now && now <= outage.fromNanos() + outage.nanos()))
-            return;
         String name = PlatformEvents.detail(entry, PlatformEvents.NAME, String.class).orElseThrow();
+        var outage = findOutage(name, entry.nanos());
+        if (outage.isEmpty()) return;
         var last = current.get(name);
         boolean continues = last != null && entry.nanos() - last.untilNanos <= MAX_GAP_NANOS;
         var period =
@@ -60,13 +85,29 @@ final class StaleNameDetector implements MechanismDetector {
                         name,
                         NodeStatuses.causeOf(entry) == Cause.CLIENT_CACHE,
                         last != null && continues ? last.fromNanos : entry.nanos(),
-                        entry.nanos());
+                        entry.nanos(),
+                        outage.get());
         current.put(name, period);
-        if (longest == null || period.nanos() > longest.nanos()) longest = period;
+        periods.add(period);
+    }
+
+    /// A node's name concerns its own shard; that of a Sentinel or an endpoint concerns all.
+    private Optional<Outages.Outage> findOutage(String name, long nanos) {
+        var node = nodesByName.get(name);
+        return outagesByShard.entrySet().stream()
+                .filter(shard -> node == null || shard.getKey() == node.shard)
+                .flatMap(shard -> shard.getValue().stream())
+                .filter(outage -> outage.fromNanos() <= nanos && nanos <= outage.untilNanos())
+                .findFirst();
     }
 
     @Override
     public List<Mechanism> mechanisms() {
+        var longest =
+                periods.stream()
+                        .filter(Period::explainsOutage)
+                        .max(Comparator.comparingLong(Period::nanos))
+                        .orElse(null);
         if (longest == null || longest.nanos() < MIN_NANOS) return List.of();
         String cache = longest.isClientCache ? "clients cache" : "the resolver caches";
         var ttl = longest.isClientCache ? dns.clientTtl() : dns.ttl();

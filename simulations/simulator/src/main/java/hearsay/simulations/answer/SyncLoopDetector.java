@@ -7,12 +7,14 @@ import hearsay.simulations.text.Durations;
 import hearsay.simulations.world.DataPlan;
 import hearsay.simulations.world.WorldPlan;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 
-/// Finds a replica that is stuck in a full-sync loop, by counting the full syncs that its master
+/// Finds a replica that is or was stuck in a full-sync loop, by counting the full syncs that its master
 /// caused by dropping it.
 final class SyncLoopDetector implements MechanismDetector {
 
@@ -31,6 +33,9 @@ final class SyncLoopDetector implements MechanismDetector {
     private final Map<String, String> reasons = new HashMap<>(); // never iterated
     private final Map<String, Integer> counts = new TreeMap<>();
 
+    /// The replicas that have completed a sync since they were last dropped.
+    private final Set<String> recovered = new HashSet<>(); // never iterated
+
     SyncLoopDetector(WorldPlan world) {
         this.world = world;
     }
@@ -42,7 +47,12 @@ final class SyncLoopDetector implements MechanismDetector {
         if (text.contains(OVERFLOW_MESSAGE) || text.contains(TIMEOUT_MESSAGE)) {
             String port = text.replaceFirst("^.*replica.*?:(\\d+).*$", "$1");
             dropReasons.put(port, text.contains(OVERFLOW_MESSAGE) ? OVERFLOW : TIMEOUT);
+            recovered.remove(port);
         }
+        if (NodeStatuses.isEndOfPartialSync(entry)) dropReasons.remove(entry.source());
+        // A replica that was dropped while it loaded still logs that its sync has finished.
+        if (NodeStatuses.isEndOfSync(entry) && !dropReasons.containsKey(entry.source()))
+            recovered.add(entry.source());
         String reason =
                 text.startsWith(FULL_SYNC_MESSAGE) ? dropReasons.remove(entry.source()) : null;
         if (reason == null) return;
@@ -70,8 +80,15 @@ final class SyncLoopDetector implements MechanismDetector {
                         .orElse("");
         return new Mechanism(
                 Mechanism.Kind.SYNC_LOOP,
-                "Replica %s is in a full-sync loop: its master dropped it %s times, because %s%s."
-                        .formatted(replica, count, reason, need),
+                "Replica %s %s: its master dropped it %s times, because %s%s."
+                        .formatted(
+                                replica,
+                                recovered.contains(replica)
+                                        ? "was in a full-sync loop until a sync succeeded"
+                                        : "is in a full-sync loop",
+                                count,
+                                reason,
+                                need),
                 "");
     }
 

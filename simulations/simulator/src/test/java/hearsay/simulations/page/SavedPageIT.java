@@ -6,6 +6,7 @@ import hearsay.simulations.helpers.Browser;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
+import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import java.io.IOException;
 import java.net.URI;
@@ -247,6 +248,39 @@ class SavedPageIT {
                                 "return document.querySelector('#workers').clientHeight > 100"))
                 .isEqualTo("true");
         assertThat(browser.text("#events")).contains("worker 1 holds the lock stock");
+    }
+
+    @Test
+    void lanes_show_loading_syncing_and_probes() throws IOException {
+        String text =
+                """
+                about = test
+                world {
+                  masters = 1, redis-conf { appendonly = yes, repl-diskless-sync-delay = 0 }
+                  data { size = 400mb, snapshot = 100mb, load = 100mb }
+                  kubernetes { start-delay = 1s, readiness { check = synced, period = 1s } }
+                }
+                lasts = 20s, settles = 0s
+                faults = [{ at = 1s, delete-pod = 7001 }]
+                """;
+        Scenario scenario = ScenarioFile.read(text, "test.conf", new TreeMap<>());
+        Path file = tempDir.resolve("pod.html");
+        new SavedPage(file).write(new RunData(ScenarioRun.runRecorded(scenario, 1), ""));
+        browser.open(file.toUri());
+        browser.awaitText("#legend", "fails a probe");
+
+        // The lanes are a canvas, so this records its labels during the redraw that scrolling causes.
+        browser.executeScript(
+                """
+                const draw = document.querySelector('#lanes').getContext('2d');
+                const fillText = draw.fillText.bind(draw);
+                window.labels = new Set();
+                draw.fillText = (label, ...place) => { labels.add(label); fillText(label, ...place); };
+                document.querySelector('#lanes-box').dispatchEvent(new Event('scroll'));
+                """);
+
+        assertThat(browser.executeScript("return [...labels].join()"))
+                .contains("loading for 4.0 s", "syncing for 4.");
     }
 
     @Test

@@ -148,6 +148,71 @@ class KubernetesScenarioIT {
         assertThat(times).containsExactly(times.getFirst(), times.getFirst() + 5_000_000_000L);
     }
 
+    @ParameterizedTest
+    @CsvSource({"7000, true", "7001, false"})
+    void a_stale_name_explains_only_an_outage_of_its_own_shard(int port, boolean isBlamed) {
+        var result =
+                ScenarioFixture.run(
+                        """
+                        world {
+                          masters = 2, replicas = 1, sentinels { count = 3, down-after = 60s }
+                          kubernetes { announce = hostname, publish-not-ready = yes, start-delay = 1s }
+                          redis-conf { appendonly = yes }, dns.ttl = 20s
+                        }
+                        workloads = [{ kind = counters, rate = 5, clients = 1 }]
+                        lasts = 20s, settles = 0s
+                        faults = [{ at = 1s, delete-pod = %s }, { at = 4s, pause = 7000, for = 14s }]
+                        """
+                                .formatted(port));
+        assertThat(result.eventLog().entries())
+                .anyMatch(entry -> entry.is(PlatformEvents.STALE_NAME));
+        assertThat(kinds(result).contains(Mechanism.Kind.STALE_NAME)).isEqualTo(isBlamed);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10mb, is in a full-sync loop", "1gb, was in a full-sync loop until a sync succeeded"})
+    void a_sync_loop_ends_with_a_sync_that_succeeds(String limit, String words) {
+        var result =
+                ScenarioFixture.run(
+                        """
+                        world {
+                          masters = 1, data { size = 200mb, writes = 5mb, snapshot = 200mb, load = 100mb }
+                          redis-conf { client-output-buffer-limit = "replica 10mb 0 0", repl-diskless-sync-delay = 0 }
+                        }
+                        lasts = 40s, settles = 0s
+                        faults = [
+                          { at = 1s, crash = 7001, for = 1s }
+                          { at = 25s, send = 7000, command = "CONFIG SET client-output-buffer-limit 'replica %s 0 0'" }
+                        ]
+                        """
+                                .formatted(limit));
+        assertThat(ScenarioFixture.answer(result)).contains("Replica 7001 " + words);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"none, true", "meet, false"})
+    void a_reused_address_hides_a_cluster_node_until_it_meets_the_others(
+            String postStart, boolean isHidden) {
+        var result =
+                ScenarioFixture.run(
+                        """
+                        world {
+                          redis-conf { appendonly = yes }, dns.ttl = 10s
+                          kubernetes { pod-management = parallel, post-start = %s, start-delay = 1s }
+                        }
+                        workloads = [{ kind = counters, rate = 5, clients = 2 }]
+                        lasts = 30s, settles = 0s
+                        faults = [
+                          { at = 1s, delete-pod = "7000, 7002, 7003, 7004, 7005" }
+                          { at = 1100ms, delete-pod = 7001, address = of 7000 }
+                        ]
+                        """
+                                .formatted(postStart));
+        assertThat(ScenarioFixture.answer(result).contains("7001 got the former address of 7000"))
+                .isEqualTo(isHidden);
+        if (isHidden) assertThat(kinds(result)).doesNotContain(Mechanism.Kind.STALE_NAME);
+    }
+
     @Test
     void a_fix_is_the_scenario_with_other_parameters() {
         var fix = ScenarioCatalogue.scenario("k8s-empty-volume").fix().orElseThrow();
