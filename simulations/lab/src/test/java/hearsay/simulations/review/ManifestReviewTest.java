@@ -39,7 +39,9 @@ import org.yaml.snakeyaml.Yaml;
 /// stands for a line break.
 class ManifestReviewTest {
 
-    private static final String RATES = "--rates=snapshot=100mb,transfer=100mb,load=100mb,free=1gb";
+    private static final String RATES = "--rates=fork=20gb,snapshot=100mb,transfer=100mb,load=100mb,free=1gb";
+
+    private static final String ONLY_ON_MASTER = "redis-cli role | grep -q master || exit 0;";
 
     @TempDir private Path directory;
 
@@ -81,13 +83,15 @@ class ManifestReviewTest {
                     cluster failover                 ¦ cluster failover takeover      ¦ can lose data: the preStop hook of redis fails over while
                     -h "$(redis-cli role | sed -n 3p)" cluster failover~    until [ "$(role)" = slave ]; do sleep 1; done ¦ cluster failover ¦ without a failover
                     role() {                         ¦ sleep 30; role() {             ¦ without a failover
+                    role() {                         ¦ redis-cli cluster failover; role() { ¦ on a replica's pod, which then stops as a master
+                    master ] || exit 0               ¦ master ] || exit 0; redis-cli client pause 9000 write; sleep 9 ¦ pauses writes for more than 2 s
                     dir /data                        ¦ dir /var/redis                 ¦ can lose data: the nodes.conf of redis is not on a PersistentVolumeClaim
                     /etc/redis/redis.conf]           ¦ /etc/redis/redis.conf, --appendonly, "no", --save, ""] ¦ A container restart can lose data
                     appendonly yes                   ¦ appendonly no                  ¦ the replicas then copy its last snapshot
                     [redis-cli, ping]                ¦ [redis-cli, -e, ping]          ¦ kills a server that loads for more than 10 s at its start, and with 2.0 GB that takes 43 s
                     [redis-cli, ping]                ¦ [sh, -c, "redis-cli info | grep -q role:master || redis-cli info | grep -q status:up"] ¦ kills a server that syncs
                     [redis-cli, ping]                ¦ [sh, -c, "! redis-cli cluster info | grep -q state:fail"] ¦ fails on every pod while one shard is down
-                    replica 1gb 0 0                  ¦ slave 32mb 0 0                 ¦ every sync starts again. Set client-output-buffer-limit replica 54mb 0 0
+                    replica 1gb 0 0                  ¦ slave 32mb 0 0                 ¦ every sync starts again. Set client-output-buffer-limit replica 76mb 0 0
                     replica 1gb 0 0                  ¦ replica 1gb 16mb 10            ¦ every sync starts again
                     dir /data                        ¦ dir /var/redis                 ¦ A container restart can lose data: redis has no volume at the server's dir
                     dir /data                        ¦ repl-backlog-size 7gb          ¦ do not fit
@@ -137,6 +141,7 @@ class ManifestReviewTest {
                     8Gi                       ¦ 3Gi                             ¦ fit only if a fork copies few pages
                     replica 1gb 0 0           ¦ replica 48mb 0 0                ¦ too close to call
                     [redis-server, /etc/redis/redis.conf] ¦ [sh, -c, "rm /data/nodes.conf; exec redis-server /etc/redis/redis.conf"] ¦ runs a script, which edits nodes.conf, deletes files
+                    [redis-server, /etc/redis/redis.conf] ¦ [sh, -c, "echo \\"No cluster failover\\"\\nrm /x"] ¦ runs a script, which deletes files
                     """)
     void unclear_manifests_name_the_field_and_what_to_provide(
             String original, String change, String sentence) throws IOException {
@@ -174,35 +179,7 @@ class ManifestReviewTest {
     })
     void sentinel_failover_needs_a_lasting_pause_the_right_name_and_a_running_sentinel(
             int pauseMillis, String name, int sentinelSleep, Outcome outcome) throws IOException {
-        String yaml =
-                change("cluster-enabled yes", "")
-                        .replace("replicas: 6", "replicas: 3")
-                        .replace("[sh, /etc/redis/handover.sh]", sentinelHook(pauseMillis, name))
-                        .replace(
-                                "      volumes:",
-                                """
-                                        - name: sentinel
-                                          command: [redis-sentinel, /sentinel.conf]
-                                          lifecycle: {preStop: {sleep: {seconds: %s}}}
-                                      volumes:\
-                                """
-                                        .formatted(sentinelSleep));
-        String servers =
-                """
-                sentinel monitor shop 10.4.0.10 6379 2
-                sentinel announce-ip 10.4.0.10
-                sentinel known-replica shop 10.4.0.11 6379
-                sentinel known-replica shop 10.4.0.12 6379
-                sentinel known-sentinel shop 10.4.0.11 26379 1
-                sentinel known-sentinel shop 10.4.0.12 26379 2
-                """;
-
-        KubernetesAnswer answer =
-                answer(
-                        yaml,
-                        servers,
-                        new Assumptions(Map.of("scripts", "harmless")),
-                        OptionalLong.of(1 << 20));
+        KubernetesAnswer answer = answerWithSentinels(sentinelHook(pauseMillis, name), sentinelSleep);
 
         if (outcome == Outcome.UNKNOWN)
             assertThat(answer.notices())
@@ -226,7 +203,7 @@ class ManifestReviewTest {
     @Test
     void failover_on_sigterm_needs_a_grace_period() throws IOException {
         String yaml =
-                change("preStop", "other").replace("dir /data", "shutdown-on-sigterm failover");
+                failoverOnSigterm("valkey/valkey:9.0.3");
         String hurried =
                 yaml.replace(
                         "      containers:",
@@ -242,6 +219,105 @@ class ManifestReviewTest {
                                 .findings()
                                 .outcomeOf(Topic.DRAIN))
                 .isEqualTo(Outcome.UNKNOWN);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "redis:7.2.11,         1, does not start with it",
+        "valkey/valkey:8.1.7,  1, does not start with it",
+        "valkey/valkey:latest, 4, does not show its version"
+    })
+    void failover_on_sigterm_needs_valkey_9(String image, int exitCode, String sentence)
+            throws IOException {
+        CommandResult result = review(failoverOnSigterm(image));
+
+        assertThat(result.text()).contains(sentence);
+        assertThat(result.exitCode()).isEqualTo(exitCode);
+    }
+
+    @Test
+    void sentinel_failover_from_a_replica_finds_the_master_unpaused() throws IOException {
+        String hook = sentinelHook(30_000, "shop").replace(ONLY_ON_MASTER, "");
+
+        KubernetesAnswer answer = answerWithSentinels(hook, 10);
+
+        assertThat(answer.findings().outcomeOf(Topic.DRAIN)).isEqualTo(Outcome.LOSES_DATA);
+        assertThat(answer.problems()).anyMatch(problem -> problem.contains("on a replica's pod"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, OK", "15, LOSES_AVAILABILITY"})
+    void pause_long_before_the_failover_is_an_outage(int seconds, Outcome outcome)
+            throws IOException {
+        String hook = sentinelHook(30_000, "shop").replace("write;", "write; sleep " + seconds + ";");
+
+        assertThat(answerWithSentinels(hook, 30).findings().outcomeOf(Topic.DRAIN))
+                .isEqualTo(outcome);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '¦',
+            textBlock =
+                    """
+                    min-replicas-to-write 0 ¦ dir /data ¦ min-replicas-to-write 1 ¦ runs with min-replicas-to-write 0, but a replaced pod of redis starts with 1
+                    cluster-replica-validity-factor 0 ¦ dir /data ¦ dir /data ¦ starts with the default, 10
+                    min-replicas-to-write 0 ¦ cluster-enabled yes ¦ cluster-enabled no ¦ runs with cluster-enabled yes, but a replaced pod of redis starts with no
+                    """)
+    void running_settings_do_not_hide_those_of_the_manifest(
+            String running, String original, String change, String sentence) throws IOException {
+        KubernetesAnswer answer =
+                answer(
+                        change(original, change),
+                        read("nodes.txt") + running + "\n",
+                        Assumptions.NONE,
+                        OptionalLong.empty());
+
+        assertThat(doubts(answer)).anyMatch(doubt -> doubt.contains(sentence));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"6, false", "7, true"})
+    void budget_may_count_pods_that_the_input_lacks(int expectedPods, boolean hasDoubt)
+            throws IOException {
+        String yaml =
+                change("maxUnavailable: 1", "minAvailable: 5")
+                        + "status: {expectedPods: %s}\n".formatted(expectedPods);
+
+        assertThat(
+                        doubts(answer(yaml, Assumptions.NONE, OptionalLong.empty())).stream()
+                                .anyMatch(doubt -> doubt.contains("statefulset,deployment,pdb")))
+                .isEqualTo(hasDoubt);
+    }
+
+    @Test
+    void default_rates_among_calibrated_ones_keep_the_wide_margin() throws IOException {
+        String yaml = change("replica 1gb 0 0", "replica 88mb 0 0");
+
+        assertThat(review(yaml, "--data=2gb", "--writes=1mb", RATES).text())
+                .doesNotContain("too close to call");
+        assertThat(review(yaml, "--data=2gb", "--writes=1mb", RATES.replace(",free=1gb", "")).text())
+                .contains("too close to call");
+    }
+
+    @Test
+    void replication_without_sentinels_has_one_problem_and_no_handover() throws IOException {
+        String yaml = change("cluster-enabled yes", "").replaceAll("preStop|readinessProbe", "x$0");
+
+        assertThat(review(yaml).text())
+                .contains("neither Sentinels nor cluster-enabled yes")
+                .doesNotContain("stops a master", "counts as ready");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7.2.11-alpine, a != b, true", "7.2.11-alpine, a == a*, false", "7.2.11, 1 -eq 1, false"})
+    void sh_of_alpine_has_double_brackets(String tag, String test, boolean isInterpreted)
+            throws IOException {
+        String yaml =
+                change("[redis-cli, ping]", "[sh, -c, '[[ %s ]]']".formatted(test))
+                        .replace("7.2.11", tag);
+
+        assertThat(review(yaml).text().contains("without bash")).isNotEqualTo(isInterpreted);
     }
 
     @Test
@@ -355,9 +431,54 @@ class ManifestReviewTest {
         assertThat(result.text()).contains(message);
     }
 
+    private static KubernetesAnswer answerWithSentinels(String hook, int sentinelSleep)
+            throws IOException {
+        String yaml =
+                change("cluster-enabled yes", "")
+                        .replace("replicas: 6", "replicas: 3")
+                        .replace("[sh, /etc/redis/handover.sh]", hook)
+                        .replace(
+                                "      volumes:",
+                                """
+                                        - name: sentinel
+                                          command: [redis-sentinel, /sentinel.conf]
+                                          lifecycle: {preStop: {sleep: {seconds: %s}}}
+                                      volumes:\
+                                """
+                                        .formatted(sentinelSleep));
+        String servers =
+                """
+                sentinel monitor shop 10.4.0.10 6379 2
+                sentinel announce-ip 10.4.0.10
+                sentinel known-replica shop 10.4.0.11 6379
+                sentinel known-replica shop 10.4.0.12 6379
+                sentinel known-sentinel shop 10.4.0.11 26379 1
+                sentinel known-sentinel shop 10.4.0.12 26379 2
+                """;
+
+        return answer(
+                        yaml,
+                        servers,
+                        new Assumptions(Map.of("scripts", "harmless")),
+                        OptionalLong.of(1 << 20));
+    }
+
+    private static List<String> doubts(KubernetesAnswer answer) {
+        return answer.notices().stream()
+                .filter(notice -> notice.kind() == Notice.Kind.DOUBT)
+                .map(Notice::text)
+                .toList();
+    }
+
+    private static String failoverOnSigterm(String image) throws IOException {
+        return change("preStop", "other")
+                .replace("dir /data", "shutdown-on-sigterm failover")
+                .replace("redis:7.2.11", image);
+    }
+
     private static String sentinelHook(int pauseMillis, String name) {
-        return "[sh, -c, 'redis-cli client pause %s write; redis-cli -p 26379 sentinel failover %s; sleep 10']"
-                .formatted(pauseMillis, name);
+        return "[sh, -c, '%s redis-cli client pause %s write; redis-cli -p 26379 sentinel failover %s; sleep 10']"
+                .formatted(ONLY_ON_MASTER, pauseMillis, name);
     }
 
     private static KubernetesAnswer answer(String yaml, Assumptions assumptions, OptionalLong size)

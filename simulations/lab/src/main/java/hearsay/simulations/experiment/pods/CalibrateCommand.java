@@ -211,7 +211,7 @@ public final class CalibrateCommand implements Callable<Integer> {
         out.println(
                 isAccurate
                         ? "Load and sync times are within 25 % of the predictions."
-                        : "A load or sync time is not within 25 % of its prediction. Other work on this machine can cause that.");
+                        : "A load or sync time is not within 25 % of its prediction. Large data can be slower per byte, above all in a virtual machine, so calibrate with a --size close to yours. Other work on this machine also disturbs the times.");
         return isAccurate;
     }
 }

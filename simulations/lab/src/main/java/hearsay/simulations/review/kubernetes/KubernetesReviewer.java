@@ -3,8 +3,8 @@ package hearsay.simulations.review.kubernetes;
 import hearsay.simulations.deployment.Deployment;
 import hearsay.simulations.deployment.Member;
 import hearsay.simulations.deployment.MonitorSettings;
+import hearsay.simulations.deployment.Notice;
 import hearsay.simulations.deployment.Notices;
-import hearsay.simulations.deployment.Setting;
 import hearsay.simulations.review.analysis.HealthCheck;
 import hearsay.simulations.review.manifest.FailoverRequest;
 import hearsay.simulations.review.manifest.Manifests;
@@ -16,6 +16,7 @@ import hearsay.simulations.review.trial.TrialScenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Reviews manifests, with or without the deployment that runs in their pods. Without it, the
 /// answer can name problems but is never safe.
@@ -91,7 +92,9 @@ public final class KubernetesReviewer {
         ServerSpec server = set.server().orElseThrow();
         RecoveryCosts costs = RecoveryCosts.of(server, data.rates());
         boolean isCluster = isCluster(server);
-        boolean hasSentinels = manifests.statefulSets().stream().anyMatch(StatefulSet::hasSentinel);
+        boolean hasSentinels =
+                manifests.statefulSets().stream().anyMatch(StatefulSet::hasSentinel)
+                        || deployments.stream().anyMatch(each -> each.monitor().isPresent());
         if (set.updatesAtOnce() == 0)
             findings.add(
                     Topic.ROLLING_UPDATE,
@@ -114,12 +117,7 @@ public final class KubernetesReviewer {
         server.failoverRequest().ifPresent(request -> checkFailoverRequest(set, request));
         new ProbeCheck(set.name(), server, costs, data, findings).run();
         new BufferCheck(set.name(), server, costs, data, findings).run();
-        for (Setting setting : Setting.values())
-            if (server.config().has(setting.directive())
-                    && server.config().get(setting.directive(), "").isEmpty())
-                notices.doubt(
-                        "The input does not show the value of %s in %s. State it with --assume %1$s=VALUE.",
-                        setting.directive(), set.name());
+        new SettingsCheck(set, server.config(), notices).run(deployments);
         if (!isCluster && server.config().inexactReason().isEmpty())
             unmodelled.add(
                     "how a restarted pod of %s finds the current master".formatted(set.name()));
@@ -175,14 +173,16 @@ public final class KubernetesReviewer {
         findings.add(
                 Topic.CONTAINER_RESTART,
                 isCertain ? Outcome.LOSES_DATA : Outcome.UNKNOWN,
-                "%s %s no AOF. The kubelet can restart a crashed master before a replica is promoted, and the replicas then copy its %s. %s"
+                "%s, the kubelet can restart a crashed master before a replica is promoted, and the replicas then copy its %s. %s"
                         .formatted(
-                                isCertain ? setName : "the StatefulSet " + setName,
-                                isCertain ? "has" : "seems to have",
+                                isCertain
+                                        ? "as %s has no AOF".formatted(setName)
+                                        : "the ConfigMaps of %s do not enable the AOF. Without it"
+                                                .formatted(setName),
                                 server.mayPersist() ? "last snapshot" : "empty data set",
                                 isCertain
                                         ? "Set appendonly yes."
-                                        : "If a script enables the AOF, add --assume appendonly=yes."));
+                                        : "If a script or the image enables it, add --assume appendonly=yes."));
     }
 
     private void checkConcurrency(ConcurrencyLimits limits, boolean isMatched) {
@@ -231,6 +231,22 @@ public final class KubernetesReviewer {
                     "--assume says that what is listed under \"Not modelled\" is harmless.");
         else
             notices.doubt(
-                    "What is listed under \"Not modelled\" may change the outcome. If each pod keeps its settings and its node ID, and returns as a replica of the current master, add --assume scripts=harmless.");
+                    "What is listed under \"Not modelled\" may change the outcome. If each pod keeps its settings and its node ID, and returns as a replica of the current master, add --assume scripts=harmless.%s",
+                    describePassedTopics());
+    }
+
+    /// Explains the topics that are "cannot tell" only because of the scripts.
+    private String describePassedTopics() {
+        boolean hasOtherDoubt =
+                !findings.sentences(outcome -> outcome == Outcome.UNKNOWN)
+                        .containsAll(notices.texts(Notice.Kind.DOUBT));
+        List<String> passed =
+                Stream.of(Topic.values())
+                        .filter(topic -> findings.outcomeOf(topic) == Outcome.OK)
+                        .map(Topic::label)
+                        .toList();
+        return hasOtherDoubt || passed.isEmpty()
+                ? ""
+                : " Nothing else is in doubt for: %s.".formatted(String.join(", ", passed));
     }
 }

@@ -22,7 +22,7 @@ public final class ManifestSettings {
 
     private ManifestSettings() {}
 
-    /// Values that the servers report take precedence.
+    /// Values that the servers report take precedence; [SettingsCheck] reports where they differ.
     public static Deployment apply(Deployment deployment, Manifests manifests) {
         if (manifests.serverSets().isEmpty()) return deployment;
         ServerSpec first = manifests.serverSets().getFirst().server().orElseThrow();

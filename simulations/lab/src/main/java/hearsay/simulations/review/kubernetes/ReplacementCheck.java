@@ -1,5 +1,6 @@
 package hearsay.simulations.review.kubernetes;
 
+import hearsay.simulations.review.manifest.PreStop;
 import hearsay.simulations.review.manifest.Probe;
 import hearsay.simulations.review.manifest.ServerSpec;
 import hearsay.simulations.review.manifest.ServerSpec.Volume;
@@ -19,18 +20,33 @@ record ReplacementCheck(
         DataProfile data,
         Findings findings) {
 
+    private static final String SENTINEL_HOOK =
+            "a preStop hook that, only if ROLE says master, sends CLIENT PAUSE WRITE for the whole grace period, then SENTINEL FAILOVER, and sleeps for 10 s.";
+
     void run(boolean isCluster, boolean hasSentinels) {
-        checkHandover(isCluster, hasSentinels);
+        if (!isCluster && !hasSentinels && server.preStop() == PreStop.NO_FAILOVER) {
+            // Roles are fixed, so neither a replica's pod nor its readiness matters.
+            add(
+                    Outcome.LOSES_AVAILABILITY,
+                    "the input has neither Sentinels nor cluster-enabled yes, so writes fail until the master's pod is back. Add Sentinels, and "
+                            + SENTINEL_HOOK);
+            if (server.returnsEmpty())
+                add(
+                        Outcome.LOSES_DATA,
+                        "a replaced pod of %s starts empty. If it is the master, its replicas copy that. Set appendonly yes, and mount a volumeClaimTemplate at the server's dir."
+                                .formatted(setName));
+            return;
+        }
+        checkHandover(isCluster);
         if (isCluster) checkIdentity();
         if (!server.hasUnknownProbe()) checkReadiness();
     }
 
-    private void checkHandover(boolean isCluster, boolean hasSentinels) {
+    private void checkHandover(boolean isCluster) {
         String remedy =
                 isCluster
-                        ? "Add a preStop hook that sends CLUSTER FAILOVER to a replica, and waits until ROLE says slave."
-                        : "Add %sa preStop hook that sends CLIENT PAUSE WRITE for the whole grace period, then SENTINEL FAILOVER, and sleeps for 10 s."
-                                .formatted(hasSentinels ? "" : "Sentinels, and ");
+                        ? "Add a preStop hook that, if ROLE says master, sends CLUSTER FAILOVER to a replica and waits until ROLE says slave."
+                        : "Add " + SENTINEL_HOOK;
         switch (server.preStop()) {
             case FAILOVER, UNKNOWN -> {}
             case NO_FAILOVER ->
@@ -48,6 +64,20 @@ record ReplacementCheck(
                             Outcome.UNKNOWN,
                             "a master of %s starts a failover, but the server may stop before it completes. Make the preStop hook wait for it, within terminationGracePeriodSeconds."
                                     .formatted(setName));
+            case STALLED_FAILOVER ->
+                    add(
+                            Outcome.LOSES_AVAILABILITY,
+                            "the preStop hook of %s pauses writes for more than 2 s before a failover starts. Start the failover right after CLIENT PAUSE."
+                                    .formatted(setName));
+            case FAILOVER_ON_REPLICA ->
+                    add(
+                            isCluster ? harm() : Outcome.LOSES_DATA,
+                            "the preStop hook of %s also starts a failover on a replica's pod, %s. Make it exit unless ROLE says master."
+                                    .formatted(
+                                            setName,
+                                            isCluster
+                                                    ? "which then stops as a master"
+                                                    : "while the master is not paused and accepts writes that are then lost"));
             case LOSSY_FAILOVER ->
                     add(
                             Outcome.LOSES_DATA,
@@ -56,7 +86,7 @@ record ReplacementCheck(
                                             setName,
                                             isCluster
                                                     ? "Send CLUSTER FAILOVER without FORCE or TAKEOVER."
-                                                    : "Before SENTINEL FAILOVER, send CLIENT PAUSE WRITE for the whole grace period."));
+                                                    : "Before SENTINEL FAILOVER, send CLIENT PAUSE WRITE for the whole grace period, and let a Sentinel in the same pod sleep for 10 s in its own preStop."));
         }
     }
 

@@ -48,6 +48,11 @@ abstract class ContainerHost implements ScriptHost {
         timeLimitMillis = Math.min(timeLimitMillis, millis);
     }
 
+    @Override
+    public final boolean hasBusyBox() {
+        return container.image().matches(".*:[^/]*\\balpine[^/]*");
+    }
+
     private static String requireNoTimedField(String script) {
         if (TIMED_FIELDS.stream().anyMatch(script::contains))
             throw new UnsupportedScriptException("it depends on how long a replica's link is down");

@@ -16,6 +16,7 @@ public record DisruptionBudget(String name, Set<String> pods, int allowedDisrupt
     /// Pods of other workloads count toward the budget if its selector matches them.
     static DisruptionBudget read(Resource budget, List<Resource> resources, Notices notices) {
         Set<String> pods = new LinkedHashSet<>();
+        boolean selectsRedis = false;
         for (Resource workload : resources) {
             if (!workload.kind().matches("StatefulSet|Deployment")
                     || !workload.isInNamespaceOf(budget)) continue;
@@ -28,6 +29,7 @@ public record DisruptionBudget(String name, Set<String> pods, int allowedDisrupt
                 labels.put("statefulset.kubernetes.io/pod-name", pod);
                 labels.put("apps.kubernetes.io/pod-index", pod.substring(pod.lastIndexOf('-') + 1));
                 if (!selects(budget, labels)) continue;
+                selectsRedis = selectsRedis || StatefulSetReader.runsRedis(workload);
                 pods.add(workload.kind().equals("Deployment") ? "deployment/" + pod : pod);
                 if (!workload.namespace().equals(budget.namespace()))
                     notices.doubt(
@@ -39,12 +41,29 @@ public record DisruptionBudget(String name, Set<String> pods, int allowedDisrupt
         if (spec.get("minAvailable").isPresent() && spec.get("maxUnavailable").isPresent())
             throw spec.invalid("has both minAvailable and maxUnavailable. Remove one of them");
         int total = pods.size();
+        if (selectsRedis) checkPodCount(budget, total, notices);
         int allowed =
                 spec.get("maxUnavailable")
                         .podCount(total)
                         .orElseGet(
                                 () -> total - spec.get("minAvailable").podCount(total).orElse(0));
         return new DisruptionBudget(budget.name(), pods, Math.clamp(allowed, 0, total));
+    }
+
+    /// Each pod that the input lacks may allow one more eviction. Only the status, which Kubernetes
+    /// fills in, shows such pods; a manifest that was never applied has none, or one of zeros.
+    private static void checkPodCount(Resource budget, int total, Notices notices) {
+        Field status = budget.root().get("status");
+        Field expected = status.get("expectedPods");
+        if (expected.number(0) > 0 || status.get("observedGeneration").isPresent()) {
+            if (expected.number(0) != total)
+                notices.doubt(
+                        "%s is %s, but the PodDisruptionBudget %s selects %s pods of the input. Provide all workloads with its labels: %s",
+                        expected, expected.number(0), budget.name(), total, ManifestReader.KUBECTL_COMMAND);
+        } else if (!budget.root().get("spec", "maxUnavailable").text("").matches("\\d+"))
+            notices.assumption(
+                    "The PodDisruptionBudget %s is assumed to select only the %s pods of the input. Other pods with its labels would allow more evictions.",
+                    budget.name(), total);
     }
 
     /// An empty selector selects all pods in `policy/v1`, and none in `policy/v1beta1`.

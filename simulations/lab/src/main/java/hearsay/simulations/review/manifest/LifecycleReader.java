@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// Finds out what the probes and the preStop hook of a server's container do, by interpreting their
 /// commands against a model of the server.
@@ -26,6 +28,12 @@ final class LifecycleReader {
 
     /// The default `shutdown-timeout`, for which a stopping master waits for a replica to catch up.
     private static final long SHUTDOWN_MILLIS = 10_000;
+
+    /// A hook may pause writes for this long before its failover, so that the replica catches up.
+    private static final long MAX_STALL_MILLIS = 2000;
+
+    private static final Pattern IMAGE_VERSION =
+            Pattern.compile("(?:.*/)?(redis|valkey)[^/:]*:v?(\\d{1,2})\\b[^/]*");
 
     private final Container container;
     private final ServerConfig config;
@@ -164,13 +172,24 @@ final class LifecycleReader {
         }
     }
 
+    /// All pods of a StatefulSet have the same hook, so it must also be harmless on a replica.
     private PreStop interpretPreStop(Field hook, long graceMillis, boolean hasLingeringSentinel) {
         if (!hook.isPresent() || hook.get("sleep").isPresent())
             return onSigterm(graceMillis - 1000L * hook.get("sleep", "seconds").number(0));
         if (!hook.get("exec").isPresent())
             throw new UnsupportedScriptException("it asks another program than Redis");
-        var master = new StoppingMaster();
-        master.execute(container.expand(hook.get("exec", "command")));
+        List<String> command = container.expand(hook.get("exec", "command"));
+        var master = new StoppingServer(ServerState.MASTER);
+        master.execute(command);
+        PreStop effect = effectOnMaster(master, graceMillis, hasLingeringSentinel);
+        if (effect != PreStop.FAILOVER && effect != PreStop.UNAWAITED_FAILOVER) return effect;
+        if (master.stallMillisUntil(Math.min(graceMillis, master.elapsedMillis()))
+                > MAX_STALL_MILLIS) return PreStop.STALLED_FAILOVER;
+        return failsOverOnReplica(command, graceMillis) ? PreStop.FAILOVER_ON_REPLICA : effect;
+    }
+
+    private PreStop effectOnMaster(
+            StoppingServer master, long graceMillis, boolean hasLingeringSentinel) {
         long endMillis = Math.min(graceMillis, master.elapsedMillis());
         if (master.promotedAtMillis > graceMillis) return onSigterm(graceMillis - endMillis);
         failoverRequest = master.request;
@@ -184,6 +203,17 @@ final class LifecycleReader {
         return endMillis >= master.promotedAtMillis ? PreStop.FAILOVER : PreStop.UNAWAITED_FAILOVER;
     }
 
+    private boolean failsOverOnReplica(List<String> command, long graceMillis) {
+        var replica = new StoppingServer(ServerState.REPLICATING);
+        try {
+            replica.execute(command);
+        } catch (UnsupportedScriptException e) {
+            if (replica.request.isEmpty())
+                throw new UnsupportedScriptException("on a replica " + e.reason());
+        }
+        return replica.requestedAtMillis <= graceMillis;
+    }
+
     /// Valkey 9 can hand a cluster master's slots over by itself.
     private PreStop onSigterm(long remainingMillis) {
         boolean failsOver =
@@ -192,9 +222,24 @@ final class LifecycleReader {
                                 .orElse("")
                                 .matches("(.* )?failover( .*)?");
         if (!failsOver) return PreStop.NO_FAILOVER;
+        if (!imageFailsOverOnSigterm()) {
+            notices.doubt(
+                    "shutdown-on-sigterm failover needs Valkey 9, and %s does not start with it. Change the image or the directive.",
+                    container.image());
+            return PreStop.NO_FAILOVER;
+        }
         return remainingMillis >= SHUTDOWN_MILLIS + CLUSTER_FAILOVER_MILLIS
                 ? PreStop.FAILOVER
                 : PreStop.UNAWAITED_FAILOVER;
+    }
+
+    private boolean imageFailsOverOnSigterm() {
+        Matcher tag = IMAGE_VERSION.matcher(container.image());
+        if (!tag.matches())
+            throw new UnsupportedScriptException(
+                    "shutdown-on-sigterm failover needs Valkey 9, and the image %s does not show its version"
+                            .formatted(container.image()));
+        return tag.group(1).equals("valkey") && Integer.parseInt(tag.group(2)) >= 9;
     }
 
     private CliCall parseCall(List<String> arguments, Map<String, String> environment) {
@@ -253,65 +298,92 @@ final class LifecycleReader {
         }
     }
 
-    /// A master with one replica, which becomes a replica itself when a failover completes.
-    private final class StoppingMaster extends ContainerHost {
+    /// A master with one replica, or that replica. A master becomes a replica itself when a
+    /// failover completes.
+    private final class StoppingServer extends ContainerHost {
 
+        private final ServerState initialState;
         private Optional<FailoverRequest> request = Optional.empty();
+        private long requestedAtMillis = Long.MAX_VALUE;
         private long promotedAtMillis = Long.MAX_VALUE;
         private long demotedAtMillis = Long.MAX_VALUE;
+        private long pausedAtMillis;
         private long pausedUntilMillis;
+        private long earlierStallMillis;
+        private boolean pausesReads;
         private boolean losesWrites;
         private boolean asksOwnSentinel;
 
-        StoppingMaster() {
+        StoppingServer(ServerState initialState) {
             super(container);
+            this.initialState = initialState;
+        }
+
+        /// Returns for how long writes were paused before this time, with no failover under way.
+        long stallMillisUntil(long millis) {
+            long endMillis = Math.min(Math.min(millis, requestedAtMillis), pausedUntilMillis);
+            return earlierStallMillis + Math.max(0, endMillis - pausedAtMillis);
         }
 
         @Override
         ProgramResult runOther(List<String> arguments, Map<String, String> environment) {
             CliCall call = parseCall(arguments, environment);
             String command = String.join(" ", call.command());
-            if (command.matches("sentinel failover \\S+") && !ports.contains(call.port())) {
-                asksOwnSentinel |= call.isLocal();
-                losesWrites |= pausedUntilMillis <= elapsedMillis();
-                // A pause also holds back the Sentinels' commands.
-                start(
-                        new FailoverRequest.ToSentinel(arguments.getLast()),
-                        SENTINEL_PROMOTION_MILLIS,
-                        Math.max(
-                                SENTINEL_DEMOTION_MILLIS, pausedUntilMillis - elapsedMillis() + 1));
-                return call.print("OK");
-            }
+            if (command.matches("sentinel failover \\S+") && !ports.contains(call.port()))
+                return failOverBySentinel(call, arguments.getLast());
+            if (call.isLocal() && pausesReads)
+                sleep(Math.max(0, pausedUntilMillis - elapsedMillis()));
             if (isRefused(call)) return call.print("-NOAUTH Authentication required.");
-            if (command.matches("cluster failover( force| takeover)?")) {
-                if (call.isLocal())
-                    return call.print("-ERR You should send CLUSTER FAILOVER to a replica");
-                requireServerPort(call.port());
-                if (!call.host().equals(ServerReplies.PEER_ADDRESS))
-                    throw new UnsupportedScriptException("it may not ask a replica of this master");
-                losesWrites |= call.command().size() > 2;
-                start(
-                        new FailoverRequest.ToReplica(),
-                        CLUSTER_FAILOVER_MILLIS,
-                        CLUSTER_FAILOVER_MILLIS);
-                return call.print("OK");
-            }
-            if (call.isLocal() && command.matches("client pause \\d{1,9}( write| all)?")) {
-                pausedUntilMillis = elapsedMillis() + Long.parseLong(call.command().get(2));
-                return call.print("OK");
-            }
+            if (command.matches("cluster failover( force| takeover)?"))
+                return failOverInCluster(call);
+            if (call.isLocal() && command.matches("client pause \\d{1,9}( write| all)?"))
+                return pause(call);
             return askLocalServer(
                     call,
-                    elapsedMillis() >= demotedAtMillis
-                            ? ServerState.REPLICATING
-                            : ServerState.MASTER);
+                    elapsedMillis() >= demotedAtMillis ? ServerState.REPLICATING : initialState);
+        }
+
+        private ProgramResult failOverBySentinel(CliCall call, String masterName) {
+            asksOwnSentinel |= call.isLocal();
+            losesWrites |= pausedUntilMillis <= elapsedMillis();
+            // A pause also holds back the Sentinels' commands.
+            start(
+                    new FailoverRequest.ToSentinel(masterName),
+                    SENTINEL_PROMOTION_MILLIS,
+                    Math.max(SENTINEL_DEMOTION_MILLIS, pausedUntilMillis - elapsedMillis() + 1));
+            return call.print("OK");
+        }
+
+        private ProgramResult failOverInCluster(CliCall call) {
+            requireServerPort(call.port());
+            if (!call.isLocal() && !call.host().equals(ServerReplies.PEER_ADDRESS))
+                throw new UnsupportedScriptException("it may not ask a member of this shard");
+            boolean asksMaster = call.isLocal() == initialState.isMaster();
+            if (asksMaster) return call.print("-ERR You should send CLUSTER FAILOVER to a replica");
+            losesWrites |= call.command().size() > 2;
+            start(new FailoverRequest.ToReplica(), CLUSTER_FAILOVER_MILLIS, CLUSTER_FAILOVER_MILLIS);
+            return call.print("OK");
+        }
+
+        /// Like the server, this never shortens a pause.
+        private ProgramResult pause(CliCall call) {
+            requireServerPort(call.port());
+            earlierStallMillis = stallMillisUntil(elapsedMillis());
+            pausedAtMillis = elapsedMillis();
+            pausedUntilMillis =
+                    Math.max(
+                            pausedUntilMillis,
+                            pausedAtMillis + Long.parseLong(call.command().get(2)));
+            pausesReads = !call.command().getLast().equals("write");
+            return call.print("OK");
         }
 
         private void start(FailoverRequest newRequest, long promotionMillis, long demotionMillis) {
             if (request.isPresent()) return;
             request = Optional.of(newRequest);
-            promotedAtMillis = elapsedMillis() + promotionMillis;
-            demotedAtMillis = elapsedMillis() + demotionMillis;
+            requestedAtMillis = elapsedMillis();
+            promotedAtMillis = requestedAtMillis + promotionMillis;
+            demotedAtMillis = requestedAtMillis + demotionMillis;
         }
     }
 }

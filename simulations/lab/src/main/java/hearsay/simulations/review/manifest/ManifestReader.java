@@ -12,6 +12,9 @@ import java.util.regex.Pattern;
 /// exception, so that the verdict is "cannot tell".
 public final class ManifestReader {
 
+    /// Deployments are included because their pods may count toward a disruption budget.
+    static final String KUBECTL_COMMAND = "kubectl get statefulset,deployment,pdb,configmap -o yaml";
+
     private static final int MAX_RESOURCES = 5000;
 
     private static final Pattern API_VERSION =
@@ -86,7 +89,7 @@ public final class ManifestReader {
     }
 
     private static ManifestException noServer(List<Resource> resources) {
-        String advice = "Provide the output of: kubectl get statefulset,pdb,configmap -o yaml";
+        String advice = "Provide the output of: " + KUBECTL_COMMAND;
         for (Resource resource : resources) {
             if (resource.kind().matches("(Redis|Valkey).*"))
                 return resource.root()

@@ -43,6 +43,11 @@ final class ScriptSummary {
     private static final Pattern SCRIPT_PATH =
             Pattern.compile("(?<![\\w/.}\"$-])(?:/[\\w.-]{1,60}){1,10}\\.sh\\b");
 
+    /// A comment, or a line that only logs a sentence. Neither does what it mentions.
+    private static final Pattern REMARK =
+            Pattern.compile(
+                    "(?m)^[ \\t]*+(#.*|(echo|log|debug|info|warn|error) \"[A-Z](?!.*\\$\\()[^\"`\\n]*+\"[ \\t]*+$)");
+
     private static final int MAX_NAMED_SCRIPTS = 2;
 
     private ScriptSummary() {}
@@ -52,9 +57,10 @@ final class ScriptSummary {
         if (command.isEmpty()) return "runs the entry point of " + container.image();
         Set<String> paths = new LinkedHashSet<>();
         var text = new StringBuilder();
-        Deque<String> pending = new ArrayDeque<>(List.of(String.join(" ", command)));
+        Deque<String> pending = new ArrayDeque<>();
+        pending.add(command.stream().map(ScriptSummary::withoutRemarks).collect(Collectors.joining(" ")));
         while (!pending.isEmpty()) {
-            String script = pending.pop().replaceAll("(?m)^[ \\t]*+#.*", "");
+            String script = withoutRemarks(pending.pop());
             text.append(script).append('\n');
             SCRIPT_PATH
                     .matcher(script)
@@ -90,5 +96,9 @@ final class ScriptSummary {
                                                 .limit(MAX_NAMED_SCRIPTS)
                                                 .collect(Collectors.joining(", ")),
                                         missing.size() > MAX_NAMED_SCRIPTS ? " and more" : ""));
+    }
+
+    private static String withoutRemarks(String script) {
+        return REMARK.matcher(script).replaceAll("");
     }
 }

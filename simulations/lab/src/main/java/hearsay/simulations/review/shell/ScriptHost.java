@@ -20,6 +20,11 @@ public interface ScriptHost {
 
     void sleep(long millis);
 
+    /// Returns true if `sh` is known to be that of BusyBox.
+    default boolean hasBusyBox() {
+        return false;
+    }
+
     /// Reports that `timeout` gives the next program this long.
     default void onTimeLimit(long millis) {}
 

@@ -140,10 +140,24 @@ public final class Shell {
                 yield 0;
             }
             case Conditional(List<Word> words) -> {
-                requireBash("[[");
+                if (!host.hasBusyBox() || mayMatchPattern(words)) requireBash("[[");
                 yield test(words.stream().map(this::operand).toList());
             }
         };
+    }
+
+    /// BusyBox has `[[`, but only its newer versions match patterns in it.
+    private static boolean mayMatchPattern(List<Word> words) {
+        for (int i = 0; i + 1 < words.size(); i++) {
+            String operator = words.get(i).keyword();
+            boolean isPlainText =
+                    words.get(i + 1).parts().stream()
+                            .allMatch(part ->
+                                    part instanceof Syntax.Literal literal
+                                            && literal.text().matches("[\\w :-]*"));
+            if (operator.equals("=~") || (operator.matches("[=!]?=") && !isPlainText)) return true;
+        }
+        return false;
     }
 
     /// `sh` is bash, BusyBox or dash, depending on the image, and dash fails on these.
