@@ -56,7 +56,8 @@ final class ApiIT {
         var keywords = new TreeSet<>(ImmediateFault.keywords());
         keywords.addAll(ClientFaultSyntax.keywords());
         keywords.addAll(List.of("kill", "partition"));
-        keywords.remove("pause-worker");
+        // These are valid only in a scenario.
+        keywords.removeAll(List.of("pause-worker", "busy", "delete-pod", "drain", "rolling-update"));
         var fields = (JSONObject) API.document.query("/components/schemas/FaultRequest/properties");
         assertThat(((JSONArray) fields.query("/fault/enum")).toList())
                 .containsExactlyInAnyOrderElementsOf(keywords);
