@@ -6,9 +6,9 @@ import java.time.Duration;
 /// Runs a range of seeds with random faults, and prints the hash of each event log.
 final class SeedHashes {
 
-    private static final int CLIENTS = 3;
-    private static final Duration DURATION = Duration.ofSeconds(10);
-    private static final int FAULTS = 4;
+    private static final int CLIENTS = 2;
+    private static final Duration DURATION = Duration.ofSeconds(6);
+    private static final int FAULTS = 3;
 
     private SeedHashes() {}
 

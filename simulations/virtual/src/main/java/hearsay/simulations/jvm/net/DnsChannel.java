@@ -210,6 +210,11 @@ final class DnsChannel extends DatagramChannel implements Pollable {
         }
 
         @Override
+        public boolean getBroadcast() {
+            return false;
+        }
+
+        @Override
         public int getReceiveBufferSize() {
             return channel.getOption(StandardSocketOptions.SO_RCVBUF);
         }

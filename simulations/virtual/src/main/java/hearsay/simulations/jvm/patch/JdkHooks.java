@@ -242,6 +242,10 @@ final class JdkHooks {
         return queue.poll();
     }
 
+    static void onArenaOpened(AutoCloseable arena) {
+        if (isRepeatable()) JdkState.current().closeAtEnd(arena);
+    }
+
     /// The JVM orders methods by the address of their names.
     static void sortMethods(Class<?> type, Method[] methods) {
         if (type.getClassLoader() instanceof ApplicationLoader)

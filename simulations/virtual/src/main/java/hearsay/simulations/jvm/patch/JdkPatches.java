@@ -105,6 +105,7 @@ final class JdkPatches {
                             "retain"),
                     instead("java/lang/ref/ReferenceQueue", "remove()", "awaitReference"),
                     instead("java/lang/ref/ReferenceQueue", "remove(J)", "awaitReferenceFor"),
+                    after("jdk/internal/foreign/ArenaImpl", "<init>(", "onArenaOpened"),
                     before("jdk/internal/reflect/Reflection", "filterMethods(", "sortMethods"),
                     before("java/lang/reflect/Field", "getFieldAccessor(", "onFieldAccess"),
                     before("java/lang/reflect/Field", "getOverrideFieldAccessor(", "onFieldAccess"),

@@ -142,15 +142,29 @@ public final class StaticState {
                         new NoClassDefFoundError("Could not initialize class " + binaryName())
                                 .initCause(failure);
             markUsed(this);
+            runInitializer();
+        }
+
+        private void runInitializer() {
             initializingThread = Thread.currentThread();
+            // The initializer's own uses of the class take the fast path, until others get a turn.
+            IS_INITIALIZED[id] = true;
+            Runnable exclude = () -> IS_INITIALIZED[id] = false;
+            List<Runnable> beforeBlocking =
+                    Scheduler.isSimulated()
+                            ? Scheduler.current().beforeBlocking()
+                            : new ArrayList<>();
+            beforeBlocking.add(exclude);
             try {
                 initializer().invokeExact();
                 mirrorFields();
                 IS_INITIALIZED[id] = true;
             } catch (Throwable e) {
+                IS_INITIALIZED[id] = false;
                 failure = e;
                 throw e instanceof Error error ? error : new ExceptionInInitializerError(e);
             } finally {
+                beforeBlocking.removeLast();
                 initializingThread = null;
                 if (finished != null) finished.signalAll();
             }

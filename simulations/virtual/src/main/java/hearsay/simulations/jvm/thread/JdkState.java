@@ -29,6 +29,7 @@ public final class JdkState {
     private final SplittableRandom hashSeeds;
     private final AtomicInteger nameCounter = new AtomicInteger(1);
     private final List<Object> retained = new ArrayList<>();
+    private final List<AutoCloseable> arenas = new ArrayList<>();
     private final Properties originalProperties = (Properties) System.getProperties().clone();
     private final Thread.@Nullable UncaughtExceptionHandler originalHandler =
             Thread.getDefaultUncaughtExceptionHandler();
@@ -70,6 +71,11 @@ public final class JdkState {
         retained.add(referent);
     }
 
+    /// Frees native memory when the simulation ends, which never lets a pool shut down.
+    public void closeAtEnd(AutoCloseable arena) {
+        arenas.add(arena);
+    }
+
     /// Records a system property that the application changes, to be restored afterwards.
     public void onPropertyChanged(String name) {
         changedProperties.add(name);
@@ -100,6 +106,14 @@ public final class JdkState {
     void close() {
         // Static fields of the application keep this object reachable until they are reset.
         retained.clear();
+        for (var arena : arenas) {
+            try {
+                arena.close();
+            } catch (Exception e) {
+                // It is closed already, frees itself, or is confined to a thread that is gone.
+            }
+        }
+        arenas.clear();
         Thread.setDefaultUncaughtExceptionHandler(originalHandler);
         for (String name : changedProperties) {
             String original = originalProperties.getProperty(name);

@@ -34,6 +34,7 @@ public final class SimulatedThread {
     private final Scheduler scheduler;
     private final Thread identity;
     private final Signal termination = new Signal();
+    private final List<Runnable> beforeBlocking = new ArrayList<>();
     private final Runnable turn;
     private Thread.State state = Thread.State.NEW;
     private @Nullable ApplicationProcess process;
@@ -79,6 +80,11 @@ public final class SimulatedThread {
     /// Such work happens in only one seed per JVM, so it must not affect the simulation.
     public boolean isInOneTimeSetup() {
         return coroutine().isPinned();
+    }
+
+    /// Returns the actions that run whenever the thread is about to block. The list is mutable.
+    public List<Runnable> beforeBlocking() {
+        return beforeBlocking;
     }
 
     // Life cycle.
@@ -214,6 +220,7 @@ public final class SimulatedThread {
     }
 
     void block(long deadline, Thread.State blockedState) {
+        for (int i = 0; i < beforeBlocking.size(); i++) beforeBlocking.get(i).run();
         state = blockedState;
         consecutiveYields = 0;
         if (deadline != NEVER)
