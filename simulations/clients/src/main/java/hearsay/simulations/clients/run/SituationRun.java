@@ -42,6 +42,7 @@ final class SituationRun implements Audience {
 
     private static final long TICK_MILLIS = 250;
     private static final long MASTER_CHECK_MILLIS = 5_000;
+    private static final long MAX_PROBE_MILLIS = 2_000;
 
     /// Receives each cell's result once.
     interface Listener {
@@ -131,6 +132,7 @@ final class SituationRun implements Audience {
         var faults = new Nemesis(situation, servers, operator, this, master);
         nemesis = faults;
         long checkedAt = System.currentTimeMillis();
+        long probedAt = checkedAt;
         while (!open().isEmpty()) {
             faults.advance();
             var over = new ArrayList<CellRun>();
@@ -143,10 +145,28 @@ final class SituationRun implements Audience {
                     throw new IOException(
                             "the servers lost their master without a fault; the machine may be overloaded");
                 checkedAt = System.currentTimeMillis();
+                if (checkedAt - probedAt > MASTER_CHECK_MILLIS) {
+                    checkLatency(operator, faults.master());
+                    probedAt = checkedAt;
+                }
             }
             finish(over, servers::log, false);
             Thread.sleep(TICK_MILLIS);
         }
+    }
+
+    /// Servers that are slower than a library's timeouts would make it look as if it never
+    /// recovered. A client fault that stays in force for all clients would hit the probe too.
+    private void checkLatency(Operator operator, int master) throws IOException {
+        if (situation.steps().stream()
+                .anyMatch(step ->
+                        step.isClientFault() && !step.isPerClient() && step.duration().isEmpty()))
+            return;
+        long millis = operator.probeMillis(master);
+        if (millis > MAX_PROBE_MILLIS)
+            throw new IOException(
+                    "the master took %s ms to answer a new connection; the machine may be overloaded"
+                            .formatted(millis));
     }
 
     private void inParallel(Task task) throws IOException, InterruptedException {

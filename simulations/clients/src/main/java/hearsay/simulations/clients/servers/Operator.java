@@ -136,6 +136,19 @@ public final class Operator implements AutoCloseable {
         }
     }
 
+    /// Returns how long a new client has to wait for its first reply from the master.
+    public long probeMillis(int master) throws IOException {
+        int port =
+                world.topology() == Topology.MANAGED
+                        ? servers.primaryPort()
+                        : servers.clientPort(master);
+        long start = System.nanoTime();
+        try (var connection = RespConnection.to(Servers.HOST, port, REPLY_TIMEOUT_MILLIS)) {
+            connection.call("CLIENT", "SETNAME", InternalLinks.CLIENT_NAME);
+        }
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
+    }
+
     private Set<Integer> namedMasters(int slot) throws IOException {
         var named = new HashSet<Integer>();
         switch (world.topology()) {
