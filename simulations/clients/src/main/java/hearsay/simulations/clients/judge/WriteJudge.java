@@ -32,6 +32,9 @@ final class WriteJudge {
     /// until the old master is demoted, which takes 8 s or more.
     private static final long STALE_MILLIS = 7_000;
 
+    /// The time in which a command reaches its server unless the machine is overloaded.
+    private static final long PROMPT_MILLIS = 50;
+
     /// Matches errors that a busy machine can cause, whatever the server answered.
     private static final Pattern TIMEOUT = Pattern.compile("(?i)time ?out|timed ?out");
 
@@ -140,7 +143,7 @@ final class WriteJudge {
 
     /// A reply that equals the amount shows that the key did not exist on that node.
     private boolean splitsKey(Order.Write write, LoggedCommand execution) {
-        return evidence.situation().steps().stream().anyMatch(Step::startsMigration)
+        return hasMigration()
                 && execution.reply().equals("" + write.amount())
                 && calls.stream()
                         .flatMap(call -> call.order().writes().stream())
@@ -149,6 +152,10 @@ final class WriteJudge {
                         .anyMatch(earlier ->
                                 earlier.sequence() < execution.sequence()
                                         && earlier.node() != execution.node());
+    }
+
+    private boolean hasMigration() {
+        return evidence.situation().steps().stream().anyMatch(Step::startsMigration);
     }
 
     private void inspectExecution(
@@ -269,6 +276,8 @@ final class WriteJudge {
             if (isTimeout(call)) continue;
             if (last.reply().startsWith("NOSCRIPT") && !call.answerText().contains("READONLY"))
                 assessment.add(Finding.NO_SCRIPT, example);
+            else if (last.reply().startsWith("ASK ") && !hasMigration())
+                assessment.doubt(describe(write) + " ran into a move of the slot by chance");
             else if (evidence.requires(Situation.Requirement.REDIRECTS)
                     && REDIRECTION.matcher(last.reply()).find())
                 assessment.add(Finding.REDIRECT_FAILED, example);
@@ -280,12 +289,19 @@ final class WriteJudge {
     private void inspectTimeouts(List<Call> after, Assessment assessment) {
         for (int i = 1; i < after.size(); i++) {
             Call call = after.get(i);
-            if (isTimeout(call) && endedWithMoved(call) && endedWithMoved(after.get(i - 1)))
+            Call previous = after.get(i - 1);
+            if (!isTimeout(call) || !endedWithMoved(call) || !endedWithMoved(previous)) continue;
+            if (arrivedPromptly(call) && arrivedPromptly(previous))
                 assessment.add(
                         Finding.REDIRECT_FAILED,
                         "%s got MOVED and timed out, and the call before had failed likewise"
                                 .formatted(describe(call.order().writes().getFirst())));
+            else assessment.doubt("calls timed out after MOVED, but the machine was slow");
         }
+    }
+
+    private boolean arrivedPromptly(Call call) {
+        return attempts(call).getFirst().timeMillis() - call.sentAt() <= PROMPT_MILLIS;
     }
 
     private boolean endedWithMoved(Call call) {

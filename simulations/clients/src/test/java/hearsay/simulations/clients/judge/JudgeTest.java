@@ -126,6 +126,28 @@ class JudgeTest {
     }
 
     @Test
+    void timeouts_after_moved_prove_nothing_if_the_commands_were_slow_to_arrive() {
+        history = warmedUp("cluster-slot-moved");
+        for (var each : List.of(write, second))
+            history.at(2_300)
+                    .log(each, Outcome.REJECTED, "MOVED 0 :7001")
+                    .at(2_100)
+                    .incr(each, ERROR, "timed out");
+
+        assertFinds(history.at(2_400).settle(), Verdict.NOT_MEASURED);
+    }
+
+    @Test
+    void a_call_that_meets_ask_by_chance_is_not_measured() {
+        history =
+                warmedUp("cluster-empty-endpoint")
+                        .log(write, Outcome.REJECTED, "ASK 0 :7001")
+                        .incr(write, ERROR, "no such node");
+
+        assertFinds(history.settle(), Verdict.NOT_MEASURED);
+    }
+
+    @Test
     void a_timeout_instead_of_a_retry_is_an_error_too() {
         history =
                 warmedUp("cluster-tryagain")
