@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
+import org.redisson.config.BaseMasterSlaveServersConfig;
 import org.redisson.config.Config;
 
 /// Redisson with its default codec, and its lock with the watchdog and Pub/Sub.
@@ -20,10 +21,17 @@ public final class RedissonLocks implements LibraryClient {
         switch (topology) {
             case SINGLE -> config.useSingleServer().setAddress(uris[0]);
             case SENTINEL ->
-                    config.useSentinelServers().setMasterName("mymaster").addSentinelAddress(uris);
-            case CLUSTER -> config.useClusterServers().addNodeAddress(uris);
+                    shrinkPools(config.useSentinelServers())
+                            .setMasterName("mymaster")
+                            .addSentinelAddress(uris);
+            case CLUSTER -> shrinkPools(config.useClusterServers()).addNodeAddress(uris);
         }
         redisson = Redisson.create(config);
+    }
+
+    /// Opening the default of 24 connections to each node would take most of a short seed's time.
+    private static <T extends BaseMasterSlaveServersConfig<T>> T shrinkPools(T servers) {
+        return servers.setMasterConnectionMinimumIdleSize(2).setSlaveConnectionMinimumIdleSize(2);
     }
 
     @Override

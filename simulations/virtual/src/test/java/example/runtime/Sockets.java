@@ -3,6 +3,7 @@ package example.runtime;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import hearsay.simulations.jvm.Sandbox;
+import hearsay.simulations.network.NetworkRoute;
 import io.lettuce.core.RedisClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -11,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.List;
+import jdk.net.ExtendedSocketOptions;
 import org.redisson.Redisson;
 import org.redisson.config.Config;
 import redis.clients.jedis.Jedis;
@@ -36,6 +38,34 @@ public final class Sockets {
         seen.add(failureOf(sandbox, () -> new Socket().connect(address, 3_000)));
         sandbox.inject(() -> sandbox.world().network().isolate(List.of(node.ip())));
         seen.add(failureOf(sandbox, () -> new Socket().connect(address, 3_000)));
+        return seen;
+    }
+
+    public static Object resetAndKeepAlive(Sandbox sandbox) throws Exception {
+        var node = sandbox.world().hosts().getFirst();
+        var network = sandbox.world().network();
+        var seen = new ArrayList<Object>();
+        List<Runnable> faults =
+                List.of(
+                        () -> network.reset(NetworkRoute.boundaryOf(List.of(node.ip()))),
+                        () -> {},
+                        () -> {
+                            node.powerCut();
+                            node.start();
+                        },
+                        node::powerCut);
+        for (var fault : faults) {
+            try (var socket = new Socket(sandbox.ip(), sandbox.port())) {
+                socket.setSoTimeout(60_000);
+                socket.setKeepAlive(true);
+                socket.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, 10);
+                socket.setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, 2);
+                socket.setOption(ExtendedSocketOptions.TCP_KEEPCOUNT, 3);
+                Thread.sleep(500);
+                sandbox.inject(fault);
+                seen.add(failureOf(sandbox, () -> readReply(socket, 1)));
+            }
+        }
         return seen;
     }
 

@@ -19,6 +19,8 @@ abstract class Socket {
     /// Linux's `tcp_retries2`. With the delays above, the connection times out after 924.6 s.
     private static final int MAX_RETRIES = 15;
 
+    private static final String RESET = "Connection reset";
+
     private enum State {
         CONNECTING,
         OPEN,
@@ -38,6 +40,7 @@ abstract class Socket {
     private @Nullable ArrayDeque<TcpSegment> retransmitQueue;
     private @Nullable ScheduledTask timeout;
     private boolean halfOpen;
+    private @Nullable String error;
 
     Socket(Kernel kernel, Path out) {
         this.kernel = kernel;
@@ -187,7 +190,15 @@ abstract class Socket {
         long roundTripNanos =
                 out.sampleLatencyNanos(TcpSegment.HEADER_BYTES)
                         + out.reverse().sampleLatencyNanos(TcpSegment.HEADER_BYTES);
-        kernel.eventQueue().after(roundTripNanos, this::onDisconnected);
+        kernel.eventQueue().after(roundTripNanos, () -> onError(RESET));
+    }
+
+    /// Implements [TcpLink#probe].
+    public final boolean probe() {
+        if (halfOpen || out.isHolding() || !out.isReachable() || !out.reverse().isReachable())
+            return false;
+        if (peer != null && peer.state == State.LOST) reset();
+        return true;
     }
 
     void onSegmentLost(TcpSegment segment) {
@@ -212,7 +223,7 @@ abstract class Socket {
         if (retries++ == MAX_RETRIES) {
             discardQueued();
             fail("Connection timed out");
-            onDisconnected();
+            onError("Connection timed out");
             return;
         }
         while (true) {
@@ -313,6 +324,7 @@ abstract class Socket {
         if (state != State.OPEN) return false;
         onInterrupted();
         state = State.CLOSED;
+        error = RESET;
         discardQueued();
         kernel.remove(this);
         kernel.dispatchLater(this::notifyClosed);
@@ -320,6 +332,16 @@ abstract class Socket {
         if (bothSides) other.abort(false);
         else other.halfOpen = true;
         return true;
+    }
+
+    /// Implements [TcpLink#error].
+    public final @Nullable String error() {
+        return error;
+    }
+
+    private void onError(String reason) {
+        if (state == State.OPEN) error = reason;
+        onDisconnected();
     }
 
     /// Handles the end of the connection: the peer closed it, or it was lost.

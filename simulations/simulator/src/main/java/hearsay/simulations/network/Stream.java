@@ -1,13 +1,12 @@
 package hearsay.simulations.network;
 
-import hearsay.node.link.Link;
 import hearsay.node.link.LinkListener;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// An endpoint of a byte stream. Written data is copied once, immediately, into the array that
 /// carries it.
-final class Stream extends Socket implements Link {
+final class Stream extends Socket implements TcpLink {
 
     private static final byte[] EMPTY_BUFFER = {};
 

@@ -42,6 +42,7 @@ class VirtualJvmIT {
                     Statics.weakReferencesAreNotCleared    | true
                     SpringContext.configurationIsProxied   | same bean true, value 1
                     Sockets.timeoutsAndErrors              | [+PONG, Read timed out 2, -1, Connection refused 0, Connect timed out 3]
+                    Sockets.resetAndKeepAlive              | [Connection reset 0, Read timed out 60, Connection reset 9, Connection timed out 15]
                     Sockets.fullSendBufferBlocks           | blocked for 5 s, then +OK
                     Sockets.blockingChannel                | [+PONG, ClosedByInterruptException]
                     """)

@@ -3,10 +3,12 @@ package hearsay.simulations.jvm.net;
 import hearsay.node.link.Link;
 import hearsay.node.link.LinkListener;
 import hearsay.simulations.jvm.thread.Signal;
+import hearsay.simulations.network.TcpLink;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
+import java.net.SocketOption;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +42,11 @@ final class Connection implements LinkListener {
     private @Nullable Link link;
     private @Nullable InetSocketAddress remoteAddress;
     private int localPort;
-    private String failure = "";
+    private @Nullable KeepAlive keepAlive;
+
+    /// The reason why connecting failed or the connection broke.
+    private @Nullable String failure;
+
     private boolean isInputShutdown;
     private boolean isOutputShutdown;
     private boolean hasWrittenAfterDisconnect;
@@ -60,8 +66,13 @@ final class Connection implements LinkListener {
         changed.await(deadline);
     }
 
-    SocketOptionValues options() {
-        return options;
+    <T> T option(SocketOption<T> option) {
+        return options.get(option);
+    }
+
+    <T> void setOption(SocketOption<T> option, T value) {
+        options.set(option, value);
+        if (keepAlive != null) keepAlive.restart();
     }
 
     // Connecting.
@@ -106,6 +117,7 @@ final class Connection implements LinkListener {
     /// Returns the number of bytes read, which is 0 if none have arrived, or -1 at the end.
     int read(ByteBuffer target) throws IOException {
         requireNotClosed();
+        if (received.isEmpty() && failure != null) throw new SocketException(failure);
         if (received.isEmpty()) return isReadable() ? -1 : 0;
         int total = 0;
         while (target.hasRemaining() && !received.isEmpty()) {
@@ -126,6 +138,7 @@ final class Connection implements LinkListener {
     /// Sends as much as the send buffer takes, as one segment, and returns the number of bytes.
     int write(ByteBuffer[] sources, int offset, int length) throws IOException {
         requireNotClosed();
+        if (failure != null) throw new SocketException(failure);
         // The first write to a closed peer succeeds, and provokes the reset that fails the next.
         if (isOutputShutdown || hasWrittenAfterDisconnect) throw new SocketException("Broken pipe");
         hasWrittenAfterDisconnect = state == State.DISCONNECTED;
@@ -186,6 +199,7 @@ final class Connection implements LinkListener {
         if (state == State.CLOSED) return;
         state = State.CLOSED;
         received.clear();
+        if (keepAlive != null) keepAlive.stop();
         if (link != null) link.close(false);
         stack.onClosed(this);
         notifyChanged();
@@ -206,6 +220,10 @@ final class Connection implements LinkListener {
         link = opened;
         String local = opened.localAddress();
         localPort = Integer.parseInt(local.substring(local.lastIndexOf(':') + 1)) & 0xFFFF;
+        if (opened instanceof TcpLink tcp) {
+            keepAlive = new KeepAlive(tcp, options, stack.eventQueue(), this::onKeepAliveTimeout);
+            keepAlive.restart();
+        }
         changeState(State.CONNECTING, State.OPEN);
     }
 
@@ -221,11 +239,18 @@ final class Connection implements LinkListener {
         byte[] bytes = new byte[incoming.length()];
         incoming.copyTo(bytes, 0);
         received.add(ByteBuffer.wrap(bytes));
+        if (keepAlive != null) keepAlive.onReceived();
         notifyChanged();
     }
 
     @Override
     public void closed(Link closed) {
+        if (state == State.OPEN && closed instanceof TcpLink tcp) failure = tcp.error();
+        changeState(State.OPEN, State.DISCONNECTED);
+    }
+
+    private void onKeepAliveTimeout() {
+        failure = "Connection timed out";
         changeState(State.OPEN, State.DISCONNECTED);
     }
 

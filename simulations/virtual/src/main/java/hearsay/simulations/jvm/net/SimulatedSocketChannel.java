@@ -184,14 +184,14 @@ final class SimulatedSocketChannel extends SocketChannel implements Pollable {
     @Override
     public <T> SocketChannel setOption(SocketOption<T> option, T value) throws IOException {
         requireOpen();
-        connection.options().set(option, value);
+        connection.setOption(option, value);
         return this;
     }
 
     @Override
     public <T> T getOption(SocketOption<T> option) throws IOException {
         requireOpen();
-        return connection.options().get(option);
+        return connection.option(option);
     }
 
     @Override

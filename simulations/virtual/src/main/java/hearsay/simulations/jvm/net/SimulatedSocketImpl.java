@@ -160,12 +160,12 @@ final class SimulatedSocketImpl extends SocketImpl {
 
     @Override
     protected <T> void setOption(SocketOption<T> option, T value) {
-        connection.options().set(option, value);
+        connection.setOption(option, value);
     }
 
     @Override
     protected <T> T getOption(SocketOption<T> option) {
-        return connection.options().get(option);
+        return connection.option(option);
     }
 
     @Override

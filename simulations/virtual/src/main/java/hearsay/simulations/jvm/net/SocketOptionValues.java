@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Set;
 import jdk.net.ExtendedSocketOptions;
 
-/// The options of one socket. They can be set and read, but do not affect the simulated network:
-/// in particular, it sends no keepalive probes.
+/// The options of one socket. Only those of [KeepAlive] affect the simulated network, which has no
+/// Nagle algorithm and fixed buffer sizes.
 final class SocketOptionValues {
 
     /// The defaults on Linux.

@@ -2,6 +2,7 @@ package hearsay.simulations.jvm.rewrite;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import hearsay.simulations.jvm.jdk.Agent;
 import hearsay.simulations.jvm.jdk.IdentityHashes;
 import hearsay.simulations.jvm.thread.Watchdog;
 import java.io.IOException;
@@ -54,9 +55,11 @@ public final class ApplicationLoader extends ClassLoader {
 
     /// @param source provides the class files, the resources and the shared classes
     /// @param isShared selects, by class name, the classes besides the JDK's that are not copied
+    /// @throws IllegalStateException if this JVM is not supported
     public ApplicationLoader(ClassLoader source, Predicate<String> isShared) {
         super("simulated", source);
         this.isShared = isShared;
+        var unused = Agent.instrumentation();
     }
 
     /// Returns the loader for the classes of a source, which is the same for each call.

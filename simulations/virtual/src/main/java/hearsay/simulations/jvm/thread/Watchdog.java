@@ -1,14 +1,17 @@
 package hearsay.simulations.jvm.thread;
 
+import java.lang.management.ManagementFactory;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Stops an application thread that never ends its turn.
 ///
-/// The thread is first asked to stop at its next loop iteration. If it does not, it is stuck inside
-/// the JDK, and the simulation's thread is abandoned with it.
+/// A turn times out when it has used too much CPU time, or none at all for too long. Elapsed time
+/// would blame the application for a busy machine. The thread is first asked to stop at its next
+/// loop iteration. If it does not within a second timeout, it is stuck inside the JDK, and the
+/// simulation's thread is abandoned with it.
 public final class Watchdog extends Thread {
 
-    /// The system property with the real time that one turn may take, in milliseconds.
+    /// The system property with the time that one turn may take, in milliseconds.
     public static final String TIMEOUT_PROPERTY = "hearsay.virtual.turnTimeoutMillis";
 
     static final String ADVICE =
@@ -18,11 +21,9 @@ public final class Watchdog extends Thread {
 
     private static final long DEFAULT_TIMEOUT_MILLIS = 10_000;
 
-    /// The timeout is counted in checks, so that a JVM that a debugger has suspended does not
-    /// exceed it.
+    /// Idle time is counted in checks, so that a JVM that a debugger has suspended does not exceed
+    /// the timeout.
     private static final int CHECKS_PER_TIMEOUT = 10;
-
-    private static final int CHECKS_UNTIL_ABANDONED = 2 * CHECKS_PER_TIMEOUT;
 
     private static final AtomicLong PROGRESS = new AtomicLong();
 
@@ -43,7 +44,7 @@ public final class Watchdog extends Thread {
     }
 
     static String action() {
-        return "has not yielded for %s ms of real time".formatted(timeoutMillis());
+        return "has not yielded for %s ms".formatted(timeoutMillis());
     }
 
     private static long timeoutMillis() {
@@ -53,7 +54,9 @@ public final class Watchdog extends Thread {
     @Override
     public void run() {
         long lastProgress = -1;
-        int stalledChecks = 0;
+        long turnStartCpuNanos = 0;
+        long lastCpuNanos = 0;
+        int idleChecks = 0;
         while (true) {
             try {
                 Thread.sleep(timeoutMillis() / CHECKS_PER_TIMEOUT);
@@ -61,11 +64,22 @@ public final class Watchdog extends Thread {
                 return;
             }
             long progress = PROGRESS.get();
+            long cpuNanos =
+                    ManagementFactory.getThreadMXBean()
+                            .getThreadCpuTime(simulationThread.threadId());
             var running = scheduler.running();
-            stalledChecks = running != null && progress == lastProgress ? stalledChecks + 1 : 0;
+            boolean isSameTurn = running != null && progress == lastProgress;
+            if (!isSameTurn) turnStartCpuNanos = cpuNanos;
+            idleChecks = isSameTurn && cpuNanos == lastCpuNanos ? idleChecks + 1 : 0;
             lastProgress = progress;
-            if (stalledChecks == CHECKS_PER_TIMEOUT) Scheduler.requestStop();
-            if (running != null && stalledChecks == CHECKS_UNTIL_ABANDONED) {
+            lastCpuNanos = cpuNanos;
+
+            long timeouts =
+                    Math.max(
+                            idleChecks / CHECKS_PER_TIMEOUT,
+                            (cpuNanos - turnStartCpuNanos) / 1_000_000 / timeoutMillis());
+            if (timeouts >= 1) Scheduler.requestStop();
+            if (timeouts >= 2 && running != null) {
                 abandon(running);
                 return;
             }
