@@ -7,6 +7,8 @@ import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
+import java.util.TimeZone;
 import java.util.concurrent.atomic.AtomicInteger;
 
 @SuppressWarnings({"ImmutableEnumChecker", "ClassInitializationDeadlock", "InterfaceWithOnlyStatics"})
@@ -55,6 +57,15 @@ public final class Statics {
                 Enum.valueOf(Singleton.class, "WITH_BODY").next(),
                 ++withInitializer,
                 System.setProperty("example.runtime.flag", "set"));
+    }
+
+    public static Object jvmDefaultsAreRestored(Sandbox sandbox) {
+        var zone = TimeZone.getTimeZone("Antarctica/Troll");
+        var locale = Locale.of("kl");
+        var isLeftOver = List.of(TimeZone.getDefault().equals(zone), Locale.getDefault().equals(locale));
+        TimeZone.setDefault(zone);
+        Locale.setDefault(locale);
+        return isLeftOver;
     }
 
     @Choice(Singleton.WITH_BODY)

@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import hearsay.simulations.jvm.Sandbox;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Calendar;
@@ -11,6 +12,7 @@ import java.util.Date;
 import java.util.List;
 import java.util.Timer;
 import java.util.TimerTask;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -19,6 +21,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Assertions;
 
 @SuppressWarnings({"FutureReturnValueIgnored", "ThreadPriorityCheck", "JavaUtilDate", "WaitNotInLoop"})
 public final class Threads {
@@ -217,6 +220,39 @@ public final class Threads {
             seen.add(ticks.get());
         }
         return seen;
+    }
+
+    public static Object eachProcessHasItsCommonPool(Sandbox sandbox) {
+        var inThreeSeconds = new AtomicInteger();
+        Callable<Object> schedule =
+                () ->
+                        CompletableFuture.runAsync(
+                                inThreeSeconds::incrementAndGet,
+                                CompletableFuture.delayedExecutor(3, SECONDS));
+        for (int number = 1; number <= 2; number++) {
+            int worker = number;
+            sandbox.jvm().call(() -> sandbox.jvm().newProcess(worker)).start("main", schedule);
+            pause(1);
+        }
+        sandbox.inject(sandbox.world().worker(2)::pause);
+        pause(10);
+        return inThreeSeconds;
+    }
+
+    public static Object failedAssertionsAreNotLost(Sandbox sandbox) {
+        var messages = new ArrayList<String>();
+        sandbox.jvm().onUncaughtException((thread, error) -> messages.add(error.getMessage()));
+        Thread.ofPlatform().uncaughtExceptionHandler((thread, error) -> {}).start(() -> {
+            assert messages.contains("none") : "assert";
+        });
+        pause(1);
+        Thread.ofPlatform()
+                .uncaughtExceptionHandler((thread, error) -> Assertions.fail("handler"))
+                .start(() -> fail());
+        Assertions.assertTimeout(Duration.ofSeconds(3), () -> pause(2));
+        start(() -> Assertions.assertTimeout(Duration.ofSeconds(1), () -> pause(2), "slow"));
+        pause(3);
+        return messages;
     }
 
     static void pause(int seconds) {

@@ -90,8 +90,9 @@ public final class VirtualJvm implements AutoCloseable {
         return new VirtualProcess(scheduler, process, loader);
     }
 
-    /// Sets the listener for exceptions that end an application thread which has no handler. It is
-    /// called on that thread. Without a listener, they are noted in the event log.
+    /// Sets the listener for exceptions that end an application thread which has no handler, and
+    /// for failed assertions even if it has one. The listener is called on that thread. Without a
+    /// listener, they are noted in the event log.
     public void onUncaughtException(BiConsumer<Thread, Throwable> listener) {
         scheduler.onUncaughtException(listener);
     }

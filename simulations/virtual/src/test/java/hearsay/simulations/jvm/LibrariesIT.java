@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -45,34 +44,32 @@ class LibrariesIT {
                 .isEqualTo("RedisCommandTimeoutException after 60 s");
     }
 
-    /// The second JVMs of all libraries compete for one core, and run the seeds backwards.
+    /// The second JVM runs the seeds in another order, and shares one core with a busy loop.
     @Soak
     @Test
     void a_thousand_seeds_give_the_same_logs_in_two_jvms(@TempDir Path directory) throws Exception {
         var pinned = List.of(ExternalTools.require("taskset").toString(), "-c", "0");
-        var processes = new EnumMap<Library, List<Process>>(Library.class);
+        Path forward = directory.resolve("forward.log");
+        Path backward = directory.resolve("backward.log");
+        var busyLoop = new ArrayList<>(pinned);
+        busyLoop.addAll(List.of("sh", "-c", "while :; do :; done"));
+        var processes = new ArrayList<Process>();
         try {
-            for (var library : Library.values())
-                processes.put(
-                        library,
-                        List.of(
-                                fork(List.of(), library, 1, SOAK_SEEDS, directory),
-                                fork(pinned, library, SOAK_SEEDS, 1, directory)));
-            for (var library : Library.values()) {
-                for (var process : processes.get(library))
-                    assertThat(process.waitFor()).as("exit code for %s", library).isZero();
-                assertThat(hashes(directory, library, 1))
-                        .hasSize(SOAK_SEEDS)
-                        .isEqualTo(hashes(directory, library, SOAK_SEEDS).reversed());
-            }
+            processes.add(fork(List.of(), "forward", forward));
+            processes.add(fork(pinned, "backward", backward));
+            processes.add(new ProcessBuilder(busyLoop).start());
+            assertThat(processes.get(0).waitFor()).as("exit code; see %s", forward).isZero();
+            assertThat(processes.get(1).waitFor()).as("exit code; see %s", backward).isZero();
         } finally {
-            processes.values().forEach(pair -> pair.forEach(Process::destroyForcibly));
+            processes.forEach(Process::destroyForcibly);
         }
+
+        assertThat(sortedHashes(forward))
+                .hasSize(SOAK_SEEDS * Library.values().length)
+                .isEqualTo(sortedHashes(backward));
     }
 
-    private static Process fork(
-            List<String> prefix, Library library, int first, int last, Path directory)
-            throws IOException {
+    private static Process fork(List<String> prefix, String order, Path output) throws IOException {
         var command = new ArrayList<>(prefix);
         command.addAll(
                 List.of(
@@ -82,23 +79,18 @@ class LibrariesIT {
                         "-cp",
                         System.getProperty("java.class.path"),
                         SeedHashes.class.getName(),
-                        library.name(),
-                        Integer.toString(first),
-                        Integer.toString(last)));
+                        Integer.toString(SOAK_SEEDS),
+                        order));
         return new ProcessBuilder(command)
                 .redirectErrorStream(true)
-                .redirectOutput(output(directory, library, first).toFile())
+                .redirectOutput(output.toFile())
                 .start();
     }
 
-    private static List<String> hashes(Path directory, Library library, int first)
-            throws IOException {
-        return Files.readAllLines(output(directory, library, first)).stream()
+    private static List<String> sortedHashes(Path output) throws IOException {
+        return Files.readAllLines(output).stream()
                 .filter(line -> line.startsWith("seed "))
+                .sorted()
                 .toList();
-    }
-
-    private static Path output(Path directory, Library library, int first) {
-        return directory.resolve(library + "-from-" + first + ".log");
     }
 }

@@ -2,29 +2,39 @@ package hearsay.simulations.jvm;
 
 import hearsay.simulations.jvm.rewrite.ApplicationLoader;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
 
-/// Runs a range of seeds with random faults, and prints the hash of each event log.
+/// Runs seeds with random faults for every library, and prints the hash of each event log.
 final class SeedHashes {
 
     private static final int CLIENTS = 2;
     private static final Duration DURATION = Duration.ofSeconds(6);
     private static final int FAULTS = 3;
+    private static final int BLOCK = 25;
 
     private SeedHashes() {}
 
-    /// @param args the library, and the first and last seed, which may be in descending order
+    /// @param args the number of seeds; `forward`, or `backward` to reverse the order within each
+    ///   block of seeds; and optionally the libraries
     public static void main(String[] args) {
-        var library = Library.valueOf(args[0]);
-        long first = Long.parseLong(args[1]);
-        long last = Long.parseLong(args[2]);
+        int seeds = Integer.parseInt(args[0]);
+        boolean isBackward = args[1].equals("backward");
+        var libraries =
+                args.length == 2
+                        ? List.of(Library.values())
+                        : Arrays.stream(args).skip(2).map(Library::valueOf).toList();
         var loader = ApplicationLoader.of(SeedHashes.class.getClassLoader());
-        for (long i = 0; i <= Math.abs(last - first); i++) {
-            long seed = first <= last ? first + i : first - i;
-            var result = run(loader, library, seed);
-            if (Boolean.getBoolean("hearsay.printLog")) result.log().forEach(System.out::println);
-            System.out.printf(
-                    "seed %s: %016x, %s succeeded, %s failed%n",
-                    seed, result.hash(), result.succeeded(), result.failed());
+        for (int first = 1; first <= seeds; first += BLOCK) {
+            var block = IntStream.range(first, Math.min(first + BLOCK, seeds + 1)).boxed().toList();
+            for (var library : isBackward ? libraries.reversed() : libraries)
+                for (int seed : isBackward ? block.reversed() : block) {
+                    var result = run(loader, library, seed);
+                    System.out.printf(
+                            "seed %s of %s: %016x, %s succeeded, %s failed%n",
+                            seed, library, result.hash(), result.succeeded(), result.failed());
+                }
         }
     }
 

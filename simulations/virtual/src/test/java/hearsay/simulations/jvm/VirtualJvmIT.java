@@ -34,6 +34,9 @@ class VirtualJvmIT {
                     Threads.busyWaitLetsTimePass           | [2, 2, 2]
                     Threads.allClocksAgree                 | [60, 60, 60, 60, 60, 60]
                     Threads.pausedAndKilledProcesses       | [3, 3, 6, 6]
+                    Threads.eachProcessHasItsCommonPool    | 1
+                    Threads.failedAssertionsAreNotLost     | [assert, handler, slow ==> execution exceeded timeout of 1000 ms by 1000 ms]
+                    Statics.jvmDefaultsAreRestored         | [false, false]
                     Statics.startFromScratch               | [1, 1, 1, 1, 8, null]
                     Statics.initializeInTheUsualOrder      | [start, Base, Derived, Reflected, Named]
                     Statics.enumConstantsKeepTheirIdentity | [true, true, true]

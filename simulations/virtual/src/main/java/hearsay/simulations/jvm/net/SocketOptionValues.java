@@ -4,6 +4,7 @@ import java.net.SocketOption;
 import java.net.StandardSocketOptions;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import jdk.net.ExtendedSocketOptions;
 
@@ -38,7 +39,8 @@ final class SocketOptionValues {
 
     <T> T get(SocketOption<T> option) {
         requireSupported(option);
-        return option.type().cast(valuesByName.getOrDefault(option.name(), DEFAULTS.get(option)));
+        Object value = valuesByName.getOrDefault(option.name(), DEFAULTS.get(option));
+        return option.type().cast(Objects.requireNonNull(value));
     }
 
     private static void requireSupported(SocketOption<?> option) {

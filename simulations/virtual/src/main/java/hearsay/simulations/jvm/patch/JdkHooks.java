@@ -124,7 +124,7 @@ final class JdkHooks {
     }
 
     static ForkJoinPool commonPool(ForkJoinPool real) {
-        return isRepeatable() ? JdkState.current().commonPool() : real;
+        return isRepeatable() ? Scheduler.current().process().commonPool() : real;
     }
 
     static AtomicInteger counter(AtomicInteger real) {

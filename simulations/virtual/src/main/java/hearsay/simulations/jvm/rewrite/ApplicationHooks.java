@@ -9,6 +9,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.ref.Cleaner;
 import java.lang.reflect.Proxy;
 import java.net.NetworkInterface;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.Map;
@@ -119,6 +120,12 @@ public final class ApplicationHooks {
         if (isSimulated()) Scheduler.current().onPoll();
     }
 
+    public static @Nullable Object assertTimeout(
+            Duration timeout, Object code, @Nullable Object message, Class<?> codeType)
+            throws Throwable {
+        return TimeoutAssertion.check(timeout, code, message, codeType);
+    }
+
     /// Called before each backward jump.
     public static void onLoop() {
         if (Scheduler.isStopRequested()) Scheduler.stopCurrentThread();
@@ -157,16 +164,6 @@ public final class ApplicationHooks {
     public static @Nullable String getProperty(String name) {
         String fixed = FIXED_PROPERTIES.get(name);
         return fixed != null ? fixed : System.getProperty(name);
-    }
-
-    public static @Nullable String setProperty(String name, String value) {
-        if (isSimulated()) JdkState.current().onPropertyChanged(name);
-        return System.setProperty(name, value);
-    }
-
-    public static @Nullable String clearProperty(String name) {
-        if (isSimulated()) JdkState.current().onPropertyChanged(name);
-        return System.clearProperty(name);
     }
 
     public static MBeanServer getPlatformMBeanServer() {

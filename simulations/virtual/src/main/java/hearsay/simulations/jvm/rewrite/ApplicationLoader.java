@@ -59,6 +59,8 @@ public final class ApplicationLoader extends ClassLoader {
     public ApplicationLoader(ClassLoader source, Predicate<String> isShared) {
         super("simulated", source);
         this.isShared = isShared;
+        // Surefire enables assertions on its own loader only, and a seed must not depend on -ea.
+        setDefaultAssertionStatus(true);
         var unused = Agent.instrumentation();
     }
 

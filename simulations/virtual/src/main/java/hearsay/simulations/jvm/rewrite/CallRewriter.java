@@ -8,6 +8,7 @@ import org.objectweb.asm.Handle;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 
 /// Redirects calls and method references to [ApplicationHooks], and makes loops stoppable.
 ///
@@ -23,8 +24,6 @@ final class CallRewriter extends MethodVisitor {
                     "java/lang/System.currentTimeMillis()",
                     "java/lang/System.identityHashCode(Ljava/lang/Object;)",
                     "java/lang/System.getProperty(Ljava/lang/String;)",
-                    "java/lang/System.setProperty(Ljava/lang/String;Ljava/lang/String;)",
-                    "java/lang/System.clearProperty(Ljava/lang/String;)",
                     "java/lang/System.load(Ljava/lang/String;)",
                     "java/lang/System.loadLibrary(Ljava/lang/String;)",
                     "java/lang/Runtime.load(Ljava/lang/String;)",
@@ -66,6 +65,10 @@ final class CallRewriter extends MethodVisitor {
             Instructions.callHook(mv, hook.getName(), hook.getDesc());
             return;
         }
+        if (name.equals("assertTimeout") && owner.equals("org/junit/jupiter/api/Assertions")) {
+            redirectAssertTimeout(Type.getMethodType(descriptor));
+            return;
+        }
         if (name.equals("ensureAvailability")
                 && NATIVE_TRANSPORTS.contains(owner.substring(owner.lastIndexOf('/') + 1)))
             Instructions.callHook(mv, "refuseNativeTransport", "()V");
@@ -76,6 +79,17 @@ final class CallRewriter extends MethodVisitor {
             super.visitInsn(Opcodes.DUP);
             Instructions.callHook(mv, "initialize", "(Ljava/lang/Class;)V");
         }
+    }
+
+    /// Maps all overloads, with or without a message and a result, to one hook.
+    private void redirectAssertTimeout(Type overload) {
+        if (overload.getArgumentTypes().length == 2) super.visitInsn(Opcodes.ACONST_NULL);
+        super.visitLdcInsn(overload.getArgumentTypes()[1]);
+        Instructions.callHook(
+                mv,
+                "assertTimeout",
+                "(Ljava/time/Duration;Ljava/lang/Object;Ljava/lang/Object;Ljava/lang/Class;)Ljava/lang/Object;");
+        if (overload.getReturnType().equals(Type.VOID_TYPE)) super.visitInsn(Opcodes.POP);
     }
 
     @Override

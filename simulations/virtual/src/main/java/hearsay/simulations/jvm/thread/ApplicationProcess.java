@@ -1,6 +1,8 @@
 package hearsay.simulations.jvm.thread;
 
 import hearsay.simulations.world.ClientProcess;
+import java.util.concurrent.ForkJoinPool;
+import org.jspecify.annotations.Nullable;
 
 /// The process that a simulated thread belongs to. A new thread joins the process of the thread
 /// that starts it.
@@ -13,6 +15,7 @@ public final class ApplicationProcess {
 
     private final ClientProcess worker;
     private final Sockets sockets;
+    private @Nullable ForkJoinPool commonPool;
     private boolean isKilled;
 
     /// @param worker provides the wall clock, and decides when the process is paused
@@ -27,6 +30,12 @@ public final class ApplicationProcess {
 
     public Sockets sockets() {
         return sockets;
+    }
+
+    /// Returns a pool whose threads are paused and killed with this process.
+    public ForkJoinPool commonPool() {
+        if (commonPool == null) commonPool = new CommonPool();
+        return commonPool;
     }
 
     /// Stops all threads where they wait, and closes the sockets.

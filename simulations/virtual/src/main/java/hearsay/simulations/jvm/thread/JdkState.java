@@ -5,11 +5,8 @@ import hearsay.simulations.jvm.jdk.JdkInternals;
 import java.lang.ref.Reference;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Properties;
 import java.util.Random;
 import java.util.SplittableRandom;
-import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
@@ -30,12 +27,8 @@ public final class JdkState {
     private final AtomicInteger nameCounter = new AtomicInteger(1);
     private final List<Object> retained = new ArrayList<>();
     private final List<AutoCloseable> arenas = new ArrayList<>();
-    private final Properties originalProperties = (Properties) System.getProperties().clone();
-    private final Thread.@Nullable UncaughtExceptionHandler originalHandler =
-            Thread.getDefaultUncaughtExceptionHandler();
-    private final List<String> changedProperties = new ArrayList<>();
+    private final JvmDefaults defaults = new JvmDefaults();
     private int nextHashSeed;
-    private @Nullable ForkJoinPool commonPool;
     private @Nullable MBeanServer mbeanServer;
 
     JdkState(SplittableRandom seeds) {
@@ -76,24 +69,13 @@ public final class JdkState {
         arenas.add(arena);
     }
 
-    /// Records a system property that the application changes, to be restored afterwards.
-    public void onPropertyChanged(String name) {
-        changedProperties.add(name);
-    }
-
-    public ForkJoinPool commonPool() {
-        if (commonPool == null) commonPool = new CommonPool();
-        return commonPool;
-    }
-
     public MBeanServer mbeanServer() {
         if (mbeanServer == null) mbeanServer = MBeanServerFactory.newMBeanServer();
         return mbeanServer;
     }
 
-    @SuppressWarnings("ReferenceEquality")
     boolean hasOwnDefaultHandler() {
-        return Thread.getDefaultUncaughtExceptionHandler() != originalHandler;
+        return defaults.isHandlerChanged();
     }
 
     void seedThreadLocalRandom(Thread thread) {
@@ -114,41 +96,10 @@ public final class JdkState {
             }
         }
         arenas.clear();
-        Thread.setDefaultUncaughtExceptionHandler(originalHandler);
-        for (String name : changedProperties) {
-            String original = originalProperties.getProperty(name);
-            if (original == null) System.clearProperty(name);
-            else System.setProperty(name, original);
-        }
+        defaults.restore();
     }
 
     private static long threadField(String name) {
         return JdkInternals.fieldOffset(Thread.class, name);
-    }
-
-    /// Like the JDK's common pool, it cannot be shut down.
-    private static final class CommonPool extends ForkJoinPool {
-
-        CommonPool() {
-            super(PROCESSORS - 1, CommonPool::newWorker, null, false);
-        }
-
-        private static ForkJoinWorkerThread newWorker(ForkJoinPool pool) {
-            var worker = new ForkJoinWorkerThread(pool) {};
-            int number = current().nameCounter.getAndIncrement();
-            worker.setName("ForkJoinPool.commonPool-worker-" + number);
-            return worker;
-        }
-
-        @Override
-        public void shutdown() {}
-
-        @Override
-        public List<Runnable> shutdownNow() {
-            return List.of();
-        }
-
-        @Override
-        public void close() {}
     }
 }

@@ -132,8 +132,6 @@ public final class Scheduler {
         return thread;
     }
 
-    /// Sets the listener for exceptions that end a thread which has no handler. It is called on
-    /// that thread. Without a listener, they are noted in the event log.
     public void onUncaughtException(BiConsumer<Thread, Throwable> listener) {
         uncaughtExceptionListener = listener;
     }

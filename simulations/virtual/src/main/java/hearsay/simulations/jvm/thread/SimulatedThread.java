@@ -116,22 +116,30 @@ public final class SimulatedThread {
         }
     }
 
+    /// A failed assertion is reported even if the application has a handler, which may only log it.
     private void reportUncaught(Throwable error) {
         var handler = identity.getUncaughtExceptionHandler();
-        var listener = scheduler.uncaughtExceptionListener();
+        boolean hasHandler =
+                !(handler instanceof ThreadGroup) || scheduler.jdkState().hasOwnDefaultHandler();
+        if (!hasHandler || error instanceof AssertionError) notifyListener(error);
+        if (!hasHandler) return;
         try {
-            if (!(handler instanceof ThreadGroup) || scheduler.jdkState().hasOwnDefaultHandler())
-                handler.uncaughtException(identity, error);
-            else if (listener != null) listener.accept(identity, error);
-            else
-                process()
-                        .worker()
-                        .logEvent(
-                                WorldEvent.WORKER_FAILS,
-                                "fails in thread %s: %s".formatted(identity.getName(), error));
-        } catch (RuntimeException | Error ignored) {
-            // The JVM also ignores what a handler throws.
+            handler.uncaughtException(identity, error);
+        } catch (RuntimeException | Error e) {
+            // The JVM ignores what a handler throws.
+            if (e instanceof AssertionError) notifyListener(e);
         }
+    }
+
+    private void notifyListener(Throwable error) {
+        var listener = scheduler.uncaughtExceptionListener();
+        if (listener != null) listener.accept(identity, error);
+        else
+            process()
+                    .worker()
+                    .logEvent(
+                            WorldEvent.WORKER_FAILS,
+                            "fails in thread %s: %s".formatted(identity.getName(), error));
     }
 
     // Time.
