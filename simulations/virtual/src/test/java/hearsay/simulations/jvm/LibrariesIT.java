@@ -79,7 +79,7 @@ class LibrariesIT {
                         "-cp",
                         System.getProperty("java.class.path"),
                         SeedHashes.class.getName(),
-                        Integer.toString(SOAK_SEEDS),
+                        "1-" + SOAK_SEEDS,
                         order));
         return new ProcessBuilder(command)
                 .redirectErrorStream(true)

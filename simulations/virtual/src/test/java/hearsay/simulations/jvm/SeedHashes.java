@@ -16,18 +16,19 @@ final class SeedHashes {
 
     private SeedHashes() {}
 
-    /// @param args the number of seeds; `forward`, or `backward` to reverse the order within each
+    /// @param args a range of seeds such as `1-1000`; `forward`, or `backward` to reverse the order within each
     ///   block of seeds; and optionally the libraries
     public static void main(String[] args) {
-        int seeds = Integer.parseInt(args[0]);
+        String[] range = args[0].split("-", 2);
+        int last = Integer.parseInt(range[1]);
         boolean isBackward = args[1].equals("backward");
         var libraries =
                 args.length == 2
                         ? List.of(Library.values())
                         : Arrays.stream(args).skip(2).map(Library::valueOf).toList();
         var loader = ApplicationLoader.of(SeedHashes.class.getClassLoader());
-        for (int first = 1; first <= seeds; first += BLOCK) {
-            var block = IntStream.range(first, Math.min(first + BLOCK, seeds + 1)).boxed().toList();
+        for (int first = Integer.parseInt(range[0]); first <= last; first += BLOCK) {
+            var block = IntStream.range(first, Math.min(first + BLOCK, last + 1)).boxed().toList();
             for (var library : isBackward ? libraries.reversed() : libraries)
                 for (int seed : isBackward ? block.reversed() : block) {
                     var result = run(loader, library, seed);

@@ -48,6 +48,7 @@ final class JdkPatches {
                     field(CONCURRENT + "ForkJoinPool", "common", "commonPool"),
                     field(CONCURRENT + "ForkJoinTask", "common", "commonPool"),
                     field(CONCURRENT + "CompletableFuture", "ASYNC_POOL", "commonPool"),
+                    field(CONCURRENT + "CompletableFuture$DelayedExecutor", "ASYNC_POOL", "commonPool"),
                     field(CONCURRENT + "Executors$DefaultThreadFactory", "poolNumber", "counter"),
                     field("java/util/Timer", "nextSerialNumber", "counter"));
 
