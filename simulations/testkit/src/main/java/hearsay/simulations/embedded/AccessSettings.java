@@ -1,9 +1,11 @@
 package hearsay.simulations.embedded;
 
+import hearsay.simulations.group.KitUser;
 import hearsay.simulations.hosting.Hosting.Common;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// Credentials and TLS settings for connecting to the nodes of a group. Clients connect as the test
@@ -20,7 +22,7 @@ record AccessSettings(List<String> redisConf, KitUser user, @Nullable GroupTls t
         var certificate = common.certificate();
         return new AccessSettings(
                 List.copyOf(lines),
-                KitUser.of(lines),
+                KitUser.of(lines, RandomGenerator.of("SecureRandom")),
                 certificate == null ? null : new GroupTls(certificate, Instant.now()));
     }
 

@@ -5,6 +5,7 @@ import hearsay.gossip.model.Address;
 import hearsay.node.bus.Bus;
 import hearsay.node.bus.BusListener;
 import hearsay.node.bus.WireSize;
+import hearsay.simulations.group.MessageFault;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,41 +1,22 @@
 package hearsay.simulations.embedded;
 
-import hearsay.gossip.bus.BusMessage;
-import hearsay.gossip.migration.MigrationDialect;
 import hearsay.gossip.model.NodeId;
-import hearsay.gossip.model.SlotSet;
-import hearsay.gossip.routing.HashSlot;
 import hearsay.gossip.topology.ClusterPlan;
 import hearsay.gossip.topology.NodesConfGenerator;
-import hearsay.node.version.ServerVersion;
-import hearsay.simulations.fault.LiveTargetResolver;
-import hearsay.simulations.fault.TargetSelector.Role;
-import hearsay.simulations.hosting.ClusterGroup;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// A Redis Cluster inside this JVM.
 ///
 /// Its nodes are the same as those of `./hearsay up`, on real ports of 127.0.0.1, with their own
 /// clocks, timeouts and elections; only their bus and their disks are in memory. They form a
 /// cluster because each starts with a prepared nodes.conf.
-final class EmbeddedCluster extends Group implements ClusterGroup {
-
-    private static final int MIGRATE_TIMEOUT_MILLIS = 5_000;
+final class EmbeddedCluster extends EmbeddedBackend {
 
     private final int masterCount;
-    private final Set<EmbeddedAtomicMove.Hold> staleHolds = new LinkedHashSet<>();
     private final int replicasPerMaster;
     private final int nodeTimeoutMillis;
-    private final ClusterRoles roles;
 
     EmbeddedCluster(
             List<Integer> ports,
@@ -51,12 +32,10 @@ final class EmbeddedCluster extends Group implements ClusterGroup {
         this.masterCount = masterCount;
         this.replicasPerMaster = replicasPerMaster;
         this.nodeTimeoutMillis = nodeTimeoutMillis;
-        roles = new ClusterRoles(nodes(), partitions());
     }
 
     @Override
     void install(GroupRuntime runtime) throws IOException {
-        roles.clearBaseline();
         var plan = new ClusterPlan(masterCount, replicasPerMaster, nodes().getFirst().port(), true);
         var generator =
                 new NodesConfGenerator(
@@ -86,189 +65,5 @@ final class EmbeddedCluster extends Group implements ClusterGroup {
                 // Allow back-to-back failovers, where Redis would wait for 4 node timeouts.
                 + "\nhearsay-separate-elections yes\n"
                 + access().trailingDirectives();
-    }
-
-    @Override
-    boolean isHealthy() {
-        return roles.isHealthy();
-    }
-
-    @Override
-    void recordBaseline() {
-        roles.recordBaseline();
-    }
-
-    @Override
-    List<EmbeddedNode> replicas(int masterPort) {
-        return roles.replicasOf(node(masterPort));
-    }
-
-    @Override
-    EmbeddedNode ownerOf(byte[] key) {
-        return roles.master(HashSlot.of(key));
-    }
-
-    @Override
-    LiveTargetResolver.Node<EmbeddedNode> snapshot(EmbeddedNode node) {
-        MemberView ownView = node.memberView();
-        Optional<MemberView> view =
-                Stream.concat(Stream.of(node), nodes().stream())
-                        .map(EmbeddedNode::memberView)
-                        .filter(Objects::nonNull)
-                        .findFirst();
-        Optional<EmbeddedNode> master = view.map(v -> v.masters().get(node.id())).map(roles::byId);
-        return snapshot(
-                node,
-                master.isPresent() ? Role.REPLICA : Role.MASTER,
-                master,
-                view.map(v -> v.owners().get(node.id())).orElse(SlotSet.EMPTY),
-                ownView == null ? -1 : ownView.configEpoch());
-    }
-
-    @Override
-    public String id(int port) {
-        return node(port).id().hex();
-    }
-
-    @Override
-    public int master(int slot) {
-        return roles.master(slot).port();
-    }
-
-    @Override
-    public int[] replicasOf(int masterPort) {
-        return replicas(masterPort).stream().mapToInt(EmbeddedNode::port).toArray();
-    }
-
-    @Override
-    public BusFault begin(
-            int @Nullable [] from, int @Nullable [] to, int type, long delayNanos, int times) {
-        disturb();
-        var kind = typeOf(type);
-        var fault =
-                new MessageFault(
-                        from,
-                        to,
-                        kind,
-                        delayNanos,
-                        times,
-                        message -> eventLog().append("bus", message));
-        exchange().begin(fault);
-        return new BusFault() {
-            @Override
-            public int caught() {
-                return fault.matchCount();
-            }
-
-            @Override
-            public void awaitCaught(int count) {
-                await(() -> caught() >= count, kind.word() + " is caught " + count + " times");
-            }
-
-            @Override
-            public void end() {
-                exchange().removeFault(fault);
-            }
-        };
-    }
-
-    private static BusMessage.Type typeOf(int code) {
-        for (var type : BusMessage.Type.values()) if (type.code() == code) return type;
-        throw new IllegalArgumentException("no type of bus message has the number " + code);
-    }
-
-    @Override
-    public int failover(int slot) {
-        var candidates = replicas(master(slot));
-        if (candidates.isEmpty())
-            throw new IllegalStateException("the master of slot " + slot + " has no replica");
-        promote(candidates.getFirst().port());
-        return candidates.getFirst().port();
-    }
-
-    @Override
-    public void promote(int replicaPort) {
-        disturb();
-        var successor = node(replicaPort);
-        var master = snapshot(successor).master().orElseThrow();
-        SlotSet slots = snapshot(master).slots();
-        if (slots.isEmpty()) throw new IllegalStateException(master + " serves no slots");
-        // Otherwise the master ignores the replica and the others do not vote for it: right after
-        // another failover, they still consider it a master.
-        await(
-                () -> roles.isKnownToFollow(successor, master),
-                "all nodes know that " + successor + " is a replica of " + master);
-        operator().callOrThrow(successor, "CLUSTER", "FAILOVER");
-        awaitOwner(slots.ranges().getFirst().first(), replicaPort);
-    }
-
-    @Override
-    public void moveKeys(int from, int to, String... keys) {
-        var args = new ArrayList<>(migrateCommand(to));
-        args.addAll(List.of(keys));
-        operator().callOrThrow(node(from), args.toArray(String[]::new));
-    }
-
-    /// Returns the words of a MIGRATE to a node, up to the keys.
-    List<String> migrateCommand(int to) {
-        var args =
-                new ArrayList<>(List.of("MIGRATE", NodeHome.HOST, Integer.toString(to), "", "0"));
-        args.add(Integer.toString(MIGRATE_TIMEOUT_MILLIS));
-        args.addAll(node(to).kitUser().migrateAuthArgs());
-        args.add("KEYS");
-        return args;
-    }
-
-    @Override
-    public boolean hasAtomicMigration() {
-        return dialect().isPresent();
-    }
-
-    private Optional<MigrationDialect> dialect() {
-        var node = nodes().stream().filter(EmbeddedNode::isResponsive).findFirst().orElseThrow();
-        var version =
-                operator().callOrThrow(node, "CONFIG", "GET", "hearsay-version").items().getLast();
-        return MigrationDialect.of(
-                ServerVersion.fromId(version.text()).orElseThrow().differences());
-    }
-
-    @Override
-    public AtomicMove prepareAtomicMove(int firstSlot, int lastSlot, int to) {
-        disturb();
-        var dialect =
-                dialect()
-                        .orElseThrow(() ->
-                                new IllegalStateException(
-                                        "this version has no atomic slot migration; use valkey-9.0, valkey-9.1 or redis-8.4"));
-        var slots = SlotSet.range(firstSlot, lastSlot);
-        return new EmbeddedAtomicMove(
-                this, dialect, slots, roles.master(firstSlot), node(to), staleHolds);
-    }
-
-    @Override
-    public void awaitOwner(int slot, int port) {
-        await(
-                () -> roles.isOwnedBy(slot, node(port)),
-                "all nodes know that " + port + " serves slot " + slot);
-        recordBaseline();
-    }
-
-    @Override
-    public int awaitFailover(int slot) {
-        await(
-                () -> roles.isTakenOver(slot),
-                "another node takes over slot " + slot + " from " + roles.baselineOwner(slot));
-        recordBaseline();
-        return master(slot);
-    }
-
-    @Override
-    public void awaitDown(int port) {
-        await(
-                () -> {
-                    var view = node(port).memberView();
-                    return view != null && !view.isOk();
-                },
-                port + " reports cluster_state:fail");
     }
 }

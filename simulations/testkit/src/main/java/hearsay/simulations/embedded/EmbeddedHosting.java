@@ -1,6 +1,10 @@
 package hearsay.simulations.embedded;
 
 import hearsay.node.proxy.OldConnections;
+import hearsay.simulations.group.Group;
+import hearsay.simulations.group.HostedCluster;
+import hearsay.simulations.group.HostedManagedPrimary;
+import hearsay.simulations.group.HostedServers;
 import hearsay.simulations.hosting.ClusterGroup;
 import hearsay.simulations.hosting.Hosting;
 import hearsay.simulations.hosting.ManagedGroup;
@@ -28,12 +32,13 @@ public final class EmbeddedHosting implements Hosting {
                 masters * (1 + replicas),
                 common,
                 ports ->
-                        new EmbeddedCluster(
-                                ports,
-                                masters,
-                                replicas,
-                                nodeTimeoutMillis,
-                                AccessSettings.of(common)));
+                        new HostedCluster(
+                                new EmbeddedCluster(
+                                        ports,
+                                        masters,
+                                        replicas,
+                                        nodeTimeoutMillis,
+                                        AccessSettings.of(common))));
     }
 
     @Override
@@ -43,12 +48,15 @@ public final class EmbeddedHosting implements Hosting {
                 1 + replicas + sentinels,
                 common,
                 ports ->
-                        new EmbeddedServers(
-                                ports,
+                        new HostedServers(
+                                new EmbeddedServers(
+                                        ports,
+                                        replicas,
+                                        masterName,
+                                        downAfterMillis,
+                                        AccessSettings.of(common)),
                                 replicas,
-                                masterName,
-                                downAfterMillis,
-                                AccessSettings.of(common)));
+                                masterName));
     }
 
     @Override
@@ -59,8 +67,10 @@ public final class EmbeddedHosting implements Hosting {
                 EmbeddedManagedPrimary.ADDRESS_COUNT + 1 + replicas,
                 common,
                 ports ->
-                        new EmbeddedManagedPrimary(
-                                ports, downAfterMillis, choice, AccessSettings.of(common)));
+                        new HostedManagedPrimary(
+                                new EmbeddedManagedPrimary(
+                                        ports, downAfterMillis, choice, AccessSettings.of(common)),
+                                choice));
     }
 
     private static <G extends Group> G start(

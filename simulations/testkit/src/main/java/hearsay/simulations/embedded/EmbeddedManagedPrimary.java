@@ -5,15 +5,15 @@ import hearsay.node.net.TcpLinks;
 import hearsay.node.proxy.ManagedPrimary;
 import hearsay.node.proxy.NodeAddress;
 import hearsay.node.proxy.OldConnections;
-import hearsay.simulations.hosting.ManagedGroup;
+import hearsay.simulations.group.ManagedBackend;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// A master and its replicas inside this JVM, behind the two addresses of a [ManagedPrimary].
-final class EmbeddedManagedPrimary extends EmbeddedServers implements ManagedGroup {
+final class EmbeddedManagedPrimary extends EmbeddedServers implements ManagedBackend {
 
     /// The number of ports besides those of the nodes.
     static final int ADDRESS_COUNT = 2;
@@ -78,17 +78,9 @@ final class EmbeddedManagedPrimary extends EmbeddedServers implements ManagedGro
     }
 
     @Override
-    int agreedMasterPort() {
+    public ManagedPrimary.@Nullable Status status() {
         var running = primary;
-        return running == null ? 0 : running.status().master().port();
-    }
-
-    @Override
-    boolean isHealthy() {
-        if (!super.isHealthy()) return false;
-        var status = primary().status();
-        long replicas = nodes().stream().filter(EmbeddedNode::isResponsive).count() - 1;
-        return status.healthy() && status.syncedReplicas().size() == replicas;
+        return running == null ? null : running.status();
     }
 
     @Override
@@ -102,22 +94,8 @@ final class EmbeddedManagedPrimary extends EmbeddedServers implements ManagedGro
     }
 
     @Override
-    public int failover() {
-        return failover(oldConnections.keyword());
-    }
-
-    @Override
-    public int failover(String keyword) {
-        var choice = OldConnections.parse(keyword);
-        disturb();
-        recordBaseline();
-        try {
-            primary().failover(choice).join();
-        } catch (CompletionException failed) {
-            var cause = failed.getCause() == null ? failed : failed.getCause();
-            throw new IllegalStateException("cannot fail over: " + cause.getMessage(), cause);
-        }
-        return awaitFailover();
+    public CompletableFuture<NodeAddress> failover(OldConnections fate) {
+        return primary().failover(fate);
     }
 
     @Override

@@ -2,12 +2,16 @@ package hearsay.simulations.embedded;
 
 import hearsay.gossip.model.Address;
 import hearsay.gossip.model.NodeId;
+import hearsay.simulations.group.GroupNode;
+import hearsay.simulations.group.KitUser;
+import hearsay.simulations.group.MemberView;
+import hearsay.simulations.group.ProcessView;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /// A node of a group, identified by its port across all restarts and role changes.
-final class EmbeddedNode {
+final class EmbeddedNode implements GroupNode {
 
     enum Kind {
         CLUSTER_NODE,
@@ -27,16 +31,13 @@ final class EmbeddedNode {
         this.kind = kind;
     }
 
-    int port() {
+    @Override
+    public int port() {
         return home.port();
     }
 
     NodeHome home() {
         return home;
-    }
-
-    String name() {
-        return home.name();
     }
 
     /// Returns the name of the node's thread.
@@ -48,8 +49,8 @@ final class EmbeddedNode {
         return home.address(access.hasTls());
     }
 
-    /// Returns the node's ID in CLUSTER NODES, or its Sentinel ID.
-    NodeId id() {
+    @Override
+    public NodeId id() {
         // A cluster node that has lost its nodes.conf chooses a new ID.
         if (view() instanceof MemberView member && !member.id().equals(id)) setId(member.id());
         var currentId = id;
@@ -62,13 +63,13 @@ final class EmbeddedNode {
         id = newId;
     }
 
-    /// Returns whether the node has this ID, or had it before it lost its nodes.conf.
-    boolean hasId(String hex) {
+    @Override
+    public boolean hasId(String hex) {
         return allIds.contains(hex) || (id != null && id().hex().equals(hex));
     }
 
-    /// Returns the user as which the test kit authenticates.
-    KitUser kitUser() {
+    @Override
+    public KitUser kitUser() {
         var current = process();
         return current == null ? KitUser.NONE : current.kitUser();
     }
@@ -122,34 +123,21 @@ final class EmbeddedNode {
         return current;
     }
 
-    boolean isUp() {
+    @Override
+    public boolean isUp() {
         return process() != null;
     }
 
-    boolean isPaused() {
+    @Override
+    public boolean isPaused() {
         var current = process();
         return current != null && current.isPaused();
     }
 
-    /// Returns whether the node is running and not paused.
-    boolean isResponsive() {
-        return isUp() && !isPaused();
-    }
-
-    /// Returns the node's current view, or null while it is down.
-    @Nullable ProcessView view() {
+    @Override
+    public @Nullable ProcessView view() {
         var current = process();
         return current == null ? null : current.view();
-    }
-
-    /// Returns the node's view as a cluster member, or null while it is down.
-    @Nullable MemberView memberView() {
-        return (MemberView) view();
-    }
-
-    boolean isMaster() {
-        var currentView = view();
-        return currentView != null && currentView.isMaster();
     }
 
     @Override

@@ -18,6 +18,8 @@ import hearsay.node.port.Environment;
 import hearsay.node.port.Log;
 import hearsay.node.remote.Jvm;
 import hearsay.node.server.Server;
+import hearsay.simulations.group.KitUser;
+import hearsay.simulations.group.ProcessView;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import java.io.IOException;

@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import hearsay.client.connection.Reply;
 import hearsay.simulations.fault.LiveTargetResolver;
+import hearsay.simulations.group.Group;
+import hearsay.simulations.group.GroupNode;
+import hearsay.simulations.group.HostedCluster;
 import hearsay.simulations.hosting.NodeGroup;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,10 +28,12 @@ public final class GroupControl {
     private static final AtomicLong CALL_COUNT = new AtomicLong();
 
     private final Group group;
+    private final EmbeddedBackend backend;
 
     /// @param group a group that [EmbeddedHosting] has started
     public GroupControl(NodeGroup group) {
         this.group = (Group) group;
+        backend = (EmbeddedBackend) this.group.backend();
     }
 
     /// Returns the current role of each node. The values are ports.
@@ -36,7 +41,7 @@ public final class GroupControl {
         return group.nodes().stream().map(this::snapshot).toList();
     }
 
-    private LiveTargetResolver.Node<Integer> snapshot(EmbeddedNode node) {
+    private LiveTargetResolver.Node<Integer> snapshot(GroupNode node) {
         var known = group.snapshot(node);
         return new LiveTargetResolver.Node<>(
                 known.port(),
@@ -44,7 +49,7 @@ public final class GroupControl {
                 known.port(),
                 known.id(),
                 known.role(),
-                known.master().map(EmbeddedNode::port),
+                known.master().map(GroupNode::port),
                 known.slots(),
                 known.epoch(),
                 known.offset(),
@@ -54,7 +59,7 @@ public final class GroupControl {
 
     /// Describes each node's view of itself, one line per node.
     public String describeState() {
-        return group.eventLog().replaceNodeIds(group.describeState());
+        return backend.eventLog().replaceNodeIds(group.describeState());
     }
 
     /// Returns whether all running nodes agree on the roles and every replica is in sync.
@@ -66,17 +71,17 @@ public final class GroupControl {
     ///
     /// @throws TimedOut if it does not hold in time
     public void await(BooleanSupplier condition, Duration timeout, String description) {
-        group.eventLog().await(condition, timeout, description, group::describeState);
+        backend.eventLog().await(condition, timeout, description, group::describeState);
     }
 
     public void log(String source, String text) {
-        group.eventLog().append(source, text);
+        backend.eventLog().append(source, text);
     }
 
     /// Returns the retained events after the one with the given ID. If there are none, waits up to
     /// `timeout` for the next.
     public List<Event> eventsAfter(long id, Duration timeout) throws InterruptedException {
-        return group.eventLog().linesAfter(id, timeout).stream()
+        return backend.eventLog().linesAfter(id, timeout).stream()
                 .map(line -> new Event(line.id(), line.nanos(), line.source(), line.text()))
                 .toList();
     }
@@ -87,8 +92,8 @@ public final class GroupControl {
     /// @throws IllegalStateException if the node does not reply
     public Reply call(int port, String... args) {
         String loopName = "hearsay-call-" + CALL_COUNT.incrementAndGet();
-        try (var connections = new OperatorConnections(loopName, group.access().tls())) {
-            return connections.call(group.node(port), args);
+        try (var connections = backend.openOperator(loopName)) {
+            return connections.call(backend.node(port), args);
         }
     }
 
@@ -97,26 +102,26 @@ public final class GroupControl {
     /// @throws IllegalStateException if that fails
     public void moveKeys(int from, int to, List<byte[]> keys) {
         var request = new ArrayList<byte[]>();
-        for (String word : ((EmbeddedCluster) group).migrateCommand(to))
+        for (String word : ((HostedCluster) group).migrateCommand(to))
             request.add(word.getBytes(UTF_8));
         request.addAll(keys);
         group.operator()
-                .pipeline(group.node(from), List.<byte[][]>of(request.toArray(byte[][]::new)));
+                .pipeline(backend.node(from), List.<byte[][]>of(request.toArray(byte[][]::new)));
     }
 
     // --- Machines
 
     /// Sends SIGTERM to a running process, and returns without waiting for it to exit.
     public void terminate(int port) {
-        group.node(port).requireProcess().terminate();
+        backend.node(port).requireProcess().terminate();
     }
 
     public MachineClock clock(int port) {
-        return group.node(port).home().clock();
+        return backend.node(port).home().clock();
     }
 
     public MemoryDisk disk(int port) {
-        return group.node(port).home().disk();
+        return backend.node(port).home().disk();
     }
 
     /// Returns the path of a file in a node's working directory.
@@ -126,14 +131,14 @@ public final class GroupControl {
 
     /// Deletes all files of a node that is down, and installs its initial configuration again.
     public void replaceDisk(int port) {
-        var node = group.node(port);
+        var node = backend.node(port);
         node.replaceDisk();
-        group.access().install(node.home());
+        backend.access().install(node.home());
     }
 
     /// Appends a directive to the configuration file of a node that is down.
     public void appendDirective(int port, String line) {
-        group.node(port).home().append(NodeHome.REDIS_CONF, line + "\n");
+        backend.node(port).home().append(NodeHome.REDIS_CONF, line + "\n");
     }
 
     // --- Network
@@ -143,18 +148,18 @@ public final class GroupControl {
     ///
     /// @return an action that ends the cut
     public Runnable cut(Route route) {
-        return group.partitions().cut(route);
+        return backend.partitions().cut(route);
     }
 
     /// @return an action that ends the condition
     public Runnable impair(Route route, LinkCondition condition) {
-        return group.exchange().conditions().add(route, condition);
+        return backend.exchange().conditions().add(route, condition);
     }
 
     /// Resets the connections that nodes have opened on a route.
     public void resetLinks(Route route) {
-        group.exchange().reset(route);
-        for (var node : group.nodes()) {
+        backend.exchange().reset(route);
+        for (var node : backend.nodes()) {
             var process = node.process();
             if (process != null) process.resetLinks(route);
         }

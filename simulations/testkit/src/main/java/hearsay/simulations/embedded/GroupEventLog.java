@@ -1,5 +1,6 @@
 package hearsay.simulations.embedded;
 
+import hearsay.simulations.group.EventSink;
 import hearsay.simulations.hosting.TimedOut;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -16,7 +17,7 @@ import java.util.regex.Pattern;
 
 /// The event log of a group. Each event wakes the tests that are waiting for a condition, so that
 /// no test has to sleep.
-final class GroupEventLog {
+final class GroupEventLog implements EventSink {
 
     private static final int MAX_LINES = 2_000;
     private static final Pattern NODE_ID_PATTERN = Pattern.compile("\\b[0-9a-f]{40}\\b");
@@ -51,10 +52,8 @@ final class GroupEventLog {
         truncated = false;
     }
 
-    /// Appends an event.
-    ///
-    /// @param source a node's port, or the name of another source
-    synchronized void append(String source, String message) {
+    @Override
+    public synchronized void append(String source, String message) {
         if (lines.size() == MAX_LINES) {
             lines.removeFirst();
             truncated = true;
@@ -63,8 +62,8 @@ final class GroupEventLog {
         signalChange();
     }
 
-    /// Signals that the state may have changed.
-    synchronized void signalChange() {
+    @Override
+    public synchronized void signalChange() {
         eventCount++;
         notifyAll();
     }

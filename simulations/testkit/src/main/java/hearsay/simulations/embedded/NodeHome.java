@@ -4,13 +4,14 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import hearsay.gossip.model.Address;
 import hearsay.node.disk.AtomicFile;
+import hearsay.simulations.group.GroupNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /// The port, disk and clock of a process, which survive its restarts.
 record NodeHome(int port, MemoryDisk disk, MachineClock clock) {
 
-    static final String HOST = "127.0.0.1";
+    static final String HOST = GroupNode.HOST;
     static final String DIRECTORY = "/data";
     static final String REDIS_CONF = DIRECTORY + "/redis.conf";
     static final String NODES_CONF = DIRECTORY + "/nodes.conf";

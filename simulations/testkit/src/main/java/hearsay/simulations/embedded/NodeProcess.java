@@ -12,6 +12,10 @@ import hearsay.node.config.RedisConf;
 import hearsay.node.disk.AtomicFile;
 import hearsay.node.link.LinkListener;
 import hearsay.node.parts.NodeComponents;
+import hearsay.simulations.group.KitUser;
+import hearsay.simulations.group.MemberView;
+import hearsay.simulations.group.ProcessView;
+import hearsay.simulations.group.ServerView;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

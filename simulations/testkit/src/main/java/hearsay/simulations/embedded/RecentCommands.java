@@ -3,6 +3,7 @@ package hearsay.simulations.embedded;
 import hearsay.node.fault.InternalLinks;
 import hearsay.node.fault.ReceivedBytes;
 import hearsay.node.link.LinkListener.Incoming;
+import hearsay.simulations.group.CommandRedactor;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

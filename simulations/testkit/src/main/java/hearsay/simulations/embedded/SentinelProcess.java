@@ -15,6 +15,8 @@ import hearsay.sentinel.member.Sentinel;
 import hearsay.sentinel.member.SentinelMachine;
 import hearsay.sentinel.rules.SentinelRules;
 import hearsay.sentinel.script.ProgramRunner;
+import hearsay.simulations.group.ProcessView;
+import hearsay.simulations.group.SentinelView;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;

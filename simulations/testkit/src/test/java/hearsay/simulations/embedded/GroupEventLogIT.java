@@ -3,6 +3,7 @@ package hearsay.simulations.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import hearsay.simulations.group.HostedCluster;
 import hearsay.simulations.hosting.Hosting.Common;
 import hearsay.simulations.hosting.TimedOut;
 import java.time.Duration;
@@ -15,14 +16,14 @@ final class GroupEventLogIT {
     void timeout_includes_node_state_and_event_log() {
         var anyPorts = new Common(List.of(), 0, 0, List.of(), null);
         try (var group = new EmbeddedHosting().startCluster(1, 0, 1000, anyPorts)) {
-            var cluster = (EmbeddedCluster) group;
+            var cluster = (HostedCluster) group;
             int port = cluster.ports()[0];
             cluster.call(port, "SET", "a", "1");
             var timeout =
                     catchThrowableOfType(
                             TimedOut.class,
                             () ->
-                                    cluster.eventLog()
+                                    cluster.backend()
                                             .await(
                                                     () -> false,
                                                     Duration.ofMillis(1),

@@ -1,15 +1,15 @@
-package hearsay.simulations.embedded;
+package hearsay.simulations.group;
 
 import hearsay.node.parts.NodeComponents;
 
 /// A snapshot of a non-cluster Redis server's state.
 ///
 /// @param masterPort the port of its master; 0 for a master
-record ServerView(int masterPort, boolean isInSync, long offset, int blockedClients)
+public record ServerView(int masterPort, boolean isInSync, long offset, int blockedClients)
         implements ProcessView {
 
     /// Takes a snapshot. Must be called on the node's own thread.
-    static ServerView of(NodeComponents components) {
+    public static ServerView of(NodeComponents components) {
         var link = components.replication().master();
         return new ServerView(
                 link == null ? 0 : link.port(),

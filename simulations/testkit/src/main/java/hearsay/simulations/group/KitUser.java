@@ -1,4 +1,4 @@
-package hearsay.simulations.embedded;
+package hearsay.simulations.group;
 
 import java.util.HexFormat;
 import java.util.List;
@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
 ///
 /// @param name the user name; empty for the default user
 /// @param password the password; empty for none
-record KitUser(String name, String password) {
+public record KitUser(String name, String password) {
 
-    static final KitUser NONE = new KitUser("", "");
+    public static final KitUser NONE = new KitUser("", "");
 
     private static final String NAME = "hearsay-testkit";
     private static final int PASSWORD_BYTES = 16;
@@ -25,11 +25,12 @@ record KitUser(String name, String password) {
             Pattern.compile("(?im)^\\s*requirepass\\s+(\\S+)\\s*$");
 
     /// @param redisConf the test's redis.conf lines, including user declarations
-    static KitUser of(List<String> redisConf) {
+    /// @param random generates the password
+    public static KitUser of(List<String> redisConf, RandomGenerator random) {
         var text = String.join("\n", redisConf);
         if (!USER_PATTERN.matcher(text).find()) return new KitUser("", findRequirepass(text));
         var secret = new byte[PASSWORD_BYTES];
-        RandomGenerator.of("SecureRandom").nextBytes(secret);
+        random.nextBytes(secret);
         return new KitUser(NAME, HexFormat.of().formatHex(secret));
     }
 
@@ -44,7 +45,7 @@ record KitUser(String name, String password) {
 
     /// Returns the redis.conf directives that declare this user and make replicas authenticate as
     /// it.
-    String directives() {
+    public String directives() {
         if (password.isEmpty()) return "";
         var authDirective = "masterauth " + password + "\n";
         if (name.isEmpty()) return authDirective;
@@ -59,7 +60,7 @@ record KitUser(String name, String password) {
     }
 
     /// Returns the sentinel.conf directives that make a Sentinel authenticate as this user.
-    String directives(String masterName) {
+    public String directives(String masterName) {
         if (password.isEmpty()) return "";
         var authDirective = "sentinel auth-pass " + masterName + " " + password + "\n";
         if (name.isEmpty()) return authDirective;

@@ -1,4 +1,4 @@
-package hearsay.simulations.embedded;
+package hearsay.simulations.group;
 
 import hearsay.gossip.member.Member;
 import hearsay.gossip.model.NodeFlags;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 ///   master
 /// @param offset its replication offset
 /// @param blockedClients the number of clients waiting for a key, a replica or a message
-record MemberView(
+public record MemberView(
         NodeId id,
         boolean isOk,
         @Nullable NodeId master,
@@ -37,7 +37,7 @@ record MemberView(
         implements ProcessView {
 
     /// Takes a snapshot. Must be called on the node's own thread.
-    static MemberView of(NodeComponents components, Member member) {
+    public static MemberView of(NodeComponents components, Member member) {
         var suspected = new TreeSet<NodeId>();
         var masters = new TreeMap<NodeId, NodeId>();
         for (var entry : member.conf().nodes()) {

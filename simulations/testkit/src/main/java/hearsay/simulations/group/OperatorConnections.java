@@ -1,13 +1,11 @@
-package hearsay.simulations.embedded;
+package hearsay.simulations.group;
 
 import hearsay.client.connection.Connection;
 import hearsay.client.connection.ConnectionSettings;
 import hearsay.client.connection.Endpoint;
-import hearsay.client.connection.NettyLoop;
 import hearsay.client.connection.Ports;
 import hearsay.client.connection.Reply;
 import hearsay.node.fault.InternalLinks;
-import hearsay.node.net.EventLoops;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,38 +14,31 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.jspecify.annotations.Nullable;
 
 /// Administrative connections, like an operator's redis-cli: one per node, opened on first use.
-final class OperatorConnections implements AutoCloseable {
+public final class OperatorConnections implements AutoCloseable {
 
     private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
     private static final long REPLY_TIMEOUT_MILLIS = 15_000;
 
-    private final String loopName;
     private final Ports ports;
+    private final Runnable onClosed;
     private final Map<Integer, Connection> connections = new TreeMap<>();
 
-    /// @param loopName the name of the event loop thread
-    /// @param tls the certificates, or null for plain TCP
-    OperatorConnections(String loopName, @Nullable GroupTls tls) {
-        this.loopName = loopName;
-        EventLoops.getOrCreateDaemon(loopName);
-        var tcp =
-                tls == null
-                        ? NettyLoop.ports(loopName)
-                        : NettyLoop.ports(loopName, tls.internalContext());
-        ports = new Ports(InternalLinks.mark(tcp.links()), tcp.loop());
+    /// @param onClosed releases the resources behind `ports`
+    public OperatorConnections(Ports ports, Runnable onClosed) {
+        this.ports = new Ports(InternalLinks.mark(ports.links()), ports.loop());
+        this.onClosed = onClosed;
     }
 
     /// @throws IllegalStateException if the node does not reply
-    synchronized Reply call(EmbeddedNode node, String... args) {
+    public synchronized Reply call(GroupNode node, String... args) {
         var description = CommandRedactor.of(args) + " to " + node;
         return await(connection(node).send(args), description);
     }
 
     /// @throws IllegalStateException if the node replies with an error, which the message quotes
-    Reply callOrThrow(EmbeddedNode node, String... args) {
+    Reply callOrThrow(GroupNode node, String... args) {
         var reply = call(node, args);
         if (!(reply instanceof Reply.Failure failure)) return reply;
         throw new IllegalStateException(
@@ -57,7 +48,7 @@ final class OperatorConnections implements AutoCloseable {
     /// Pipelines requests and waits for all replies.
     ///
     /// @throws IllegalStateException if a reply is an error, which the message quotes
-    synchronized List<Reply> pipeline(EmbeddedNode node, List<byte[][]> requests) {
+    public synchronized List<Reply> pipeline(GroupNode node, List<byte[][]> requests) {
         var connection = connection(node);
         var stages = requests.stream().map(connection::send).toList();
         var replies = new ArrayList<Reply>();
@@ -70,7 +61,7 @@ final class OperatorConnections implements AutoCloseable {
         return replies;
     }
 
-    private Connection connection(EmbeddedNode node) {
+    private Connection connection(GroupNode node) {
         var cached = connections.get(node.port());
         if (cached != null && cached.isOpen()) return cached;
         var settings =
@@ -80,7 +71,7 @@ final class OperatorConnections implements AutoCloseable {
         var login = node.kitUser();
         if (!login.password().isEmpty())
             settings = settings.withUser(login.name(), login.password());
-        var endpoint = new Endpoint(NodeHome.HOST, node.port());
+        var endpoint = new Endpoint(GroupNode.HOST, node.port());
         var opening = Connection.open(endpoint, settings, ports);
         var opened = await(opening, "a connection to " + node);
         connections.put(node.port(), opened);
@@ -99,7 +90,7 @@ final class OperatorConnections implements AutoCloseable {
     }
 
     /// Closes the connection to a node whose process has exited.
-    synchronized void disconnect(EmbeddedNode node) {
+    synchronized void disconnect(GroupNode node) {
         var connection = connections.remove(node.port());
         if (connection != null) connection.close();
     }
@@ -108,6 +99,6 @@ final class OperatorConnections implements AutoCloseable {
     public synchronized void close() {
         connections.values().forEach(Connection::close);
         connections.clear();
-        NettyLoop.close(loopName);
+        onClosed.run();
     }
 }

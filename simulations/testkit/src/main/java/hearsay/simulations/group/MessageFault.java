@@ -1,4 +1,4 @@
-package hearsay.simulations.embedded;
+package hearsay.simulations.group;
 
 import hearsay.gossip.bus.BusMessage;
 import java.util.Arrays;
@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// A fault that drops or delays cluster bus messages.
-final class MessageFault {
+public final class MessageFault {
 
     private final @Nullable SortedSet<Integer> from;
     private final @Nullable SortedSet<Integer> to;
@@ -22,7 +22,7 @@ final class MessageFault {
     /// @param to the receivers' ports, or null for all
     /// @param delayNanos the delay, or a negative value to drop the messages
     /// @param logger receives a description of each matched message
-    MessageFault(
+    public MessageFault(
             int @Nullable [] from,
             int @Nullable [] to,
             BusMessage.Type type,
@@ -42,21 +42,21 @@ final class MessageFault {
     }
 
     /// Returns the number of messages matched so far.
-    int matchCount() {
+    public int matchCount() {
         return matchCount;
     }
 
-    boolean isDrop() {
+    public boolean isDrop() {
         return delayNanos < 0;
     }
 
-    long delayNanos() {
+    public long delayNanos() {
         return delayNanos;
     }
 
     /// Returns whether the fault applies to a message. Called once per message at send time, by one
     /// thread at a time.
-    boolean tryMatch(int sender, int receiver, BusMessage message) {
+    public boolean tryMatch(int sender, int receiver, BusMessage message) {
         if (message.type() != type || matchCount == maxMatches) return false;
         if (from != null && !from.contains(sender)) return false;
         if (to != null && !to.contains(receiver)) return false;

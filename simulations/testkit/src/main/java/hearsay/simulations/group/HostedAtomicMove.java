@@ -1,4 +1,4 @@
-package hearsay.simulations.embedded;
+package hearsay.simulations.group;
 
 import hearsay.client.connection.Reply;
 import hearsay.gossip.migration.MigrationDialect;
@@ -13,18 +13,18 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// An atomic slot migration in an [EmbeddedCluster], driven by the operator's commands and held
+/// An atomic slot migration in a [HostedCluster], driven by the operator's commands and held
 /// with DEBUG SLOTMIGRATION.
-final class EmbeddedAtomicMove implements ClusterGroup.AtomicMove {
+final class HostedAtomicMove implements ClusterGroup.AtomicMove {
 
     /// A state in which a node holds its migrations.
-    record Hold(EmbeddedNode node, MigrationState state) {}
+    record Hold(GroupNode node, MigrationState state) {}
 
     private final Group group;
     private final MigrationDialect dialect;
     private final SlotSet slots;
-    private final EmbeddedNode source;
-    private final EmbeddedNode target;
+    private final GroupNode source;
+    private final GroupNode target;
     private final Set<Hold> staleHolds;
 
     /// The names of earlier migrations, which may have had the same slots.
@@ -34,12 +34,12 @@ final class EmbeddedAtomicMove implements ClusterGroup.AtomicMove {
     private @Nullable MigrationState held;
 
     /// @param staleHolds the cluster's holds that could not be released because the node was paused
-    EmbeddedAtomicMove(
+    HostedAtomicMove(
             Group group,
             MigrationDialect dialect,
             SlotSet slots,
-            EmbeddedNode source,
-            EmbeddedNode target,
+            GroupNode source,
+            GroupNode target,
             Set<Hold> staleHolds) {
         this.staleHolds = staleHolds;
         this.group = group;
@@ -67,7 +67,7 @@ final class EmbeddedAtomicMove implements ClusterGroup.AtomicMove {
                             .formatted(stateOn(node.port()), node, state.id()));
     }
 
-    private boolean hasEnded(EmbeddedNode node) {
+    private boolean hasEnded(GroupNode node) {
         var state = stateOn(node.port());
         return Stream.of(MigrationState.values())
                 .anyMatch(known -> known.isFinal() && known.id().equals(state));
@@ -86,7 +86,7 @@ final class EmbeddedAtomicMove implements ClusterGroup.AtomicMove {
     }
 
     /// Returns the ranges, name and state of each job, newest first.
-    private List<List<String>> jobsOn(EmbeddedNode node) {
+    private List<List<String>> jobsOn(GroupNode node) {
         return rowsOf(group.operator().callOrThrow(node, "DEBUG", "SLOTMIGRATION", "JOBS"));
     }
 
@@ -163,7 +163,7 @@ final class EmbeddedAtomicMove implements ClusterGroup.AtomicMove {
         else if (!isHeld) staleHolds.add(hold);
     }
 
-    private EmbeddedNode nodeOf(MigrationState state) {
+    private GroupNode nodeOf(MigrationState state) {
         return state.isOfSource() ? source : target;
     }
 }

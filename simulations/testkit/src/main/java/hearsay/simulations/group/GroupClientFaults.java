@@ -1,4 +1,4 @@
-package hearsay.simulations.embedded;
+package hearsay.simulations.group;
 
 import hearsay.node.fault.ClientFaults;
 import hearsay.node.fault.CommandLog;
@@ -11,11 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.random.RandomGenerator;
 
 /// The client faults and the command log of a group, in the types of the hosting boundary. It also
 /// keeps the counts of removed faults, so that one that never fired can be reported later.
-final class GroupClientFaults {
+public final class GroupClientFaults {
 
     /// Limit for the removed faults that are remembered. The oldest are forgotten first.
     private static final int MAX_REMOVED = 10_000;
@@ -23,10 +22,8 @@ final class GroupClientFaults {
     /// Hits of one fault that the event log shows, so that they do not displace everything else.
     private static final int MAX_LOGGED_HITS = 20;
 
-    private final ClientFaults faults =
-            new ClientFaults(RandomGenerator.of("L64X128MixRandom"), System::currentTimeMillis);
-
-    private final GroupEventLog eventLog;
+    private final ClientFaults faults;
+    private final EventSink eventLog;
 
     /// Guarded by [#faults], so that no hit falls between reading the counts and removing.
     private final TreeMap<Long, ClientFaultStatus> removed = new TreeMap<>();
@@ -37,7 +34,8 @@ final class GroupClientFaults {
         var unused = ClientFaultSyntax.format(rule);
     }
 
-    GroupClientFaults(GroupEventLog eventLog) {
+    public GroupClientFaults(ClientFaults faults, EventSink eventLog) {
+        this.faults = faults;
         this.eventLog = eventLog;
         faults.onApplied(this::log);
     }
@@ -52,10 +50,6 @@ final class GroupClientFaults {
                 Integer.toString(hit.node()),
                 "--- %s hit %s from %s"
                         .formatted(hit.rule().action().keyword(), subject, hit.address()));
-    }
-
-    ClientFaults rules() {
-        return faults;
     }
 
     CommandLog log() {

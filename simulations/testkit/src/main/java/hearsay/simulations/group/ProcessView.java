@@ -1,7 +1,7 @@
-package hearsay.simulations.embedded;
+package hearsay.simulations.group;
 
 /// A snapshot of a process's view of itself and its peers after its most recent event.
-sealed interface ProcessView permits MemberView, ServerView, SentinelView {
+public sealed interface ProcessView permits MemberView, ServerView, SentinelView {
 
     /// Returns whether the process considers itself a master.
     boolean isMaster();

@@ -1,4 +1,4 @@
-package hearsay.simulations.embedded;
+package hearsay.simulations.group;
 
 import hearsay.gossip.model.SlotSet;
 import hearsay.simulations.fault.LiveTargetResolver;
@@ -15,54 +15,39 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// A group of related processes, and the operations common to all kinds of group.
-abstract class Group implements NodeGroup {
+/// A group of related processes, and the operations common to all kinds of group. A [Backend]
+/// runs the processes, in real or in virtual time.
+public abstract class Group implements NodeGroup {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private final List<EmbeddedNode> nodes;
-    private final AccessSettings access;
-    private final PartitionTable partitions = new PartitionTable();
-    private final GroupEventLog eventLog;
+    private final Backend backend;
+    private final List<GroupNode> nodes;
     private final GroupClientFaults clientFaults;
     private final OperatorConnections operator;
-    private final GroupRuntime runtime;
     private boolean dirty;
 
-    Group(List<EmbeddedNode> nodes, AccessSettings access) {
-        this.access = access;
-        this.nodes = List.copyOf(nodes);
-        eventLog = new GroupEventLog(id -> nameOf(id, this.nodes));
-        clientFaults = new GroupClientFaults(eventLog);
-        operator =
-                new OperatorConnections(
-                        "hearsay-operator-" + nodes.getFirst().port(), access.tls());
-        runtime = new GroupRuntime(this.nodes, partitions, eventLog, clientFaults.rules(), access);
+    Group(Backend backend) {
+        this.backend = backend;
+        nodes = List.copyOf(backend.nodes());
+        clientFaults = new GroupClientFaults(backend.clientFaults(), backend.eventLog());
+        operator = backend.openOperator();
     }
-
-    private static String nameOf(String id, List<EmbeddedNode> nodes) {
-        for (var node : nodes) if (node.hasId(id)) return node.name();
-        return id;
-    }
-
-    /// Installs and starts all nodes from scratch. None of them may be running.
-    ///
-    /// @throws IOException if a port is taken
-    abstract void install(GroupRuntime groupRuntime) throws IOException;
 
     /// Returns whether all running nodes agree on the roles and every replica is in sync.
-    abstract boolean isHealthy();
+    public abstract boolean isHealthy();
 
     /// Records the currently agreed roles as the baseline for detecting a failover.
     abstract void recordBaseline();
 
+    abstract void forgetBaseline();
+
     /// Describes the state of the group, one line per node.
-    String describeState() {
+    public String describeState() {
         var text = new StringBuilder();
         for (var node : nodes) {
             text.append(node.name()).append("  ");
@@ -74,48 +59,43 @@ abstract class Group implements NodeGroup {
     }
 
     /// Returns the masters, which together hold the group's data.
-    List<EmbeddedNode> masters() {
-        return nodes.stream().filter(EmbeddedNode::isMaster).toList();
+    List<GroupNode> masters() {
+        return nodes.stream().filter(GroupNode::isMaster).toList();
     }
 
-    void bootstrap() throws IOException {
-        install(runtime);
-        runtime.tickFastWhile(() -> !isHealthy());
+    /// Starts all nodes from scratch, and waits until the group is healthy.
+    ///
+    /// @throws IOException if a port is taken
+    public void bootstrap() throws IOException {
+        forgetBaseline();
+        backend.install(this::isHealthy);
         awaitHealthy();
-        eventLog.reset();
+        backend.resetEventLog();
     }
 
-    EmbeddedNode node(int port) {
+    GroupNode node(int port) {
         for (var node : nodes) if (node.port() == port) return node;
         throw new IllegalArgumentException("no node of this group has port " + port);
     }
 
-    List<EmbeddedNode> nodes() {
+    public List<GroupNode> nodes() {
         return nodes;
     }
 
-    AccessSettings access() {
-        return access;
+    public Backend backend() {
+        return backend;
     }
 
-    PartitionTable partitions() {
-        return partitions;
-    }
-
-    GroupEventLog eventLog() {
-        return eventLog;
-    }
-
-    OperatorConnections operator() {
+    public OperatorConnections operator() {
         return operator;
     }
 
-    BusExchange exchange() {
-        return runtime.exchange();
+    void await(BooleanSupplier condition, String description) {
+        backend.await(condition, TIMEOUT, description, this::describeState);
     }
 
-    void await(BooleanSupplier condition, String description) {
-        eventLog.await(condition, TIMEOUT, description, this::describeState);
+    void log(String source, String text) {
+        backend.eventLog().append(source, text);
     }
 
     /// Records that the test changed more than keys, so the next test gets a fresh group.
@@ -125,32 +105,32 @@ abstract class Group implements NodeGroup {
 
     @Override
     public int[] ports() {
-        return nodes.stream().mapToInt(EmbeddedNode::port).toArray();
+        return nodes.stream().mapToInt(GroupNode::port).toArray();
     }
 
     @Override
     public int[] select(String target) {
         var targets =
                 new LiveTargetResolver<>(
-                        nodes.stream().map(this::snapshot).toList(), new SplittableRandom());
+                        nodes.stream().map(this::snapshot).toList(), backend.random());
         return targets.select(LiveTargetResolver.parse(List.of(target))).stream()
-                .mapToInt(EmbeddedNode::port)
+                .mapToInt(GroupNode::port)
                 .toArray();
     }
 
     /// Returns a node's current role. The role of a node that is down is as its peers know it.
-    abstract LiveTargetResolver.Node<EmbeddedNode> snapshot(EmbeddedNode node);
+    public abstract LiveTargetResolver.Node<GroupNode> snapshot(GroupNode node);
 
-    static LiveTargetResolver.Node<EmbeddedNode> snapshot(
-            EmbeddedNode node,
+    static LiveTargetResolver.Node<GroupNode> snapshot(
+            GroupNode node,
             Role role,
-            Optional<EmbeddedNode> master,
+            Optional<GroupNode> master,
             SlotSet slots,
             long epoch) {
         var view = node.view();
         return new LiveTargetResolver.Node<>(
                 node,
-                NodeHome.HOST,
+                GroupNode.HOST,
                 node.port(),
                 node.id().hex(),
                 role,
@@ -184,50 +164,44 @@ abstract class Group implements NodeGroup {
 
     @Override
     public @Nullable ClientKeys clientKeys() {
-        var tls = access.tls();
-        return tls == null ? null : tls.clientKeys();
+        return backend.clientKeys();
     }
 
     @Override
     public void kill(int port) {
         disturb();
-        eventLog.append(node(port).name(), "--- killed");
-        node(port).kill();
+        log(node(port).name(), "--- killed");
+        backend.kill(port);
         operator.disconnect(node(port));
     }
 
     @Override
     public void restart(int port) {
         if (isUp(port)) return;
-        eventLog.append(node(port).name(), "--- restarted");
-        try {
-            runtime.start(List.of(node(port)), false);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        log(node(port).name(), "--- restarted");
+        backend.restart(port);
     }
 
     @Override
     public void pause(int port) {
         disturb();
-        var process = node(port).requireProcess();
-        eventLog.append(node(port).name(), "--- paused");
-        process.pause();
+        requireUp(port);
+        log(node(port).name(), "--- paused");
+        backend.pause(port);
     }
 
     @Override
     public void resume(int port) {
-        var process = node(port).process();
-        if (process == null || !process.isPaused()) return;
-        eventLog.append(node(port).name(), "--- resumed");
-        process.resume();
+        if (!isPaused(port)) return;
+        log(node(port).name(), "--- resumed");
+        backend.resume(port);
     }
 
     @Override
     public void partition(int[]... groups) {
         disturb();
-        eventLog.append("net", "--- partition " + Arrays.deepToString(groups));
-        partitions.partition(
+        log("net", "--- partition " + Arrays.deepToString(groups));
+        backend.partition(
                 Arrays.stream(groups).map(group -> Arrays.stream(group).boxed().toList()).toList());
     }
 
@@ -290,10 +264,9 @@ abstract class Group implements NodeGroup {
 
     @Override
     public void heal() {
-        eventLog.append("net", "--- healed");
-        exchange().clearFaults();
+        log("net", "--- healed");
         clientFaults.removeAll();
-        partitions.heal();
+        backend.heal();
         for (var node : nodes) resume(node.port());
     }
 
@@ -305,7 +278,8 @@ abstract class Group implements NodeGroup {
 
     @Override
     public void awaitReplicated(int masterPort) {
-        long masterOffset = node(masterPort).requireProcess().freshView().offset();
+        requireUp(masterPort);
+        long masterOffset = backend.currentOffset(masterPort);
         for (var replica : replicas(masterPort)) {
             await(
                     () -> {
@@ -316,8 +290,12 @@ abstract class Group implements NodeGroup {
         }
     }
 
+    private void requireUp(int port) {
+        if (!isUp(port)) throw new IllegalStateException(node(port) + " is down");
+    }
+
     /// Returns the running replicas of a master.
-    abstract List<EmbeddedNode> replicas(int masterPort);
+    abstract List<GroupNode> replicas(int masterPort);
 
     @Override
     public void awaitBlocked(int port, int clients) {
@@ -331,7 +309,7 @@ abstract class Group implements NodeGroup {
 
     @Override
     public String diary() {
-        return eventLog.text();
+        return backend.eventLogText();
     }
 
     @Override
@@ -351,16 +329,16 @@ abstract class Group implements NodeGroup {
             snapshot.restore(operator, this::ownerOf);
             for (var master : masters()) awaitReplicated(master.port());
         }
-        eventLog.reset();
+        backend.resetEventLog();
     }
 
     /// Returns the node that owns a key.
-    abstract EmbeddedNode ownerOf(byte[] key);
+    abstract GroupNode ownerOf(byte[] key);
 
     private void recreate() {
         heal();
         for (var node : nodes) {
-            node.kill();
+            backend.kill(node.port());
             operator.disconnect(node);
         }
         dirty = false;
@@ -374,10 +352,6 @@ abstract class Group implements NodeGroup {
     @Override
     public void close() {
         operator.close();
-        try {
-            runtime.close();
-        } finally {
-            GroupPorts.release(nodes.stream().map(EmbeddedNode::port).toList());
-        }
+        backend.close();
     }
 }

@@ -1,4 +1,4 @@
-package hearsay.simulations.embedded;
+package hearsay.simulations.group;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -22,7 +22,7 @@ final class KeyspaceSnapshot {
     private KeyspaceSnapshot() {}
 
     /// @param nodes all masters
-    static KeyspaceSnapshot of(OperatorConnections operator, List<EmbeddedNode> nodes) {
+    static KeyspaceSnapshot of(OperatorConnections operator, List<GroupNode> nodes) {
         var snapshot = new KeyspaceSnapshot();
         for (var node : nodes) {
             var databases =
@@ -37,7 +37,7 @@ final class KeyspaceSnapshot {
         return keys.isEmpty();
     }
 
-    private void dumpKeys(OperatorConnections operator, EmbeddedNode node, int database) {
+    private void dumpKeys(OperatorConnections operator, GroupNode node, int database) {
         select(operator, node, database);
         var cursor = "0";
         do {
@@ -52,7 +52,7 @@ final class KeyspaceSnapshot {
     }
 
     private void dumpKeys(
-            OperatorConnections operator, EmbeddedNode node, int database, List<Reply> names) {
+            OperatorConnections operator, GroupNode node, int database, List<Reply> names) {
         var requests = new ArrayList<byte[][]>();
         for (var name : names) {
             requests.add(new byte[][] {bytes("DUMP"), bytes(name)});
@@ -75,7 +75,7 @@ final class KeyspaceSnapshot {
     /// Restores the keys into an empty group.
     ///
     /// @param ownerOf maps a key to the node that owns it
-    void restore(OperatorConnections operator, Function<byte[], EmbeddedNode> ownerOf) {
+    void restore(OperatorConnections operator, Function<byte[], GroupNode> ownerOf) {
         for (var key : keys) {
             var node = ownerOf.apply(key.name);
             if (key.database != 0) select(operator, node, key.database);
@@ -93,7 +93,7 @@ final class KeyspaceSnapshot {
         }
     }
 
-    private static void select(OperatorConnections operator, EmbeddedNode node, int database) {
+    private static void select(OperatorConnections operator, GroupNode node, int database) {
         operator.callOrThrow(node, "SELECT", Integer.toString(database));
     }
 

@@ -1,4 +1,4 @@
-package hearsay.simulations.embedded;
+package hearsay.simulations.group;
 
 import hearsay.sentinel.member.Sentinel;
 
@@ -12,7 +12,7 @@ public record SentinelView(int masterPort, boolean isQuiet, int replicas, int se
         implements ProcessView {
 
     /// Takes a snapshot. Must be called on the Sentinel's own thread.
-    static SentinelView of(Sentinel sentinel, String master, long nowMillis) {
+    public static SentinelView of(Sentinel sentinel, String master, long nowMillis) {
         var address = sentinel.masterAddress(master);
         return new SentinelView(
                 address == null ? 0 : address.port(),

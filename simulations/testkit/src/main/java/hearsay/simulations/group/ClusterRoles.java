@@ -1,4 +1,4 @@
-package hearsay.simulations.embedded;
+package hearsay.simulations.group;
 
 import hearsay.gossip.model.NodeId;
 import hearsay.gossip.model.SlotSet;
@@ -13,22 +13,22 @@ import org.jspecify.annotations.Nullable;
 /// The roles in a cluster, derived from the views of its nodes.
 final class ClusterRoles {
 
-    private final List<EmbeddedNode> nodes;
-    private final PartitionTable partitions;
+    private final List<GroupNode> nodes;
+    private final Backend backend;
 
     /// Slot ownership as of the last time the test waited.
     private SortedMap<NodeId, SlotSet> baselineOwners = new TreeMap<>();
 
-    ClusterRoles(List<EmbeddedNode> nodes, PartitionTable partitions) {
-        this.nodes = nodes;
-        this.partitions = partitions;
+    ClusterRoles(Backend backend) {
+        nodes = List.copyOf(backend.nodes());
+        this.backend = backend;
     }
 
     /// Returns the master of a slot: among the nodes that claim it, the one with the highest epoch.
     /// If none does, returns the owner according to the other nodes, which is down.
     ///
     /// @throws IllegalStateException if no master owns the slot
-    EmbeddedNode master(int slot) {
+    GroupNode master(int slot) {
         var claimant = findClaimant(slot);
         if (claimant != null) return claimant;
         for (var node : nodes) {
@@ -39,8 +39,8 @@ final class ClusterRoles {
         throw new IllegalStateException("no node owns slot " + slot);
     }
 
-    private @Nullable EmbeddedNode findClaimant(int slot) {
-        EmbeddedNode result = null;
+    private @Nullable GroupNode findClaimant(int slot) {
+        GroupNode result = null;
         long epoch = -1;
         for (var node : nodes) {
             var view = node.memberView();
@@ -53,28 +53,28 @@ final class ClusterRoles {
     }
 
     /// Returns the running replicas of a node, in port order.
-    List<EmbeddedNode> replicasOf(EmbeddedNode master) {
+    List<GroupNode> replicasOf(GroupNode master) {
         var id = master.id();
-        var result = new ArrayList<EmbeddedNode>();
+        var result = new ArrayList<GroupNode>();
         for (var node : nodes) {
             var view = node.memberView();
             if (view != null && id.equals(view.master())) result.add(node);
         }
-        result.sort(Comparator.comparingInt(EmbeddedNode::port));
+        result.sort(Comparator.comparingInt(GroupNode::port));
         return result;
     }
 
     /// Returns whether all running nodes that can reach a replica know its master.
-    boolean isKnownToFollow(EmbeddedNode replica, EmbeddedNode master) {
+    boolean isKnownToFollow(GroupNode replica, GroupNode master) {
         for (var node : nodes) {
-            if (!node.isResponsive() || partitions.isCut(node.port(), replica.port())) continue;
+            if (!node.isResponsive() || backend.isCut(node.port(), replica.port())) continue;
             var view = node.memberView();
             if (view == null || !master.id().equals(view.masters().get(replica.id()))) return false;
         }
         return true;
     }
 
-    EmbeddedNode byId(NodeId id) {
+    GroupNode byId(NodeId id) {
         for (var node : nodes) if (node.hasId(id.hex())) return node;
         throw new IllegalStateException("no node of this cluster: " + id);
     }
@@ -82,7 +82,7 @@ final class ClusterRoles {
     /// Returns whether the running nodes agree: all slots are served, no running node is suspected,
     /// and every replica is in sync.
     boolean isHealthy() {
-        var responsive = nodes.stream().filter(EmbeddedNode::isResponsive).toList();
+        var responsive = nodes.stream().filter(GroupNode::isResponsive).toList();
         SortedMap<NodeId, SlotSet> owners = null;
         for (var node : responsive) {
             var view = node.memberView();
@@ -121,7 +121,7 @@ final class ClusterRoles {
     }
 
     /// Returns the owner of a slot at the start of the test, or when the test last waited.
-    EmbeddedNode baselineOwner(int slot) {
+    GroupNode baselineOwner(int slot) {
         for (var owner : baselineOwners.entrySet()) {
             if (owner.getValue().contains(slot)) return byId(owner.getKey());
         }
@@ -139,10 +139,10 @@ final class ClusterRoles {
 
     /// Returns whether all running nodes that can reach the given owner agree that it owns the
     /// slot.
-    boolean isOwnedBy(int slot, EmbeddedNode owner) {
+    boolean isOwnedBy(int slot, GroupNode owner) {
         var id = owner.id();
         for (var node : nodes) {
-            if (!node.isResponsive() || partitions.isCut(node.port(), owner.port())) continue;
+            if (!node.isResponsive() || backend.isCut(node.port(), owner.port())) continue;
             var view = node.memberView();
             if (view == null || !view.isOk() || !id.equals(view.ownerOf(slot))) return false;
         }

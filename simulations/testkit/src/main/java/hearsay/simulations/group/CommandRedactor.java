@@ -1,10 +1,10 @@
-package hearsay.simulations.embedded;
+package hearsay.simulations.group;
 
 import java.util.Locale;
 import java.util.Set;
 
 /// Formats commands for the report of a failed test, redacting anything that may be a password.
-final class CommandRedactor {
+public final class CommandRedactor {
 
     /// Keywords after which all remaining arguments are redacted.
     private static final Set<String> SECRET_KEYWORDS =
@@ -19,15 +19,15 @@ final class CommandRedactor {
                     "TLS-KEY-FILE-PASS",
                     "TLS-CLIENT-KEY-FILE-PASS");
 
-    static final String REDACTED = " (redacted)";
+    public static final String REDACTED = " (redacted)";
 
     private CommandRedactor() {}
 
-    static boolean isSecretKeyword(String arg) {
+    public static boolean isSecretKeyword(String arg) {
         return SECRET_KEYWORDS.contains(arg.toUpperCase(Locale.ROOT));
     }
 
-    static String of(String... args) {
+    public static String of(String... args) {
         var text = new StringBuilder();
         for (int i = 0; i < args.length; i++) {
             text.append(i == 0 ? "" : " ").append(args[i]);

@@ -1,0 +1,88 @@
+package hearsay.simulations.group;
+
+import hearsay.node.fault.ClientFaults;
+import hearsay.simulations.hosting.ClientKeys;
+import hearsay.simulations.hosting.TimedOut;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// The processes, network and clock under a [Group]: real ones inside this JVM, or a simulated
+/// world. Each operation is complete when its method returns.
+public interface Backend extends AutoCloseable {
+
+    /// Returns all nodes: the initial masters, then the replicas, then any Sentinels.
+    List<? extends GroupNode> nodes();
+
+    /// Starts all nodes from scratch. They may still be finding each other when it returns.
+    ///
+    /// @param isHealthy tells when they have
+    /// @throws IOException if a port is taken
+    void install(BooleanSupplier isHealthy) throws IOException;
+
+    OperatorConnections openOperator();
+
+    /// Returns the clients' TLS credentials, or null if the nodes use plain TCP.
+    @Nullable ClientKeys clientKeys();
+
+    /// Returns the generator that resolves targets such as `any replica`.
+    RandomGenerator random();
+
+    // Processes.
+
+    void kill(int port);
+
+    /// Starts a node that is down, and waits until it has loaded its data.
+    void restart(int port);
+
+    void pause(int port);
+
+    void resume(int port);
+
+    /// Returns a running node's replication offset, which includes every acknowledged write.
+    long currentOffset(int port);
+
+    // Network.
+
+    /// Isolates the groups of ports from each other. A node in no group still reaches all.
+    void partition(List<List<Integer>> groups);
+
+    /// Returns whether at least one direction between two nodes is blocked.
+    boolean isCut(int port, int otherPort);
+
+    /// @return an action that ends the fault
+    Runnable begin(MessageFault fault);
+
+    /// Ends all partitions and message faults.
+    void heal();
+
+    ClientFaults clientFaults();
+
+    // Events.
+
+    EventSink eventLog();
+
+    /// Returns the event log, one line per event.
+    String eventLogText();
+
+    /// Marks the start of a test in the event log.
+    void resetEventLog();
+
+    /// Waits until a condition holds.
+    ///
+    /// @param description completes "waiting until"
+    /// @param state describes the current state if the wait times out
+    /// @throws TimedOut if the condition did not hold in time
+    void await(
+            BooleanSupplier condition,
+            Duration timeout,
+            String description,
+            Supplier<String> state);
+
+    @Override
+    void close();
+}

@@ -1,0 +1,221 @@
+package hearsay.simulations.group;
+
+import hearsay.gossip.bus.BusMessage;
+import hearsay.gossip.migration.MigrationDialect;
+import hearsay.gossip.model.SlotSet;
+import hearsay.gossip.routing.HashSlot;
+import hearsay.node.version.ServerVersion;
+import hearsay.simulations.fault.LiveTargetResolver;
+import hearsay.simulations.fault.TargetSelector.Role;
+import hearsay.simulations.hosting.ClusterGroup;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The operations of a Redis Cluster.
+public final class HostedCluster extends Group implements ClusterGroup {
+
+    private static final int MIGRATE_TIMEOUT_MILLIS = 5_000;
+
+    private final Set<HostedAtomicMove.Hold> staleHolds = new LinkedHashSet<>();
+    private final ClusterRoles roles;
+
+    public HostedCluster(Backend backend) {
+        super(backend);
+        roles = new ClusterRoles(backend);
+    }
+
+    @Override
+    void forgetBaseline() {
+        roles.clearBaseline();
+    }
+
+    @Override
+    public boolean isHealthy() {
+        return roles.isHealthy();
+    }
+
+    @Override
+    void recordBaseline() {
+        roles.recordBaseline();
+    }
+
+    @Override
+    List<GroupNode> replicas(int masterPort) {
+        return roles.replicasOf(node(masterPort));
+    }
+
+    @Override
+    GroupNode ownerOf(byte[] key) {
+        return roles.master(HashSlot.of(key));
+    }
+
+    @Override
+    public LiveTargetResolver.Node<GroupNode> snapshot(GroupNode node) {
+        MemberView ownView = node.memberView();
+        Optional<MemberView> view =
+                Stream.concat(Stream.of(node), nodes().stream())
+                        .map(GroupNode::memberView)
+                        .filter(Objects::nonNull)
+                        .findFirst();
+        Optional<GroupNode> master = view.map(v -> v.masters().get(node.id())).map(roles::byId);
+        return snapshot(
+                node,
+                master.isPresent() ? Role.REPLICA : Role.MASTER,
+                master,
+                view.map(v -> v.owners().get(node.id())).orElse(SlotSet.EMPTY),
+                ownView == null ? -1 : ownView.configEpoch());
+    }
+
+    @Override
+    public String id(int port) {
+        return node(port).id().hex();
+    }
+
+    @Override
+    public int master(int slot) {
+        return roles.master(slot).port();
+    }
+
+    @Override
+    public int[] replicasOf(int masterPort) {
+        return replicas(masterPort).stream().mapToInt(GroupNode::port).toArray();
+    }
+
+    @Override
+    public BusFault begin(
+            int @Nullable [] from, int @Nullable [] to, int type, long delayNanos, int times) {
+        disturb();
+        var kind = typeOf(type);
+        var fault =
+                new MessageFault(
+                        from,
+                        to,
+                        kind,
+                        delayNanos,
+                        times,
+                        message -> log("bus", message));
+        Runnable undo = backend().begin(fault);
+        return new BusFault() {
+            @Override
+            public int caught() {
+                return fault.matchCount();
+            }
+
+            @Override
+            public void awaitCaught(int count) {
+                await(() -> caught() >= count, kind.word() + " is caught " + count + " times");
+            }
+
+            @Override
+            public void end() {
+                undo.run();
+            }
+        };
+    }
+
+    private static BusMessage.Type typeOf(int code) {
+        for (var type : BusMessage.Type.values()) if (type.code() == code) return type;
+        throw new IllegalArgumentException("no type of bus message has the number " + code);
+    }
+
+    @Override
+    public int failover(int slot) {
+        var candidates = replicas(master(slot));
+        if (candidates.isEmpty())
+            throw new IllegalStateException("the master of slot " + slot + " has no replica");
+        promote(candidates.getFirst().port());
+        return candidates.getFirst().port();
+    }
+
+    @Override
+    public void promote(int replicaPort) {
+        disturb();
+        var successor = node(replicaPort);
+        var master = snapshot(successor).master().orElseThrow();
+        SlotSet slots = snapshot(master).slots();
+        if (slots.isEmpty()) throw new IllegalStateException(master + " serves no slots");
+        // Otherwise the master ignores the replica and the others do not vote for it: right after
+        // another failover, they still consider it a master.
+        await(
+                () -> roles.isKnownToFollow(successor, master),
+                "all nodes know that " + successor + " is a replica of " + master);
+        operator().callOrThrow(successor, "CLUSTER", "FAILOVER");
+        awaitOwner(slots.ranges().getFirst().first(), replicaPort);
+    }
+
+    @Override
+    public void moveKeys(int from, int to, String... keys) {
+        var args = new ArrayList<>(migrateCommand(to));
+        args.addAll(List.of(keys));
+        operator().callOrThrow(node(from), args.toArray(String[]::new));
+    }
+
+    /// Returns the words of a MIGRATE to a node, up to the keys.
+    public List<String> migrateCommand(int to) {
+        var args =
+                new ArrayList<>(List.of("MIGRATE", GroupNode.HOST, Integer.toString(to), "", "0"));
+        args.add(Integer.toString(MIGRATE_TIMEOUT_MILLIS));
+        args.addAll(node(to).kitUser().migrateAuthArgs());
+        args.add("KEYS");
+        return args;
+    }
+
+    @Override
+    public boolean hasAtomicMigration() {
+        return dialect().isPresent();
+    }
+
+    private Optional<MigrationDialect> dialect() {
+        var node = nodes().stream().filter(GroupNode::isResponsive).findFirst().orElseThrow();
+        var version =
+                operator().callOrThrow(node, "CONFIG", "GET", "hearsay-version").items().getLast();
+        return MigrationDialect.of(
+                ServerVersion.fromId(version.text()).orElseThrow().differences());
+    }
+
+    @Override
+    public AtomicMove prepareAtomicMove(int firstSlot, int lastSlot, int to) {
+        disturb();
+        var dialect =
+                dialect()
+                        .orElseThrow(() ->
+                                new IllegalStateException(
+                                        "this version has no atomic slot migration; use valkey-9.0, valkey-9.1 or redis-8.4"));
+        var slots = SlotSet.range(firstSlot, lastSlot);
+        return new HostedAtomicMove(
+                this, dialect, slots, roles.master(firstSlot), node(to), staleHolds);
+    }
+
+    @Override
+    public void awaitOwner(int slot, int port) {
+        await(
+                () -> roles.isOwnedBy(slot, node(port)),
+                "all nodes know that " + port + " serves slot " + slot);
+        recordBaseline();
+    }
+
+    @Override
+    public int awaitFailover(int slot) {
+        await(
+                () -> roles.isTakenOver(slot),
+                "another node takes over slot " + slot + " from " + roles.baselineOwner(slot));
+        recordBaseline();
+        return master(slot);
+    }
+
+    @Override
+    public void awaitDown(int port) {
+        await(
+                () -> {
+                    var view = node(port).memberView();
+                    return view != null && !view.isOk();
+                },
+                port + " reports cluster_state:fail");
+    }
+}
