@@ -1,5 +1,6 @@
 package hearsay.simulations.clients.driver;
 
+import hearsay.simulations.clients.process.ChildProcess;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -9,18 +10,34 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// An installed driver, which opens sessions. Thread-safe.
 public final class Driver implements AutoCloseable {
 
     private final Manifest manifest;
     private final Path directory;
+    private final @Nullable Supplier<Process> starter;
     private final Map<Settings, DriverProcess> sharedProcesses = new EnumMap<>(Settings.class);
     private long sessionCount;
 
     Driver(Manifest manifest, Path directory) {
         this.manifest = manifest;
         this.directory = directory;
+        starter = null;
+    }
+
+    /// Creates a driver that runs inside this JVM, behind the streams of a [Process].
+    public Driver(Manifest manifest, Supplier<Process> starter) {
+        this.manifest = manifest;
+        this.starter = starter;
+        directory = Path.of("");
+    }
+
+    /// Returns the directory into which the driver is installed.
+    public Path directory() {
+        return directory;
     }
 
     public Manifest manifest() {
@@ -30,10 +47,19 @@ public final class Driver implements AutoCloseable {
     public synchronized Session openSession(Settings settings) throws IOException {
         DriverProcess process = sharedProcesses.get(settings);
         if (process == null || process.failure().isPresent()) {
-            process = new DriverProcess(shell(manifest.run()));
+            process = startProcess();
             if (manifest.isShared()) sharedProcesses.put(settings, process);
         }
         return new Session(process, ++sessionCount, manifest.isShared());
+    }
+
+    private DriverProcess startProcess() throws IOException {
+        if (starter != null) {
+            Process process = starter.get();
+            return new DriverProcess(process, process::destroy);
+        }
+        var child = ChildProcess.start(shell(manifest.run()));
+        return new DriverProcess(child.process(), child::close);
     }
 
     /// Prepares a shell in the driver's directory, with the versions and the JDK in its

@@ -2,7 +2,6 @@ package hearsay.simulations.clients.driver;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import hearsay.simulations.clients.process.ChildProcess;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.serve.http.ApiException;
 import hearsay.simulations.serve.http.JsonReader;
@@ -31,7 +30,8 @@ final class DriverProcess implements AutoCloseable {
     private static final int MAX_QUOTED_CHARS = 300;
     private static final int MAX_OUTPUT_CHARS = 8_000;
 
-    private final ChildProcess child;
+    private final Process process;
+    private final Runnable kill;
     private final BlockingQueue<String> orders = new LinkedBlockingQueue<>();
     private final Map<Long, Consumer<Map<String, @Nullable Object>>> listeners =
             new ConcurrentHashMap<>();
@@ -41,9 +41,11 @@ final class DriverProcess implements AutoCloseable {
     private final Thread errorReader;
     private volatile @Nullable String failure;
 
-    DriverProcess(ProcessBuilder builder) throws IOException {
-        child = ChildProcess.start(builder);
-        var threads = Thread.ofPlatform().daemon().name("hearsay-driver-" + child.process().pid());
+    /// @param kill ends the process without waiting for it
+    DriverProcess(Process process, Runnable kill) {
+        this.process = process;
+        this.kill = kill;
+        var threads = Thread.ofPlatform().daemon().name("hearsay-driver-" + process.pid());
         writer = threads.start(this::writeOrders);
         errorReader = threads.start(this::readErrorOutput);
         threads.start(this::readAnswers);
@@ -70,7 +72,7 @@ final class DriverProcess implements AutoCloseable {
     }
 
     private void writeOrders() {
-        try (OutputStream out = child.process().getOutputStream()) {
+        try (OutputStream out = process.getOutputStream()) {
             while (true) {
                 out.write(orders.take().getBytes(UTF_8));
                 out.flush();
@@ -81,7 +83,7 @@ final class DriverProcess implements AutoCloseable {
     }
 
     private void readErrorOutput() {
-        try (InputStream in = child.process().getErrorStream()) {
+        try (InputStream in = process.getErrorStream()) {
             var buffer = new byte[MAX_OUTPUT_CHARS];
             for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
                 synchronized (errorOutput) {
@@ -96,7 +98,7 @@ final class DriverProcess implements AutoCloseable {
 
     private void readAnswers() {
         var line = new ByteArrayOutputStream();
-        try (InputStream in = new BufferedInputStream(child.process().getInputStream())) {
+        try (InputStream in = new BufferedInputStream(process.getInputStream())) {
             for (int next = in.read(); next >= 0; next = in.read()) {
                 if (next == '\n') {
                     dispatch(line.toByteArray());
@@ -137,7 +139,6 @@ final class DriverProcess implements AutoCloseable {
     }
 
     private String describeExit() throws InterruptedException {
-        Process process = child.process();
         if (!process.waitFor(2, TimeUnit.SECONDS)) return "the driver closed its standard output";
         errorReader.join(Duration.ofSeconds(1));
         return "the driver exited with code " + process.exitValue();
@@ -145,7 +146,7 @@ final class DriverProcess implements AutoCloseable {
 
     @Override
     public void close() {
-        child.close();
+        kill.run();
         writer.interrupt();
     }
 }

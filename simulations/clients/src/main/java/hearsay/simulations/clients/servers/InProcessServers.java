@@ -27,7 +27,11 @@ public final class InProcessServers implements Servers {
 
     /// @param firstPort the port of the first node, or of a managed primary's address; 0 for any
     public static Servers.Factory factory(int firstPort) {
-        var hosting = new EmbeddedHosting();
+        return factory(new EmbeddedHosting(), firstPort);
+    }
+
+    /// Like [#factory(int)], with nodes that another hosting runs.
+    public static Servers.Factory factory(Hosting hosting, int firstPort) {
         return (world, users) -> {
             // A managed primary's two addresses take the first ports.
             int portCount = world.nodeCount() + (world.topology() == Topology.MANAGED ? 2 : 0);
