@@ -8,7 +8,6 @@ import hearsay.node.parts.NodeComponents;
 import hearsay.simulations.fault.TargetResolver;
 import hearsay.simulations.fault.TargetSelector;
 import hearsay.simulations.world.Host;
-import hearsay.simulations.world.SentinelPlan;
 import hearsay.simulations.world.World;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -113,7 +112,7 @@ final class CurrentRoles implements TargetResolver.Roles<Host> {
     private int votesFor(Host host) {
         var service = world.managedService();
         if (service != null) return service.masterPort() == host.port() ? 1 : 0;
-        String name = SentinelPlan.masterName(world.groupOf(host));
+        String name = world.plan().masterName(world.groupOf(host));
         int votes = 0;
         for (var sentinel : world.sentinels()) {
             var core = sentinel.sentinel();

@@ -96,13 +96,18 @@ public final class Nemesis {
     /// Stops injecting and undoes all active faults: starts nodes that are down, resumes paused
     /// ones, and heals the network. Lost data stays lost.
     public void heal() {
-        scheduler.cancel();
-        for (var active : List.copyOf(activeFaults)) revert(active);
+        stop();
         world.network().heal();
         for (var host : world.processes()) {
             host.disk().heal();
             ensureRunning(host);
         }
+    }
+
+    /// Stops injecting, and undoes only the active faults that this nemesis has injected.
+    public void stop() {
+        scheduler.cancel();
+        for (var active : List.copyOf(activeFaults)) revert(active);
     }
 
     /// Returns the time of the last injection or recovery, in nanoseconds since the world began.

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntUnaryOperator;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -203,6 +204,11 @@ public final class Network {
         return begin(
                 new Rule.Drop(
                         route, this::removeRule, rng, EnumSet.copyOf(types), probability, count));
+    }
+
+    /// Drops the bus messages that a predicate selects. It sees each message once.
+    public ActiveNetworkFault dropIf(NetworkRoute route, Predicate<BusMessage> selector) {
+        return begin(new Rule.DropIf(route, this::removeRule, selector));
     }
 
     /// Holds traffic on a route in the network and delivers it in order when the fault ends.

@@ -91,6 +91,22 @@ abstract class Rule implements ActiveNetworkFault {
         }
     }
 
+    /// Drops the bus messages that a predicate selects.
+    static final class DropIf extends Rule {
+
+        private final Predicate<BusMessage> selector;
+
+        DropIf(NetworkRoute route, Consumer<Rule> onEnd, Predicate<BusMessage> selector) {
+            super(route, onEnd);
+            this.selector = selector;
+        }
+
+        @Override
+        void applyTo(Path path) {
+            path.drop(selector);
+        }
+    }
+
     /// Drops some bus messages.
     static final class Drop extends Rule implements Predicate<BusMessage> {
 

@@ -72,13 +72,23 @@ final class InfrastructureSetup {
 
     /// Returns the external address of the node that listens on the given address.
     Address announcedAddress(Address internal) {
+        if (isOnLoopback()) return internal.withIp(LoopbackPlan.IP);
         if (!plan.nat()) return internal;
         return internal.withIp("100" + internal.ip().substring(INTERNAL_PREFIX_LENGTH));
     }
 
     /// Returns the host by which other processes are configured to reach a node or Sentinel.
     String configuredHost(Address address) {
+        if (isOnLoopback()) return LoopbackPlan.IP;
         return announcesHostnames() ? plan.podName(address.port()) : address.ip();
+    }
+
+    private boolean isOnLoopback() {
+        return plan.platform().loopback().isPresent();
+    }
+
+    private boolean hasNat() {
+        return plan.nat() || isOnLoopback();
     }
 
     private boolean announcesHostnames() {
@@ -87,6 +97,7 @@ final class InfrastructureSetup {
 
     /// Returns the sentinel.conf directives that make a Sentinel use names, if it does.
     String sentinelAnnounceDirectives(Address address) {
+        if (isOnLoopback()) return "sentinel announce-ip " + LoopbackPlan.IP + "\n";
         if (!announcesHostnames()) return "";
         return "sentinel resolve-hostnames yes\nsentinel announce-hostnames yes\n"
                 + ("sentinel announce-ip " + configuredHost(address) + "\n");
@@ -106,12 +117,12 @@ final class InfrastructureSetup {
     /// Returns the redis.conf directives that make a node announce its external address or name.
     String announceDirectives(Address internal) {
         if (plan.platform().kubernetes().isPresent()) return podAnnounceDirectives(internal);
-        return plan.nat() ? "cluster-announce-ip " + announcedAddress(internal).ip() + "\n" : "";
+        return hasNat() ? "cluster-announce-ip " + announcedAddress(internal).ip() + "\n" : "";
     }
 
     /// Sets up NAT so that the node is reachable at its external address.
     void configureNat(Network network, Address internal) {
-        if (!plan.nat()) return;
+        if (!hasNat()) return;
         String externalIp = announcedAddress(internal).ip();
         network.nat().forward(externalIp, internal.port(), internal.ip(), internal.port());
         network.nat().forward(externalIp, internal.busPort(), internal.ip(), internal.busPort());

@@ -12,6 +12,8 @@ import hearsay.simulations.network.Dns;
 import hearsay.simulations.network.Network;
 import hearsay.simulations.runtime.EventQueue;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// A [ManagedPrimary] on the simulated network. The service itself never fails.
@@ -44,6 +46,7 @@ public final class ManagedService {
     /// @param nodes the initial master, then its replicas
     ManagedService(
             ManagedPlan plan,
+            Optional<LoopbackPlan> loopback,
             List<Host> nodes,
             Network network,
             @Nullable Dns dns,
@@ -57,7 +60,12 @@ public final class ManagedService {
         masterPort = nodes.getFirst().port();
         replicaCount = nodes.size() - 1;
         var addresses =
-                nodes.stream().map(node -> new NodeAddress(node.ip(), node.port())).toList();
+                nodes.stream()
+                        .map(node ->
+                                new NodeAddress(
+                                        loopback.isPresent() ? LoopbackPlan.IP : node.ip(),
+                                        node.port()))
+                        .toList();
         var relay = network.attach(RELAY_IP);
         primary =
                 new ManagedPrimary(
@@ -65,8 +73,8 @@ public final class ManagedService {
                                 addresses,
                                 plan.downAfter().toMillis(),
                                 plan.oldConnections(),
-                                "",
-                                ""),
+                                loopback.map(LoopbackPlan::user).orElse(""),
+                                loopback.map(LoopbackPlan::password).orElse("")),
                         relay.links(),
                         network.attach(MONITOR_IP).links(),
                         (delayNanos, task) -> eventQueue.after(delayNanos, task),
@@ -96,6 +104,10 @@ public final class ManagedService {
         return primary.status().master().port();
     }
 
+    public ManagedPrimary.Status status() {
+        return primary.status();
+    }
+
     /// Returns whether the service sees a working master with all its replicas.
     public boolean isHealthy() {
         var status = primary.status();
@@ -115,7 +127,9 @@ public final class ManagedService {
     /// Starts an ordered failover.
     ///
     /// @param onCompleted runs if the address has moved
-    public void failover(OldConnections oldConnections, Runnable onCompleted) {
+    /// @return the new master
+    public CompletableFuture<NodeAddress> failover(
+            OldConnections oldConnections, Runnable onCompleted) {
         String master = Integer.toString(masterPort());
         log(master, WorldEvent.FAULT, "failover, old connections: " + oldConnections.keyword());
         var result = primary.failover(oldConnections);
@@ -134,6 +148,7 @@ public final class ManagedService {
                                 isAccepted ? EventNames.GIVES_UP : WorldEvent.SERVICE,
                                 "is not replaced: " + failure.getMessage());
                 });
+        return result;
     }
 
     private void onEvent(String text) {

@@ -6,11 +6,21 @@ import java.util.Optional;
 
 /// The circumstances of a production deployment: the size of its data, the Kubernetes that runs it,
 /// and its name service.
-public record Platform(Optional<DataPlan> data, Optional<KubernetesPlan> kubernetes, DnsPlan dns) {
+///
+/// @param loopback present if the world stands in for a group of the test kit
+public record Platform(
+        Optional<DataPlan> data,
+        Optional<KubernetesPlan> kubernetes,
+        DnsPlan dns,
+        Optional<LoopbackPlan> loopback) {
 
     /// Data weighs nothing, and nothing supervises the processes.
     public static final Platform NONE =
             new Platform(Optional.empty(), Optional.empty(), DnsPlan.DEFAULT);
+
+    public Platform(Optional<DataPlan> data, Optional<KubernetesPlan> kubernetes, DnsPlan dns) {
+        this(data, kubernetes, dns, Optional.empty());
+    }
 
     public boolean hasDataOrKubernetes() {
         return data.isPresent() || kubernetes.isPresent();

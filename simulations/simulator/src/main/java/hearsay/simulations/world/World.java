@@ -97,11 +97,14 @@ public final class World implements AutoCloseable {
                         ? new Dns(
                                 plan.platform().dns(), eventQueue(), new StaleNameLogger(eventLog))
                         : null;
+        // The test kit's command log has wall-clock times.
+        long logOriginMillis =
+                plan.platform().loopback().isPresent() ? VirtualClock.START_MILLIS : 0;
         // Not split from the simulation's generator, which would change the history of every seed.
         clientFaults =
                 new ClientFaults(
                         RandomGeneratorFactory.of("L64X128MixRandom").create(~seed),
-                        () -> simulation.eventQueue().nanos() / NANOS_PER_MILLI);
+                        () -> logOriginMillis + simulation.eventQueue().nanos() / NANOS_PER_MILLI);
         var topology = new ClusterPlan(plan.masters(), plan.replicas(), plan.firstPort(), true);
         if (!plan.found().isEmpty()) createFromObservedNodes(plan.found());
         else if (isCluster()) createCluster(topology);
@@ -113,7 +116,13 @@ public final class World implements AutoCloseable {
                 plan.managed()
                         .map(managed ->
                                 new ManagedService(
-                                        managed, hosts(), network, dns, eventQueue(), eventLog))
+                                        managed,
+                                        plan.platform().loopback(),
+                                        hosts(),
+                                        network,
+                                        dns,
+                                        eventQueue(),
+                                        eventLog))
                         .orElse(null);
         parsedLines.clear();
         initialNodesConfs = null;
@@ -195,7 +204,8 @@ public final class World implements AutoCloseable {
             var conf = new StringBuilder(directives(host));
             int priority =
                     plan.watch().priority(planned.port() - plan.firstPort() - plan.masters());
-            conf.append("replica-priority ").append(priority).append('\n');
+            if (plan.platform().loopback().isEmpty())
+                conf.append("replica-priority ").append(priority).append('\n');
             planned.masterPort()
                     .map(World::addressOf)
                     .ifPresent(master ->
@@ -213,7 +223,7 @@ public final class World implements AutoCloseable {
             masters.append(
                     plan.watch()
                             .monitorConfig(
-                                    SentinelPlan.masterName(group),
+                                    plan.masterName(group),
                                     infrastructure.configuredHost(master),
                                     master.port()));
         }
@@ -224,7 +234,8 @@ public final class World implements AutoCloseable {
                     SentinelPlan.baseConfig(host.ip(), port)
                             + infrastructure.sentinelAnnounceDirectives(host.address())
                             + masters
-                            + sentinelDirectives();
+                            + sentinelDirectives()
+                            + plan.platform().loopback().map(LoopbackPlan::sentinelConf).orElse("");
             host.writeFile(Host.SENTINEL_CONF, conf);
             randomizeClock(host.clock(), simulation.nextRandom());
         }
@@ -380,7 +391,7 @@ public final class World implements AutoCloseable {
     }
 
     /// Returns the client faults and the command log of all processes. The log's times are
-    /// milliseconds since the world began.
+    /// milliseconds since the world began, or since the epoch with a [LoopbackPlan].
     public ClientFaults clientFaults() {
         return clientFaults;
     }
@@ -480,6 +491,7 @@ public final class World implements AutoCloseable {
         text.append("cluster-node-timeout ").append(plan.nodeTimeout().toMillis()).append('\n');
         text.append(infrastructure.announceDirectives(host.address()));
         text.append(directives);
+        plan.platform().loopback().ifPresent(loopback -> text.append(loopback.redisConf()));
         if (!plan.found().isEmpty())
             text.append(
                     formatDirectives(

@@ -176,10 +176,54 @@ public record WorldPlan(
         return copyWith(replicas, firstPort, directives, watch, found, layout, Optional.of(mode));
     }
 
+    /// Returns a copy that stands in for a group of the test kit.
+    ///
+    /// @param service the managed service in front of the nodes, if any
+    public WorldPlan onLoopback(LoopbackPlan loopback, Optional<ManagedPlan> service) {
+        return new WorldPlan(
+                masters,
+                replicas,
+                nodeTimeout,
+                firstPort,
+                directives,
+                nat,
+                latency,
+                loss,
+                duplication,
+                reordering,
+                bandwidth,
+                sync,
+                flush,
+                fileSystem,
+                clockOffset,
+                clockDrift,
+                watch,
+                found,
+                layout,
+                Optional.of(HeartbeatMode.EXACT),
+                service,
+                new Platform(
+                        platform.data(),
+                        platform.kubernetes(),
+                        platform.dns(),
+                        Optional.of(loopback)));
+    }
+
     /// Returns whether the nodes run in cluster mode, rather than under Sentinels or a managed
     /// service.
     public boolean isCluster() {
-        return watch.isNone() && managed.isEmpty();
+        return watch.isNone()
+                && managed.isEmpty()
+                && platform.loopback().map(LoopbackPlan::isCluster).orElse(true);
+    }
+
+    /// Returns the name under which Sentinels monitor a master.
+    ///
+    /// @param group the 0-based index of the master and its replicas
+    public String masterName(int group) {
+        return platform.loopback()
+                .map(LoopbackPlan::masterName)
+                .orElseGet(() -> SentinelPlan.masterName(group));
     }
 
     /// Returns the mode in effect. Without a cluster there are no heartbeats to approximate. Fast
