@@ -39,7 +39,7 @@ final class ClassPreloader {
     private static void load() {
         var home = new NodeHome(1);
         home.write(
-                NodeHome.REDIS_CONF, "port 1\n" + CommonDirectives.TEXT + "cluster-enabled yes\n");
+                NodeHome.REDIS_CONF, "port 1\n" + NodeHome.DIRECTIVES + "cluster-enabled yes\n");
         RedisConf.read(
                 new CommandLine(Optional.of(NodeHome.REDIS_CONF), false, ""),
                 new MemoryFiles(home.disk()),

@@ -3,6 +3,7 @@ package hearsay.simulations.embedded;
 import hearsay.gossip.model.NodeId;
 import hearsay.gossip.topology.ClusterPlan;
 import hearsay.gossip.topology.NodesConfGenerator;
+import hearsay.simulations.group.CommonDirectives;
 import java.io.IOException;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -54,16 +55,13 @@ final class EmbeddedCluster extends EmbeddedBackend {
 
     private String directives(EmbeddedNode node) {
         return access().portDirectives(node.port())
-                + CommonDirectives.TEXT
+                + NodeHome.DIRECTIVES
                 + "cluster-enabled yes\ncluster-port "
                 + node.address(access()).busPort()
                 + "\ncluster-node-timeout "
                 + nodeTimeoutMillis
-                // A replica's data is never too old for a failover, however long a developer debugs
-                // a test.
-                + "\ncluster-replica-validity-factor 0"
-                // Allow back-to-back failovers, where Redis would wait for 4 node timeouts.
-                + "\nhearsay-separate-elections yes\n"
+                + "\n"
+                + CommonDirectives.CLUSTER
                 + access().trailingDirectives();
     }
 }

@@ -1,6 +1,7 @@
 package hearsay.simulations.embedded;
 
 import hearsay.gossip.model.NodeId;
+import hearsay.simulations.group.CommonDirectives;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +67,7 @@ class EmbeddedServers extends EmbeddedBackend {
         int master = nodes().getFirst().port();
         boolean isReplica = server.port() != master;
         return access().portDirectives(server.port())
-                + CommonDirectives.TEXT
+                + NodeHome.DIRECTIVES
                 + (isReplica ? "replicaof " + NodeHome.HOST + " " + master + "\n" : "")
                 + access().trailingDirectives();
     }
@@ -83,9 +84,9 @@ class EmbeddedServers extends EmbeddedBackend {
         conf.append(
                 "sentinel down-after-milliseconds %s %s\n".formatted(masterName, downAfterMillis));
         conf.append(access().user().directives(masterName));
-        // A failed failover is retried after twice this timeout.
+        int failoverTimeoutMillis = CommonDirectives.FAILOVER_TIMEOUT_FACTOR * downAfterMillis;
         conf.append(
-                "sentinel failover-timeout %s %s\n".formatted(masterName, 10 * downAfterMillis));
+                "sentinel failover-timeout %s %s\n".formatted(masterName, failoverTimeoutMillis));
         for (var replica : servers().subList(1, serverCount)) {
             conf.append(
                     "sentinel known-replica %s %s %s\n"

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import hearsay.gossip.model.Address;
 import hearsay.node.disk.AtomicFile;
+import hearsay.simulations.group.CommonDirectives;
 import hearsay.simulations.group.GroupNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,6 +16,11 @@ record NodeHome(int port, MemoryDisk disk, MachineClock clock) {
     static final String DIRECTORY = "/data";
     static final String REDIS_CONF = DIRECTORY + "/redis.conf";
     static final String NODES_CONF = DIRECTORY + "/nodes.conf";
+
+    /// The redis.conf directives of every server.
+    static final String DIRECTIVES =
+            "bind " + HOST + "\ndir " + DIRECTORY + "\n" + CommonDirectives.SERVER;
+
     private static final int BUS_OFFSET = 10_000;
 
     /// Creates a home with an empty disk.

@@ -9,11 +9,14 @@ import hearsay.node.fault.InternalLinks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 /// Administrative connections, like an operator's redis-cli: one per node, opened on first use.
 public final class OperatorConnections implements AutoCloseable {
@@ -25,6 +28,9 @@ public final class OperatorConnections implements AutoCloseable {
     private final Runnable onClosed;
     private final Map<Integer, Connection> connections = new TreeMap<>();
 
+    /// Not a monitor, because a simulated thread must be able to wait while it holds the lock.
+    private final ReentrantLock lock = new ReentrantLock();
+
     /// @param onClosed releases the resources behind `ports`
     public OperatorConnections(Ports ports, Runnable onClosed) {
         this.ports = new Ports(InternalLinks.mark(ports.links()), ports.loop());
@@ -32,9 +38,9 @@ public final class OperatorConnections implements AutoCloseable {
     }
 
     /// @throws IllegalStateException if the node does not reply
-    public synchronized Reply call(GroupNode node, String... args) {
+    public Reply call(GroupNode node, String... args) {
         var description = CommandRedactor.of(args) + " to " + node;
-        return await(connection(node).send(args), description);
+        return locked(() -> await(connection(node).send(args), description));
     }
 
     /// @throws IllegalStateException if the node replies with an error, which the message quotes
@@ -48,7 +54,11 @@ public final class OperatorConnections implements AutoCloseable {
     /// Pipelines requests and waits for all replies.
     ///
     /// @throws IllegalStateException if a reply is an error, which the message quotes
-    public synchronized List<Reply> pipeline(GroupNode node, List<byte[][]> requests) {
+    public List<Reply> pipeline(GroupNode node, List<byte[][]> requests) {
+        return locked(() -> sendAll(node, requests));
+    }
+
+    private List<Reply> sendAll(GroupNode node, List<byte[][]> requests) {
         var connection = connection(node);
         var stages = requests.stream().map(connection::send).toList();
         var replies = new ArrayList<Reply>();
@@ -90,15 +100,29 @@ public final class OperatorConnections implements AutoCloseable {
     }
 
     /// Closes the connection to a node whose process has exited.
-    synchronized void disconnect(GroupNode node) {
-        var connection = connections.remove(node.port());
-        if (connection != null) connection.close();
+    void disconnect(GroupNode node) {
+        var connection = locked(() -> Optional.ofNullable(connections.remove(node.port())));
+        connection.ifPresent(Connection::close);
+    }
+
+    private <T> T locked(Supplier<T> action) {
+        lock.lock();
+        try {
+            return action.get();
+        } finally {
+            lock.unlock();
+        }
     }
 
     @Override
-    public synchronized void close() {
-        connections.values().forEach(Connection::close);
-        connections.clear();
-        onClosed.run();
+    public void close() {
+        lock.lock();
+        try {
+            connections.values().forEach(Connection::close);
+            connections.clear();
+            onClosed.run();
+        } finally {
+            lock.unlock();
+        }
     }
 }

@@ -9,29 +9,33 @@ import java.net.URL;
 import java.util.jar.JarFile;
 import org.jspecify.annotations.Nullable;
 
-/// The classes and resources of the nodes inside the test kit's jar. They are stored in a
+/// The classes and resources of the nodes inside the test kit's jar, or of the simulator inside
+/// that of `hearsay:virtual-time`. They are stored in a
 /// subdirectory, and classes have the suffix `.classdata`, so that neither compilers nor class path
 /// scanners see them.
 @SuppressWarnings("deprecation") // A jar entry's URL cannot be resolved as a URI.
 final class BundledClasses {
 
-    private static final String DIRECTORY = "META-INF/hearsay/nodes/";
-    private static final String INDEX = DIRECTORY + "index";
+    private static final ClassLoader LOADER = BundledClasses.class.getClassLoader();
 
+    private final String directory;
     private final URL base;
 
-    /// The kit's jar, or null if it is not a jar on the file system, in which case resources are
+    /// The bundle's jar, or null if it is not a jar on the file system, in which case resources are
     /// resolved against the base URL.
     private final @Nullable JarFile jar;
 
-    private BundledClasses(URL base, @Nullable JarFile jar) {
+    private BundledClasses(String directory, URL base, @Nullable JarFile jar) {
+        this.directory = directory;
         this.base = base;
         this.jar = jar;
     }
 
-    /// @return the store, or null if the nodes' classes are not bundled
-    static @Nullable BundledClasses find() {
-        var indexUrl = BundledClasses.class.getResource("/" + INDEX);
+    /// @param bundle `nodes` or `simulator`
+    /// @return the store, or null if these classes are not bundled
+    static @Nullable BundledClasses find(String bundle) {
+        String directory = "META-INF/hearsay/" + bundle + "/";
+        var indexUrl = LOADER.getResource(directory + "index");
         if (indexUrl == null) return null;
         try {
             var connection = indexUrl.openConnection();
@@ -40,7 +44,7 @@ final class BundledClasses {
                                     && jarConnection.getJarFileURL().getProtocol().equals("file")
                             ? jarConnection.getJarFile()
                             : null;
-            return new BundledClasses(new URL(indexUrl, "."), jar);
+            return new BundledClasses(directory, new URL(indexUrl, "."), jar);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -58,17 +62,17 @@ final class BundledClasses {
 
     private @Nullable InputStream open(String name) throws IOException {
         if (jar != null) {
-            var entry = jar.getEntry(DIRECTORY + name);
+            var entry = jar.getEntry(directory + name);
             return entry == null ? null : jar.getInputStream(entry);
         }
-        return BundledClasses.class.getResourceAsStream("/" + DIRECTORY + name);
+        return LOADER.getResourceAsStream(directory + name);
     }
 
     /// @return the URL, or null if there is no such resource
     @Nullable URL url(String name) {
-        if (jar != null && jar.getEntry(DIRECTORY + storedName(name)) == null) return null;
+        if (jar != null && jar.getEntry(directory + storedName(name)) == null) return null;
         if (jar == null
-                && BundledClasses.class.getResource("/" + DIRECTORY + storedName(name)) == null)
+                && LOADER.getResource(directory + storedName(name)) == null)
             return null;
         try {
             return new URL(base, storedName(name));

@@ -5,6 +5,9 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -25,7 +28,8 @@ import org.junit.platform.commons.support.ReflectionSupport;
 /// The JUnit extension that implements [HearsayCluster], [HearsayRedis], [HearsaySentinel] and
 /// [HearsayManagedPrimary].
 ///
-/// Nodes start when they are first needed: by a constructor parameter, a field or `@BeforeAll`.
+/// Nodes start when they are first needed: by a constructor parameter, a field or `@BeforeAll`. It
+/// starts none for a [Simulated] test.
 public final class HearsayExtension
         implements BeforeAllCallback,
                 AfterAllCallback,
@@ -66,6 +70,7 @@ public final class HearsayExtension
 
     @Override
     public void beforeEach(ExtensionContext context) {
+        if (isSimulated(context)) return;
         for (var kind : Kind.values()) {
             var requested = context.getElement().map(kind::annotationOf).orElse(null);
             var shared = classFixture(context, kind);
@@ -112,6 +117,7 @@ public final class HearsayExtension
     @Override
     public void handleTestExecutionException(ExtensionContext context, Throwable failure)
             throws Throwable {
+        if (isSimulated(context)) throw failure;
         for (var kind : Kind.values()) {
             var fixture = Fixture.of(context, kind);
             if (fixture == null) continue;
@@ -138,7 +144,8 @@ public final class HearsayExtension
     }
 
     @Override
-    public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+    public @Nullable Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+        if (isSimulated(context)) return null;
         var kind = kindOf(parameter);
         if (kind == null)
             throw new ParameterResolutionException("unsupported parameter: " + parameter);
@@ -150,6 +157,25 @@ public final class HearsayExtension
                         + kind.annotationName()
                         + " on this test or its class. The nodes of a method's own annotation exist"
                         + " from @BeforeEach on.");
+    }
+
+    private static boolean isSimulated(ExtensionContext context) {
+        return simulationOf(context).isPresent();
+    }
+
+    static Optional<Simulated> simulationOf(ExtensionContext context) {
+        return elementsOf(context).stream()
+                .flatMap(element ->
+                        AnnotationSupport.findAnnotation(element, Simulated.class).stream())
+                .findFirst();
+    }
+
+    /// Returns the context's method, its class and the enclosing classes, in that order.
+    static List<AnnotatedElement> elementsOf(ExtensionContext context) {
+        var elements = new ArrayList<AnnotatedElement>();
+        for (var each = Optional.of(context); each.isPresent(); each = each.get().getParent())
+            each.get().getElement().ifPresent(elements::add);
+        return elements;
     }
 
     /// Returns whether this test class or an enclosing one has a Spring application context, which
@@ -172,6 +198,7 @@ public final class HearsayExtension
 
     /// Returns the nodes of the test's class or an enclosing class, starting them if necessary.
     private static @Nullable Fixture classFixture(ExtensionContext context, Kind kind) {
+        if (isSimulated(context)) return null;
         var classContext = context;
         while (classContext.getTestMethod().isPresent() && classContext.getParent().isPresent())
             classContext = classContext.getParent().get();
@@ -184,7 +211,7 @@ public final class HearsayExtension
         return Fixture.begin(classContext, kind, requested);
     }
 
-    private static void inject(Class<?> type, @Nullable Object instance, Nodes nodes) {
+    static void inject(Class<?> type, @Nullable Object instance, Nodes nodes) {
         var fields =
                 ReflectionSupport.findFields(
                         type,
@@ -322,7 +349,7 @@ public final class HearsayExtension
             return AnnotationSupport.findAnnotation(element, annotation).orElse(null);
         }
 
-        private static Nodes start(Annotation requested) {
+        static Nodes start(Annotation requested) {
             if (requested instanceof HearsayCluster cluster) return Cluster.start(cluster);
             if (requested instanceof HearsaySentinel sentinel) return Sentinels.start(sentinel);
             if (requested instanceof HearsayManagedPrimary primary)

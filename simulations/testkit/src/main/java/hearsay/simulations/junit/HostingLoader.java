@@ -1,11 +1,13 @@
 package hearsay.simulations.junit;
 
 import hearsay.simulations.hosting.Hosting;
+import hearsay.simulations.hosting.Simulator;
 import java.lang.ref.SoftReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Locates the nodes' code: in the test kit's jar, for loading by a separate class loader, or else
-/// on the class path, where `hearsay:simulations` puts it.
+/// on the class path, where `hearsay:simulations` puts it. Likewise locates the simulator.
 final class HostingLoader {
 
     private static final int MIN_JAVA_VERSION = 21;
@@ -14,12 +16,56 @@ final class HostingLoader {
     /// are then reloaded.
     private static SoftReference<@Nullable Hosting> cache = new SoftReference<>(null);
 
+    /// The hosting of the simulation to which a thread belongs.
+    private static final InheritableThreadLocal<@Nullable Hosting> SIMULATED =
+            new InheritableThreadLocal<>();
+
+    /// Never collected, because its agent can be installed only once.
+    private static @Nullable Simulator simulator;
+
     private HostingLoader() {}
 
     /// @throws IllegalStateException if this JVM is too old
-    static synchronized Hosting hosting() {
+    static Hosting hosting() {
+        var simulated = SIMULATED.get();
+        return simulated == null ? realHosting() : simulated;
+    }
+
+    /// Runs an action in which nodes are started by the given hosting.
+    static <T> T with(Hosting hosting, Supplier<T> action) {
+        SIMULATED.set(hosting);
+        try {
+            return action.get();
+        } finally {
+            SIMULATED.remove();
+        }
+    }
+
+    /// Keeps this thread, and those that it starts, from starting real nodes.
+    static void useOnThisThread(Hosting hosting) {
+        SIMULATED.set(hosting);
+    }
+
+    private static synchronized Hosting realHosting() {
         var cached = cache.get();
         if (cached != null) return cached;
+        var hosting = (Hosting) instantiate(Hosting.IMPLEMENTATION, loaderOf("nodes"));
+        cache = new SoftReference<>(hosting);
+        return hosting;
+    }
+
+    /// @throws IllegalStateException if the simulator is not on the class path
+    static synchronized Simulator simulator() {
+        if (simulator != null) return simulator;
+        var loader = loaderOf("simulator");
+        if (loader.getResource(Simulator.IMPLEMENTATION.replace('.', '/') + ".class") == null)
+            throw new IllegalStateException(
+                    "@Simulated needs the test dependency hearsay:virtual-time, in the same version as hearsay:testkit");
+        simulator = (Simulator) instantiate(Simulator.IMPLEMENTATION, loader);
+        return simulator;
+    }
+
+    private static ClassLoader loaderOf(String bundle) {
         int javaVersion = Runtime.version().feature();
         if (javaVersion < MIN_JAVA_VERSION)
             throw new IllegalStateException(
@@ -28,23 +74,19 @@ final class HostingLoader {
                                     MIN_JAVA_VERSION,
                                     Runtime.version(),
                                     System.getProperty("java.home")));
-        var store = BundledClasses.find();
-        var loader =
-                store == null ? HostingLoader.class.getClassLoader() : new NodeClassLoader(store);
-        var hosting = newHosting(loader);
-        cache = new SoftReference<>(hosting);
-        return hosting;
+        var store = BundledClasses.find(bundle);
+        return store == null ? HostingLoader.class.getClassLoader() : new NodeClassLoader(store);
     }
 
     /// Instantiates the implementation with `loader` as the context class loader, which new threads
     /// inherit and Akka uses.
-    private static Hosting newHosting(@Nullable ClassLoader loader) {
+    private static Object instantiate(String className, ClassLoader loader) {
         var thread = Thread.currentThread();
         var previousLoader = thread.getContextClassLoader();
         thread.setContextClassLoader(loader);
         try {
-            var type = Class.forName(Hosting.IMPLEMENTATION, true, loader);
-            return (Hosting) type.getConstructor().newInstance();
+            var type = Class.forName(className, true, loader);
+            return type.getConstructor().newInstance();
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("Hearsay's jar is incomplete: " + e, e);
         } finally {

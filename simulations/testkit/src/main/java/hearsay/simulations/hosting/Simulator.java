@@ -1,0 +1,53 @@
+package hearsay.simulations.hosting;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+
+/// Runs a test and its nodes in virtual time. The implementation is in `hearsay:virtual-time`.
+public interface Simulator {
+
+    /// Name of the implementing class, which has a no-argument constructor.
+    String IMPLEMENTATION = "hearsay.simulations.virtual.VirtualSimulator";
+
+    /// The settings that are the same for every seed.
+    ///
+    /// @param faults entries of a scenario's `faults`
+    /// @param hasRandomFaults whether to add the standard random faults
+    /// @param timeLimit the virtual time after which a test has failed
+    /// @param classes the loader of the test and its libraries
+    record Plan(
+            List<String> faults,
+            boolean hasRandomFaults,
+            Duration timeLimit,
+            ClassLoader classes) {}
+
+    /// The part of a test that runs on a simulated thread.
+    interface Body {
+
+        /// @param classes maps the name of a class to its initialized copy in the simulation
+        void run(Function<String, Class<?>> classes);
+    }
+
+    /// The result of one seed.
+    ///
+    /// @param problem why the body did not finish, or which fault never fired; otherwise empty
+    /// @param faultCount the number of scheduled faults that were injected
+    /// @param elapsed the virtual time since the start of the body
+    /// @param hash a hash of all events, thread switches and network traffic
+    /// @param excerpt the part of the event log that leads up to the end
+    record Outcome(
+            String problem,
+            int faultCount,
+            Duration elapsed,
+            long hash,
+            String eventLog,
+            String excerpt) {}
+
+    /// Simulates one seed.
+    ///
+    /// @param setUp starts exactly one group with the given hosting, and returns the test
+    /// @throws IllegalArgumentException if a fault is invalid
+    /// @throws UnsupportedOperationException if virtual time lacks what the group or this JVM needs
+    Outcome run(Plan plan, long seed, Function<Hosting, Body> setUp);
+}

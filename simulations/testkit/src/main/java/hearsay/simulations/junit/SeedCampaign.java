@@ -1,0 +1,175 @@
+package hearsay.simulations.junit;
+
+import hearsay.simulations.hosting.Simulator;
+import java.lang.annotation.Annotation;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+
+/// Runs a [Simulated] test with one seed after another, and reports the first that fails.
+final class SeedCampaign {
+
+    private static final String SEED_PROPERTY = "hearsay.seed";
+
+    /// @param thrown a copy of the test's exception, or null
+    /// @param isSkipped whether the exception is a failed assumption
+    private record Run(Simulator.Outcome outcome, @Nullable Throwable thrown, boolean isSkipped) {
+
+        /// Returns why the seed failed; empty if it passed.
+        String failure() {
+            return thrown == null ? outcome.problem() : thrown.toString();
+        }
+    }
+
+    private final Simulated settings;
+    private final Annotation fixture;
+    private final TestLifecycle test;
+    private final Simulator.Plan plan;
+
+    /// @param fixture the annotation that requests the nodes
+    SeedCampaign(Simulated settings, Annotation fixture, TestLifecycle test) {
+        requirePositive("seeds", settings.seeds());
+        requirePositive("timeLimitSeconds", settings.timeLimitSeconds());
+        this.settings = settings;
+        this.fixture = fixture;
+        this.test = test;
+        plan =
+                new Simulator.Plan(
+                        List.of(settings.faults()),
+                        settings.randomFaults(),
+                        Duration.ofSeconds(settings.timeLimitSeconds()),
+                        test.testClass().getClassLoader());
+    }
+
+    private static void requirePositive(String attribute, int value) {
+        if (value < 1)
+            throw new ExtensionConfigurationException(
+                    attribute + " must be at least 1, but was " + value);
+    }
+
+    /// @throws AssertionError if a seed fails, or if no seed was hit by a requested fault
+    void run() {
+        String selected = System.getProperty(SEED_PROPERTY, "");
+        long firstSeed = selected.isEmpty() ? settings.firstSeed() : parseSeed(selected);
+        int count = selected.isEmpty() ? settings.seeds() : 1;
+        int passedCount = 0;
+        long faultCount = 0;
+        Duration elapsed = Duration.ZERO;
+        String skipReason = "";
+        for (int i = 0; i < count; i++) {
+            if (Thread.currentThread().isInterrupted())
+                throw new AssertionError("interrupted after " + i + " of " + count + " seeds");
+            Run run = simulate(firstSeed + i);
+            if (run.isSkipped()) {
+                skipReason = run.failure();
+                continue;
+            }
+            if (!run.failure().isEmpty()) throw report(firstSeed + i, run);
+            passedCount++;
+            faultCount += run.outcome().faultCount();
+            elapsed = elapsed.plus(run.outcome().elapsed());
+        }
+        Assumptions.assumeTrue(passedCount > 0, "every seed was skipped: " + skipReason);
+        boolean expectsFaults = plan.hasRandomFaults() || !plan.faults().isEmpty();
+        if (expectsFaults && faultCount == 0 && selected.isEmpty())
+            throw new AssertionError(
+                    "no fault was injected with any seed, so the test did not exercise them. It took %s on average; let it run for longer."
+                            .formatted(format(elapsed.dividedBy(passedCount))));
+        System.out.printf(
+                "%s: %s of %s seeds passed, with %s scheduled faults in %s of virtual time%n",
+                shortName(), passedCount, count, faultCount, format(elapsed));
+    }
+
+    private static long parseSeed(String text) {
+        try {
+            return Long.parseLong(text.strip());
+        } catch (NumberFormatException e) {
+            throw new ExtensionConfigurationException(
+                    SEED_PROPERTY + " must be a whole number, but was '" + text + "'", e);
+        }
+    }
+
+    private Run simulate(long seed) {
+        var thrown = new AtomicReference<@Nullable Throwable>();
+        var isSkipped = new AtomicBoolean();
+        var outcome =
+                HostingLoader.simulator()
+                        .run(
+                                plan,
+                                seed,
+                                hosting -> {
+                                    Nodes nodes =
+                                            HostingLoader.with(
+                                                    hosting,
+                                                    () -> HearsayExtension.Kind.start(fixture));
+                                    return copies -> {
+                                        HostingLoader.useOnThisThread(hosting);
+                                        Throwable failure = test.run(copies, nodes);
+                                        if (failure == null) failure = nodes.takeUnappliedFaults();
+                                        if (failure == null) return;
+                                        isSkipped.set(isFailedAssumption(failure));
+                                        thrown.set(ThrowableCopy.of(failure));
+                                    };
+                                });
+        return new Run(outcome, thrown.get(), isSkipped.get());
+    }
+
+    private static boolean isFailedAssumption(Throwable failure) {
+        return failure.getClass().getName().equals("org.opentest4j.TestAbortedException");
+    }
+
+    private AssertionError report(long seed, Run run) {
+        var outcome = run.outcome();
+        String name = test.testClass().getName() + "." + test.methodName() + "-seed-" + seed;
+        var file = FailureLogFile.write(name, outcome.eventLog());
+        String message =
+                """
+                seed %s failed after %s of virtual time: %s
+                %s
+                Repeat it with @Simulated(firstSeed = %s, seeds = 1, …), or: mvn test -Dtest='%s' -D%s=%s
+                The end of the event log%s:
+                %s"""
+                        .formatted(
+                                seed,
+                                format(outcome.elapsed()),
+                                run.failure(),
+                                compare(run, simulate(seed)),
+                                seed,
+                                shortName(),
+                                SEED_PROPERTY,
+                                seed,
+                                file == null ? "" : " (all of it is in " + file + ")",
+                                outcome.excerpt().stripTrailing());
+        return new AssertionError(message, run.thrown());
+    }
+
+    private static String compare(Run first, Run second) {
+        if (first.outcome().hash() == second.outcome().hash() && !second.failure().isEmpty())
+            return "A second run failed with the same event log, hash %016x."
+                    .formatted(first.outcome().hash());
+        List<String> firstLines = first.outcome().eventLog().lines().toList();
+        List<String> secondLines = second.outcome().eventLog().lines().toList();
+        int common = 0;
+        while (common < Math.min(firstLines.size(), secondLines.size())
+                && firstLines.get(common).equals(secondLines.get(common))) common++;
+        return "THE SEED DOES NOT REPEAT: a second run %s, and the event logs agree for %s of %s lines. The test depends on something outside the simulation, such as a file or a system property."
+                .formatted(
+                        second.failure().isEmpty() ? "passed" : "took another course",
+                        common,
+                        firstLines.size());
+    }
+
+    private String shortName() {
+        String name = test.testClass().getName();
+        return name.substring(name.lastIndexOf('.') + 1) + "#" + test.methodName();
+    }
+
+    private static String format(Duration time) {
+        return String.format(Locale.ROOT, "%.3f s", time.toMillis() / 1000.0);
+    }
+}
