@@ -5,6 +5,7 @@ import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.simulations.workload.Program;
 import java.io.File;
 import java.util.List;
 import java.util.Objects;
@@ -113,9 +114,12 @@ public final class VirtualTime {
 
     /// Returns the class path that the scenario's user classes were loaded from.
     private static String classPath(Scenario scenario) {
+        // A sandboxed class also needs its libraries.
+        if (scenario.sandboxes().isPresent()) return System.getProperty("java.class.path");
         return scenario.programs().stream()
                 .filter(program -> program.kind().equals("class"))
-                .map(program -> program.type().getProtectionDomain().getCodeSource())
+                .map(program -> ((Program.Loaded) program.code()).type())
+                .map(type -> type.getProtectionDomain().getCodeSource())
                 .map(source -> source.getLocation().getPath())
                 .distinct()
                 .collect(Collectors.joining(File.pathSeparator));

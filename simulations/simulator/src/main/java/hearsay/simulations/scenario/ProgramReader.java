@@ -6,8 +6,10 @@ import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.pattern.Demonstrations;
 import hearsay.simulations.runtime.SocketGuard;
 import hearsay.simulations.workload.Program;
+import hearsay.simulations.workload.SandboxLocator;
 import hearsay.simulations.world.WorldPlan;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -17,11 +19,15 @@ import java.util.TreeMap;
 /// ```
 /// { kind = lock, clients = 5, pause = 100ms, with { time = 10s }, timeout = 2s, from = 0s, until = 60s }
 /// { kind = class, name = shop.StockLock, clients = 5 }
+/// { kind = class, name = shop.JedisLock, sandbox = yes }
 /// ```
 final class ProgramReader {
 
     /// The workload kind that runs a user's class.
     static final String CLASS_KIND = "class";
+
+    private static final String NO_SUCH_CLASS =
+            "there is no class '%s'; expected one on the class path: --class-path target/classes";
 
     private static final Duration DEFAULT_PAUSE = Duration.ofMillis(100);
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(2);
@@ -35,7 +41,7 @@ final class ProgramReader {
     static Optional<Program> read(
             ScenarioSection section, WorldPlan world, Duration scenarioDuration) {
         String kind = section.text("kind", CLASS_KIND);
-        var type = resolveType(section, kind);
+        var code = resolveCode(section, kind);
         int workers = section.integer("clients", 5);
         Duration pause = section.duration("pause", DEFAULT_PAUSE);
         Duration timeout = section.duration("timeout", DEFAULT_TIMEOUT);
@@ -45,12 +51,12 @@ final class ProgramReader {
         SortedMap<String, String> settings = new TreeMap<>();
         for (var entry : section.section("with").entries()) settings.put(entry.key(), entry.text());
         section.close();
-        if (type.isEmpty()) return Optional.empty();
+        if (code.isEmpty()) return Optional.empty();
         return section.build(() -> {
             var program =
                     new Program(
                             kind,
-                            type.get(),
+                            code.get(),
                             settings,
                             workers,
                             pause,
@@ -58,16 +64,39 @@ final class ProgramReader {
                             start,
                             end,
                             connection);
-            var unused = program.instantiate();
+            if (program.code() instanceof Program.Loaded) {
+                var unused = program.instantiate();
+            }
             return program;
         });
     }
 
-    private static Optional<Class<? extends Demonstration>> resolveType(
-            ScenarioSection section, String kind) {
+    private static Optional<Program.Code> resolveCode(ScenarioSection section, String kind) {
         var pattern = Demonstrations.BY_KIND.get(kind);
-        if (pattern != null) return Optional.of(pattern);
-        return section.required("name", Optional.empty(), name -> Optional.of(loadClass(name)));
+        if (pattern != null) return Optional.of(new Program.Loaded(pattern));
+        if (!section.flag("sandbox", false))
+            return section.required(
+                    "name",
+                    Optional.empty(),
+                    name -> Optional.of(new Program.Loaded(loadClass(name))));
+        for (String key : List.of("timeout", "connection"))
+            if (section.has(key))
+                section.errors()
+                        .add(
+                                section.originOf(key),
+                                key
+                                        + " configures Hearsay's client, which sandbox = yes does not use; expected it in the settings of your own client");
+        return section.required("name", Optional.empty(), name -> Optional.of(sandboxed(name)));
+    }
+
+    private static Program.Code sandboxed(String name) {
+        ClassLoader loader = Thread.currentThread().getContextClassLoader();
+        if (loader.getResource(name.replace('.', '/') + ".class") == null)
+            throw new IllegalArgumentException(NO_SUCH_CLASS.formatted(name));
+        if (name.startsWith("hearsay."))
+            throw new IllegalArgumentException(
+                    "classes in the package hearsay cannot run in a sandbox; expected another package");
+        return new Program.Sandboxed(name, SandboxLocator.find(loader));
     }
 
     /// Loads a class from the class path of the process that reads the scenario.
@@ -84,10 +113,7 @@ final class ProgramReader {
         } catch (SocketGuard.RealSocketError e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         } catch (ClassNotFoundException missing) {
-            throw new IllegalArgumentException(
-                    "there is no class '%s'; expected one on the class path: --class-path target/classes"
-                            .formatted(name),
-                    missing);
+            throw new IllegalArgumentException(NO_SUCH_CLASS.formatted(name), missing);
         } catch (LinkageError broken) {
             Throwable cause = broken.getCause() == null ? broken : broken.getCause();
             throw new IllegalArgumentException(
@@ -99,10 +125,11 @@ final class ProgramReader {
     static String format(Program program, Duration scenarioDuration) {
         var text = new StringBuilder("{ kind = ").append(program.kind());
         if (program.kind().equals(CLASS_KIND))
-            text.append(", name = ").append(ConfigUtil.quoteString(program.type().getName()));
+            text.append(", name = ").append(ConfigUtil.quoteString(program.code().className()));
         text.append(", clients = ").append(program.workerCount());
         text.append(", pause = ").append(Quantities.of(program.pause()));
-        text.append(", timeout = ").append(Quantities.of(program.timeout()));
+        if (program.code() instanceof Program.Sandboxed) text.append(", sandbox = yes");
+        else text.append(", timeout = ").append(Quantities.of(program.timeout()));
         if (!program.settings().isEmpty()) {
             var settings =
                     program.settings().entrySet().stream()

@@ -4,6 +4,7 @@ import hearsay.simulations.check.Invariants;
 import hearsay.simulations.fault.ArgumentChecks;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.workload.Program;
+import hearsay.simulations.workload.Sandbox;
 import hearsay.simulations.workload.Workload;
 import hearsay.simulations.world.WorldPlan;
 import java.time.Duration;
@@ -226,6 +227,14 @@ public record Scenario(
                 settleTime,
                 seed,
                 commandLog.switchedOn());
+    }
+
+    /// Returns the source of a sandbox, if a program needs one. All such programs share it.
+    public Optional<Sandbox.Factory> sandboxes() {
+        for (var program : programs)
+            if (program.code() instanceof Program.Sandboxed code)
+                return Optional.of(code.sandboxes());
+        return Optional.empty();
     }
 
     /// Returns the names of all invariants, including disabled ones.

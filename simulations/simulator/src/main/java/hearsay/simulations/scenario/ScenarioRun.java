@@ -10,6 +10,7 @@ import hearsay.simulations.check.RecordedCommands;
 import hearsay.simulations.eventlog.BusRecorder;
 import hearsay.simulations.eventlog.RecordedMessage;
 import hearsay.simulations.nemesis.Nemesis;
+import hearsay.simulations.workload.Sandbox;
 import hearsay.simulations.workload.WorkerGroup;
 import hearsay.simulations.workload.WorkloadRunner;
 import hearsay.simulations.world.Host;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Runs a scenario with one seed.
@@ -45,6 +47,7 @@ public final class ScenarioRun {
 
     private final Scenario scenario;
     private final World world;
+    private final long seed;
     private final History history = new History();
     private final WorkloadRunner workloadRunner;
     private final Nemesis nemesis;
@@ -54,11 +57,13 @@ public final class ScenarioRun {
     private long hashBeforeCheckpoint;
     private BeliefLog beliefs = new BeliefLog();
     private @Nullable WorkerGroup workerGroup;
+    private @Nullable Sandbox sandbox;
     private boolean isRecording;
     private @Nullable LockKeyRecorder lockKeyRecorder;
 
     /// Runs the world until all nodes are serving, then sets up clients, faults and checks.
-    private ScenarioRun(Scenario scenario, World world) {
+    private ScenarioRun(Scenario scenario, World world, long seed) {
+        this.seed = seed;
         this.scenario = scenario;
         this.world = world;
         runUntil(world, () -> isReady(world));
@@ -106,10 +111,14 @@ public final class ScenarioRun {
     /// Starts the scenario and hands its world to `observer`, which advances the time itself. The
     /// history is the same as in a full run, up to the point where the observer returns.
     public static <T> T observe(Scenario scenario, long seed, Function<World, T> observer) {
-        try (var world = createWorld(scenario, seed, ProcessBehavior.DEFAULT)) {
-            new ScenarioRun(scenario.with(List.<String>of()), world).begin();
-            return observer.apply(world);
-        }
+        return withRun(
+                scenario.with(List.<String>of()),
+                seed,
+                ProcessBehavior.DEFAULT,
+                run -> {
+                    run.begin();
+                    return observer.apply(run.world);
+                });
     }
 
     /// A recorded run with a checkpoint.
@@ -120,23 +129,29 @@ public final class ScenarioRun {
     /// @param moment a world time between the start and the end of the scenario
     public static CheckpointedResult runWithCheckpoint(
             Scenario scenario, long seed, Duration moment) {
-        try (var world = createWorld(scenario, seed, ProcessBehavior.DEFAULT)) {
-            var run = new ScenarioRun(scenario, world);
-            run.startRecording();
-            run.checkpointNanos = moment.toNanos();
-            run.execute();
-            return new CheckpointedResult(run.result(seed), run.hashBeforeCheckpoint);
-        }
+        return withRun(
+                scenario,
+                seed,
+                ProcessBehavior.DEFAULT,
+                run -> {
+                    run.startRecording();
+                    run.checkpointNanos = moment.toNanos();
+                    run.execute();
+                    return new CheckpointedResult(run.result(), run.hashBeforeCheckpoint);
+                });
     }
 
     /// Runs only up to the given moment and returns the hash that a run with a checkpoint there
     /// has.
     public static long hashBefore(Scenario scenario, long seed, Duration moment) {
-        try (var world = createWorld(scenario, seed, ProcessBehavior.DEFAULT)) {
-            var run = new ScenarioRun(scenario, world);
-            run.begin();
-            return run.hashBefore(moment.toNanos());
-        }
+        return withRun(
+                scenario,
+                seed,
+                ProcessBehavior.DEFAULT,
+                run -> {
+                    run.begin();
+                    return run.hashBefore(moment.toNanos());
+                });
     }
 
     /// Returns the start of the scenario in world time, which is the time used in the event log.
@@ -149,12 +164,36 @@ public final class ScenarioRun {
 
     private static RunResult run(
             Scenario scenario, long seed, ProcessBehavior behavior, boolean recording) {
-        try (var world = createWorld(scenario, seed, behavior)) {
-            var run = new ScenarioRun(scenario, world);
-            if (recording) run.startRecording();
-            run.execute();
-            return run.result(seed);
-        }
+        return withRun(
+                scenario,
+                seed,
+                behavior,
+                run -> {
+                    if (recording) run.startRecording();
+                    run.execute();
+                    return run.result();
+                });
+    }
+
+    /// Creates a run, applies an action to it, and releases its world.
+    private static <T> T withRun(
+            Scenario scenario,
+            long seed,
+            ProcessBehavior behavior,
+            Function<ScenarioRun, T> action) {
+        Supplier<T> simulation =
+                () -> {
+                    try (var world = createWorld(scenario, seed, behavior)) {
+                        var run = new ScenarioRun(scenario, world, seed);
+                        try {
+                            return action.apply(run);
+                        } finally {
+                            if (run.sandbox != null) run.sandbox.close();
+                        }
+                    }
+                };
+        var sandboxes = scenario.sandboxes();
+        return sandboxes.isPresent() ? sandboxes.get().supervise(simulation) : simulation.get();
     }
 
     private static World createWorld(Scenario scenario, long seed, ProcessBehavior behavior) {
@@ -162,7 +201,7 @@ public final class ScenarioRun {
         return new World(scenario.world(), seed, behavior);
     }
 
-    private RunResult result(long seed) {
+    private RunResult result() {
         var findings = monitor.finish(history);
         return RunResult.of(scenario, seed, world, history, findings, nemesis, messages, beliefs);
     }
@@ -180,9 +219,11 @@ public final class ScenarioRun {
 
     private void begin() {
         if (hasClients()) workloadRunner.begin();
+        sandbox = scenario.sandboxes().map(factory -> factory.open(world, seed)).orElse(null);
         if (!scenario.programs().isEmpty())
             workerGroup =
-                    WorkerGroup.begin(scenario.programs(), world, ClientHosts.of(world), history);
+                    WorkerGroup.begin(
+                            scenario.programs(), world, ClientHosts.of(world), history, sandbox);
         nemesis.begin(scenario.faults());
         if (isRecording
                 && history.workerRecords().guarantees().stream()

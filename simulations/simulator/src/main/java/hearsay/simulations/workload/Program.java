@@ -11,11 +11,12 @@ import java.util.Collections;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.random.RandomGenerator;
 
 /// Code that a number of workers run, each in its own process.
 ///
 /// @param kind the name in a scenario: a pattern such as `lock`, or `class` for a user's class
-/// @param type a class with a public constructor that takes [Settings] or no arguments
+/// @param code a class with a public constructor that takes [Settings] or no arguments
 /// @param settings the settings from the scenario
 /// @param workerCount the number of workers
 /// @param pause the pause between a worker's rounds, jittered by ±50%
@@ -25,7 +26,7 @@ import java.util.TreeMap;
 /// @param connection the behaviour of the client library
 public record Program(
         String kind,
-        Class<? extends Demonstration> type,
+        Code code,
         SortedMap<String, String> settings,
         int workerCount,
         Duration pause,
@@ -33,6 +34,22 @@ public record Program(
         Duration start,
         Duration end,
         ConnectionOptions connection) {
+
+    /// The class that the workers instantiate.
+    public sealed interface Code {
+        String className();
+    }
+
+    /// A class that uses Hearsay's client.
+    public record Loaded(Class<? extends Demonstration> type) implements Code {
+        @Override
+        public String className() {
+            return type.getName();
+        }
+    }
+
+    /// A class that brings its own client, and is loaded only inside a [Sandbox].
+    public record Sandboxed(String className, Sandbox.Factory sandboxes) implements Code {}
 
     /// Maximum number of workers. Scheduling more threads would take too long.
     private static final int MAX_WORKERS = 200;
@@ -49,17 +66,31 @@ public record Program(
             throw new IllegalArgumentException("a workload must end after it starts");
     }
 
-    /// Instantiates the code for one worker.
+    /// Returns the pause before a worker's next round.
+    Duration nextPause(RandomGenerator rng) {
+        return Duration.ofNanos((long) (pause.toNanos() * (0.5 + rng.nextDouble())));
+    }
+
+    /// Instantiates [Loaded] code for one worker.
     ///
     /// @throws IllegalArgumentException if the class cannot be instantiated with these settings
     public Demonstration instantiate() {
+        return SocketGuard.run(() -> instantiate(((Loaded) code).type()));
+    }
+
+    Demonstration instantiate(Class<?> type) {
+        if (!Demonstration.class.isAssignableFrom(type))
+            throw new IllegalArgumentException(
+                    "%s does not implement %s"
+                            .formatted(type.getName(), Demonstration.class.getName()));
         var parsedSettings = new Settings(settings);
-        Demonstration instance = SocketGuard.run(() -> instantiate(parsedSettings));
+        Demonstration instance = construct(type.asSubclass(Demonstration.class), parsedSettings);
         parsedSettings.refuseOthers();
         return instance;
     }
 
-    private Demonstration instantiate(Settings parsedSettings) {
+    private static Demonstration construct(
+            Class<? extends Demonstration> type, Settings parsedSettings) {
         try {
             for (Constructor<?> constructor : type.getConstructors())
                 if (constructor.getParameterCount() == 1

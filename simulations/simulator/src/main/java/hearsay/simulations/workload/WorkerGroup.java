@@ -1,9 +1,14 @@
 package hearsay.simulations.workload;
 
+import hearsay.client.demonstration.Demonstration;
 import hearsay.simulations.check.History;
 import hearsay.simulations.world.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// All workers of a scenario that run their own code, alongside the workload clients.
 public final class WorkerGroup {
@@ -11,46 +16,84 @@ public final class WorkerGroup {
     /// The first client number for workers. Workload clients have lower numbers.
     private static final int FIRST_CLIENT_NUMBER = 10_000;
 
+    private final World world;
+    private final ClientEnvironment environment;
+    private final History history;
     private final List<ProgramWorker> workers = new ArrayList<>();
+    private final List<SandboxedWorker> sandboxedWorkers = new ArrayList<>();
+
+    private WorkerGroup(World world, ClientEnvironment environment, History history) {
+        this.world = world;
+        this.environment = environment;
+        this.history = history;
+    }
 
     /// Starts the programs. Their times are relative to this call.
+    ///
+    /// @param sandbox null if no program needs one
     public static WorkerGroup begin(
-            List<Program> programs, World world, ClientEnvironment environment, History history) {
-        var group = new WorkerGroup();
+            List<Program> programs,
+            World world,
+            ClientEnvironment environment,
+            History history,
+            @Nullable Sandbox sandbox) {
+        var group = new WorkerGroup(world, environment, history);
         for (var program : programs) {
-            history.workerRecords().addGuarantees(program.instantiate().promises());
-            for (int i = 0; i < program.workerCount(); i++)
-                group.add(program, i, world, environment, history);
+            switch (program.code()) {
+                case Program.Loaded loaded -> group.add(program);
+                case Program.Sandboxed sandboxed ->
+                        group.add(program, Objects.requireNonNull(sandbox));
+            }
         }
         for (var worker : group.workers) worker.open();
+        for (var worker : group.sandboxedWorkers) worker.start();
         return group;
     }
 
-    private void add(
-            Program program,
-            int indexInProgram,
-            World world,
-            ClientEnvironment environment,
-            History history) {
-        int number = workers.size();
-        workers.add(
-                new ProgramWorker(
-                        number,
-                        indexInProgram,
-                        FIRST_CLIENT_NUMBER + number,
-                        program,
-                        world.worker(number),
-                        world.plan().masters(),
-                        world.nanos(),
-                        environment.with(program.connection()),
-                        history,
-                        world.simulation().nextRandom(),
-                        world.simulation().nextRandom()));
+    private void add(Program program) {
+        history.workerRecords().addGuarantees(program.instantiate().promises());
+        for (int i = 0; i < program.workerCount(); i++)
+            workers.add(
+                    new ProgramWorker(
+                            i,
+                            FIRST_CLIENT_NUMBER + nextNumber(),
+                            program,
+                            world.worker(nextNumber()),
+                            world.plan().masters(),
+                            world.nanos(),
+                            environment.with(program.connection()),
+                            history,
+                            world.simulation().nextRandom(),
+                            world.simulation().nextRandom()));
+    }
+
+    private void add(Program program, Sandbox sandbox) {
+        var hasPromises = new AtomicBoolean();
+        Consumer<Demonstration> onCreated =
+                code -> {
+                    if (!hasPromises.getAndSet(true))
+                        history.workerRecords().addGuarantees(code.promises());
+                };
+        for (int i = 0; i < program.workerCount(); i++)
+            sandboxedWorkers.add(
+                    new SandboxedWorker(
+                            program,
+                            i,
+                            sandbox,
+                            world.worker(nextNumber()),
+                            history.workerRecords(),
+                            world.simulation().nextRandom(),
+                            onCreated));
+    }
+
+    private int nextNumber() {
+        return workers.size() + sandboxedWorkers.size();
     }
 
     /// Stops all workers. An activity that a worker has begun but not ended (an open `Worker.Span`)
     /// is recorded in the history with the end time `Entry.NEVER`.
     public void stop() {
         for (var worker : workers) worker.close();
+        for (var worker : sandboxedWorkers) worker.abandonSpans();
     }
 }
