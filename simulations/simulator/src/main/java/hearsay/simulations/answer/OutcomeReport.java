@@ -8,9 +8,13 @@ import hearsay.simulations.text.Durations;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -99,20 +103,40 @@ public final class OutcomeReport {
                         + String.join(" ", detail));
     }
 
-    /// Reports each guarantee. All runs list the guarantees in the same order.
+    /// Reports each guarantee. A run lacks those of sandboxed code that never started.
     private void reportGuarantees() {
-        for (int i = 0; i < runs.getFirst().guarantees().size(); i++) reportGuarantee(i);
+        Map<String, List<GuaranteeRun>> byKey = new LinkedHashMap<>();
+        for (RunSummary run : runs) {
+            Map<String, Integer> counts = new LinkedHashMap<>();
+            for (GuaranteeResult result : run.guarantees()) {
+                String text = result.description();
+                byKey.computeIfAbsent(
+                                text + counts.merge(text, 1, Integer::sum),
+                                key -> new ArrayList<>())
+                        .add(new GuaranteeRun(run, result));
+            }
+        }
+        byKey.values().forEach(this::reportGuarantee);
     }
 
-    private void reportGuarantee(int which) {
-        List<RunSummary> violatingRuns =
-                runs.stream().filter(run -> !run.guarantees().get(which).isSatisfied()).toList();
+    private record GuaranteeRun(RunSummary run, GuaranteeResult result) {}
+
+    private void reportGuarantee(List<GuaranteeRun> results) {
+        Map<RunSummary, GuaranteeResult> violations = new IdentityHashMap<>(); // never iterated
+        List<RunSummary> violatingRuns = new ArrayList<>();
+        for (var each : results) {
+            if (each.result().isSatisfied()) continue;
+            violations.put(each.run(), each.result());
+            violatingRuns.add(each.run());
+        }
         if (violatingRuns.isEmpty()) {
-            addSentence(runs.getFirst().guarantees().get(which).description());
+            addSentence(results.getFirst().result().description());
             return;
         }
-        RunSummary worst = worst(violatingRuns, run -> run.guarantees().get(which).durationNanos());
-        GuaranteeResult guarantee = worst.guarantees().get(which);
+        Function<RunSummary, GuaranteeResult> resultOf =
+                run -> Objects.requireNonNull(violations.get(run));
+        RunSummary worst = worst(violatingRuns, run -> resultOf.apply(run).durationNanos());
+        GuaranteeResult guarantee = resultOf.apply(worst);
         if (runs.size() == 1) {
             addSentence(guarantee.violation() + guarantee.formatDetails("") + ".");
             return;

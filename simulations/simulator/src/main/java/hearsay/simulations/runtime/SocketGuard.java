@@ -26,7 +26,7 @@ public final class SocketGuard extends ProxySelector {
         public RealSocketError(String attempt) {
             super(
                     attempt
-                            + ". A simulation must not open real sockets: use worker.redis() instead.");
+                            + ". A simulation must not open real sockets: use worker.redis() instead, or set sandbox = yes in the workload.");
         }
     }
 

@@ -59,6 +59,7 @@ public record RunResult(
             History history,
             CheckResults findings,
             Nemesis nemesis,
+            List<String> workerGaps,
             List<RecordedMessage> messages,
             BeliefLog beliefs) {
         List<Metric> metrics =
@@ -72,6 +73,7 @@ public record RunResult(
                     MetricId.CLIENT_FAULT_HITS.of(hits.stream().mapToLong(Long::longValue).sum()));
         List<String> gaps =
                 new ArrayList<>(RunCoverageCheck.findGaps(scenario, nemesis.triggered(), history));
+        gaps.addAll(workerGaps);
         RunCoverageCheck.describeRejectedClientFaults(nemesis).ifPresent(gaps::add);
         List<String> caveats = new ArrayList<>(world.caveats());
         if (gaps.isEmpty()) caveats.addAll(RunCoverageCheck.describeUnmatchedClientFaults(nemesis));

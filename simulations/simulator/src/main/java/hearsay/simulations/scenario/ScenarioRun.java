@@ -203,7 +203,9 @@ public final class ScenarioRun {
 
     private RunResult result() {
         var findings = monitor.finish(history);
-        return RunResult.of(scenario, seed, world, history, findings, nemesis, messages, beliefs);
+        List<String> workerGaps = workerGroup == null ? List.of() : workerGroup.findGaps();
+        return RunResult.of(
+                scenario, seed, world, history, findings, nemesis, workerGaps, messages, beliefs);
     }
 
     private void startRecording() {
@@ -226,8 +228,10 @@ public final class ScenarioRun {
                             scenario.programs(), world, ClientHosts.of(world), history, sandbox);
         nemesis.begin(scenario.faults());
         if (isRecording
-                && history.workerRecords().guarantees().stream()
-                        .anyMatch(ScenarioRun::isLockGuarantee))
+                // The promises of sandboxed code are not known yet.
+                && (sandbox != null
+                        || history.workerRecords().guarantees().stream()
+                                .anyMatch(ScenarioRun::isLockGuarantee)))
             lockKeyRecorder = new LockKeyRecorder(world, history.workerRecords());
     }
 

@@ -22,6 +22,9 @@ public final class WorkerGroup {
     private final List<ProgramWorker> workers = new ArrayList<>();
     private final List<SandboxedWorker> sandboxedWorkers = new ArrayList<>();
 
+    /// The sandboxed programs of which no instance exists yet, so that their promises are unknown.
+    private final List<Program> unstarted = new ArrayList<>();
+
     private WorkerGroup(World world, ClientEnvironment environment, History history) {
         this.world = world;
         this.environment = environment;
@@ -69,10 +72,12 @@ public final class WorkerGroup {
 
     private void add(Program program, Sandbox sandbox) {
         var hasPromises = new AtomicBoolean();
+        unstarted.add(program);
         Consumer<Demonstration> onCreated =
                 code -> {
-                    if (!hasPromises.getAndSet(true))
-                        history.workerRecords().addGuarantees(code.promises());
+                    if (hasPromises.getAndSet(true)) return;
+                    history.workerRecords().addGuarantees(code.promises());
+                    unstarted.remove(program);
                 };
         for (int i = 0; i < program.workerCount(); i++)
             sandboxedWorkers.add(
@@ -88,6 +93,13 @@ public final class WorkerGroup {
 
     private int nextNumber() {
         return workers.size() + sandboxedWorkers.size();
+    }
+
+    /// Returns one sentence for each program whose code never started.
+    public List<String> findGaps() {
+        return unstarted.stream()
+                .map(program -> "No worker could create " + program.code().className() + ".")
+                .toList();
     }
 
     /// Stops all workers. An activity that a worker has begun but not ended (an open `Worker.Span`)

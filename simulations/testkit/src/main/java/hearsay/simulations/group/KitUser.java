@@ -22,7 +22,7 @@ public record KitUser(String name, String password) {
 
     private static final Pattern USER_PATTERN = Pattern.compile("(?im)^[\\s\"']*user[\\s\"']");
     private static final Pattern REQUIREPASS_PATTERN =
-            Pattern.compile("(?im)^\\s*requirepass\\s+(\\S+)\\s*$");
+            Pattern.compile("(?im)^\\s*requirepass\\s+(\\S.*?)\\s*$");
 
     /// @param redisConf the test's redis.conf lines, including user declarations
     /// @param random generates the password

@@ -31,13 +31,18 @@ public interface Simulator {
 
     /// The result of one seed.
     ///
-    /// @param problem why the body did not finish, or which fault never fired; otherwise empty
+    /// @param problem why the body did not finish, or the exception that ended another thread;
+    ///   otherwise empty
+    /// @param missedFault describes a scheduled fault that never took effect; empty if there is none
+    /// @param idleFaults the scheduled faults, random ones included, that did not take effect
     /// @param faultCount the number of scheduled faults that were injected
     /// @param elapsed the virtual time since the start of the body
     /// @param hash a hash of all events, thread switches and network traffic
     /// @param excerpt the part of the event log that leads up to the end
     record Outcome(
             String problem,
+            String missedFault,
+            List<String> idleFaults,
             int faultCount,
             Duration elapsed,
             long hash,

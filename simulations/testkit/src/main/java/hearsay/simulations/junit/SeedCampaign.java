@@ -3,6 +3,7 @@ package hearsay.simulations.junit;
 import hearsay.simulations.hosting.Simulator;
 import java.lang.annotation.Annotation;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -22,7 +23,8 @@ final class SeedCampaign {
 
         /// Returns why the seed failed; empty if it passed.
         String failure() {
-            return thrown == null ? outcome.problem() : thrown.toString();
+            if (!outcome.problem().isEmpty()) return outcome.problem();
+            return thrown == null ? outcome.missedFault() : thrown.toString();
         }
     }
 
@@ -52,7 +54,7 @@ final class SeedCampaign {
                     attribute + " must be at least 1, but was " + value);
     }
 
-    /// @throws AssertionError if a seed fails, or if no seed was hit by a requested fault
+    /// @throws AssertionError if a seed fails, or if a fault took effect with no seed
     void run() {
         String selected = System.getProperty(SEED_PROPERTY, "");
         long firstSeed = selected.isEmpty() ? settings.firstSeed() : parseSeed(selected);
@@ -61,6 +63,7 @@ final class SeedCampaign {
         long faultCount = 0;
         Duration elapsed = Duration.ZERO;
         String skipReason = "";
+        var idleFaults = new ArrayList<String>();
         for (int i = 0; i < count; i++) {
             if (Thread.currentThread().isInterrupted())
                 throw new AssertionError("interrupted after " + i + " of " + count + " seeds");
@@ -70,16 +73,16 @@ final class SeedCampaign {
                 continue;
             }
             if (!run.failure().isEmpty()) throw report(firstSeed + i, run);
-            passedCount++;
+            if (passedCount++ == 0) idleFaults.addAll(run.outcome().idleFaults());
+            idleFaults.retainAll(run.outcome().idleFaults());
             faultCount += run.outcome().faultCount();
             elapsed = elapsed.plus(run.outcome().elapsed());
         }
         Assumptions.assumeTrue(passedCount > 0, "every seed was skipped: " + skipReason);
-        boolean expectsFaults = plan.hasRandomFaults() || !plan.faults().isEmpty();
-        if (expectsFaults && faultCount == 0 && selected.isEmpty())
+        if (!idleFaults.isEmpty() && selected.isEmpty())
             throw new AssertionError(
-                    "no fault was injected with any seed, so the test did not exercise them. It took %s on average; let it run for longer."
-                            .formatted(format(elapsed.dividedBy(passedCount))));
+                    "the fault '%s' took effect with no seed, so the test did not exercise it. Check its time and its matchers; a seed took %s on average."
+                            .formatted(idleFaults.get(0), format(elapsed.dividedBy(passedCount))));
         System.out.printf(
                 "%s: %s of %s seeds passed, with %s scheduled faults in %s of virtual time%n",
                 shortName(), passedCount, count, faultCount, format(elapsed));
@@ -112,15 +115,14 @@ final class SeedCampaign {
                                         Throwable failure = test.run(copies, nodes);
                                         if (failure == null) failure = nodes.takeUnappliedFaults();
                                         if (failure == null) return;
-                                        isSkipped.set(isFailedAssumption(failure));
+                                        isSkipped.set(TestLifecycle.isFailedAssumption(failure));
                                         thrown.set(ThrowableCopy.of(failure));
                                     };
                                 });
-        return new Run(outcome, thrown.get(), isSkipped.get());
-    }
-
-    private static boolean isFailedAssumption(Throwable failure) {
-        return failure.getClass().getName().equals("org.opentest4j.TestAbortedException");
+        // A test that was stopped may have caught, or thrown, whatever stopped it.
+        return outcome.problem().isEmpty()
+                ? new Run(outcome, thrown.get(), isSkipped.get())
+                : new Run(outcome, null, false);
     }
 
     private AssertionError report(long seed, Run run) {
@@ -157,7 +159,7 @@ final class SeedCampaign {
         int common = 0;
         while (common < Math.min(firstLines.size(), secondLines.size())
                 && firstLines.get(common).equals(secondLines.get(common))) common++;
-        return "THE SEED DOES NOT REPEAT: a second run %s, and the event logs agree for %s of %s lines. The test depends on something outside the simulation, such as a file or a system property."
+        return "THE SEED DOES NOT REPEAT: a second run %s, and the event logs agree for %s of %s lines. The test depends on something outside the simulation, such as a file."
                 .formatted(
                         second.failure().isEmpty() ? "passed" : "took another course",
                         common,

@@ -24,10 +24,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// ```
 ///
 /// Without this annotation the same test runs in real time. On a method, it applies to that test
-/// only.
+/// only, and JUnit still runs the class's `@BeforeAll` and `@AfterAll` methods, argument factories
+/// and any shared constructor in real time.
 ///
 /// Each seed gets new nodes, new static fields and a new test instance, and runs the `@BeforeAll`,
-/// `@BeforeEach`, `@AfterEach` and `@AfterAll` methods. The first seed that fails ends the test. It
+/// `@BeforeEach`, `@AfterEach` and `@AfterAll` methods. It also fails if another thread ends with an
+/// exception that it has no handler for. The first seed that fails ends the test. It
 /// is run a second time to check that it repeats, and reported with its event log. The system
 /// property `hearsay.seed` selects a single seed.
 @Documented

@@ -7,6 +7,7 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -22,7 +23,8 @@ import org.junit.platform.commons.support.ReflectionSupport;
 
 /// The JUnit extension that implements [Simulated]. It keeps JUnit from running the test's
 /// constructor and methods in real time, and hands them to a [SeedCampaign] instead.
-public final class SimulatedExtension implements ExecutionCondition, InvocationInterceptor {
+public final class SimulatedExtension
+        implements ExecutionCondition, BeforeAllCallback, InvocationInterceptor {
 
     /// Refuses other extensions before they can act, because they would do so in real time and on
     /// an instance that the simulation does not use.
@@ -55,9 +57,16 @@ public final class SimulatedExtension implements ExecutionCondition, InvocationI
     }
 
     private static boolean isCompatible(Class<?> extension) {
+        // It would fill the fields of JUnit's instance only.
+        if (extension.getSimpleName().equals("ParameterizedClassExtension")) return false;
         return extension.getName().startsWith("org.junit.")
                 || extension.getPackageName().equals(Simulated.class.getPackageName())
                 || List.of(extension.getInterfaces()).equals(List.of(ExecutionCondition.class));
+    }
+
+    @Override
+    public void beforeAll(ExtensionContext context) {
+        StaticInitializerProbe.check(context.getRequiredTestClass());
     }
 
     /// Gives JUnit an instance on which no constructor or field initializer has run, since those
@@ -70,6 +79,7 @@ public final class SimulatedExtension implements ExecutionCondition, InvocationI
             throws ReflectiveOperationException {
         invocation.skip();
         Class<T> type = call.getExecutable().getDeclaringClass();
+        StaticInitializerProbe.check(type);
         var factory = Class.forName("sun.reflect.ReflectionFactory");
         var blank =
                 (Constructor<?>)

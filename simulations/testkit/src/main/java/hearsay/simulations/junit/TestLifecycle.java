@@ -24,6 +24,9 @@ import org.junit.platform.commons.support.HierarchyTraversalMode;
 /// classes, so everything is looked up again there by name.
 final class TestLifecycle {
 
+    private static final String IMMUTABLE_TYPES =
+            "java\\.(time\\.\\w+|math\\.\\w+|lang\\.(String|Boolean|Character|Byte|Short|Integer|Long|Float|Double))";
+
     /// A method and the index of its test class.
     private record Step(int level, Method method) {}
 
@@ -42,9 +45,6 @@ final class TestLifecycle {
         this.classes = classes;
         this.arguments = arguments;
         test = new Step(classes.size() - 1, method);
-        if (classes.get(0).getName().startsWith("hearsay."))
-            throw new ExtensionConfigurationException(
-                    "classes in the package hearsay are not simulated; move the test to another");
         for (int level = 0; level < classes.size(); level++) {
             beforeAll.addAll(find(level, BeforeAll.class, HierarchyTraversalMode.TOP_DOWN));
             beforeEach.addAll(find(level, BeforeEach.class, HierarchyTraversalMode.TOP_DOWN));
@@ -92,11 +92,15 @@ final class TestLifecycle {
                 if (isStatic(step.method()) || step.level() < run.instances.size())
                     run.invoke(step);
             } catch (Throwable thrown) {
-                if (failure == null) failure = unwrap(thrown);
+                if (failure == null || isFailedAssumption(failure)) failure = unwrap(thrown);
                 else if (failure != unwrap(thrown)) failure.addSuppressed(unwrap(thrown));
             }
         }
         return failure;
+    }
+
+    static boolean isFailedAssumption(Throwable failure) {
+        return failure.getClass().getName().equals("org.opentest4j.TestAbortedException");
     }
 
     private static Throwable unwrap(Throwable thrown) {
@@ -176,7 +180,7 @@ final class TestLifecycle {
                 else if (i < given.size() && fits(types[i], given.get(i))) values[i] = given.get(i);
                 else
                     throw new ExtensionConfigurationException(
-                            "@Simulated cannot pass a %s to %s. It passes the %s, and to a test method also enums and JDK types."
+                            "@Simulated cannot pass a %s to %s. It passes the %s, and to a test method also immutable values: strings, numbers, enums and java.time."
                                     .formatted(
                                             types[i].getSimpleName(),
                                             executable.getName(),
@@ -187,7 +191,16 @@ final class TestLifecycle {
 
         private boolean fits(Class<?> type, @Nullable Object value) {
             if (Nodes.class.isAssignableFrom(type)) return false;
-            return value == null || type.isPrimitive() || type.isInstance(value);
+            return value == null
+                    || (isImmutable(value) && (type.isPrimitive() || type.isInstance(value)));
+        }
+
+        /// All seeds share the arguments, so a mutable one would carry state between them.
+        private boolean isImmutable(Object value) {
+            String typeName = value.getClass().getName();
+            return value instanceof Enum<?>
+                    || typeName.matches(IMMUTABLE_TYPES)
+                    || typeName.startsWith("org.junit.");
         }
     }
 }
