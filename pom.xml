@@ -37,6 +37,9 @@
     <module>simulations/serve</module>
     <module>simulations/clients</module>
     <module>simulations/cli</module>
+    <module>simulations/virtual</module>
+    <module>simulations/virtual/engine</module>
+    <module>simulations/virtual/jar</module>
     <module>simulations/install</module>
   </modules>
 

@@ -1,0 +1,106 @@
+package hearsay.simulations.virtual;
+
+import hearsay.simulations.jvm.VirtualJvm;
+import hearsay.simulations.jvm.VirtualProcess;
+import hearsay.simulations.jvm.rewrite.ApplicationLoader;
+import hearsay.simulations.jvm.thread.SimulationEscapeException;
+import hearsay.simulations.story.BadStory;
+import hearsay.simulations.workload.Sandbox;
+import hearsay.simulations.world.LoopbackPlan;
+import hearsay.simulations.world.ManagedService;
+import hearsay.simulations.world.World;
+import java.net.URLClassLoader;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/// Runs the workers of scenarios with `sandbox = yes`. The simulator finds this class by its name.
+public final class ScenarioSandboxes implements Sandbox.Factory {
+
+    private final ApplicationLoader loader;
+
+    public ScenarioSandboxes(ClassLoader userClasses) {
+        loader =
+                ApplicationLoader.of(
+                        userClasses instanceof URLClassLoader classPath
+                                ? new UserLibraries(classPath.getURLs())
+                                : userClasses);
+    }
+
+    @Override
+    public <T> T supervise(Supplier<T> simulation) {
+        try {
+            return VirtualJvm.supervise(simulation);
+        } catch (SimulationEscapeException e) {
+            throw new BadStory(
+                    List.of(new BadStory.Mistake("sandbox", 0, String.valueOf(e.getMessage()))));
+        }
+    }
+
+    @Override
+    public Sandbox open(World world, long seed) {
+        var nat = world.network().nat();
+        for (var host : world.processes())
+            nat.forward(LoopbackPlan.IP, host.port(), host.ip(), host.port());
+        if (world.managedService() != null)
+            for (int port : List.of(ManagedService.PRIMARY_PORT, ManagedService.READER_PORT))
+                nat.forward(LoopbackPlan.IP, port, ManagedService.RELAY_IP, port);
+        return new WorldSandbox(world, VirtualJvm.open(world, loader, seed));
+    }
+
+    private final class WorldSandbox implements Sandbox {
+
+        private final World world;
+        private final VirtualJvm jvm;
+        private final Map<Integer, VirtualProcess> processes = new TreeMap<>();
+
+        WorldSandbox(World world, VirtualJvm jvm) {
+            this.world = world;
+            this.jvm = jvm;
+        }
+
+        @Override
+        public void start(int worker, Runnable task) {
+            var unused =
+                    processes
+                            .computeIfAbsent(worker, jvm::newProcess)
+                            .start(
+                                    "worker-" + worker,
+                                    () -> {
+                                        task.run();
+                                        return true;
+                                    })
+                            .exceptionally(error -> abort(worker, error));
+        }
+
+        /// An error that a worker does not handle ends the simulation, as it does without a
+        /// sandbox.
+        private boolean abort(int worker, Throwable error) {
+            var unused =
+                    world.eventQueue()
+                            .after(
+                                    0,
+                                    () -> {
+                                        throw new IllegalStateException(
+                                                "worker " + worker + " failed", error);
+                                    });
+            return false;
+        }
+
+        @Override
+        public Class<?> load(String className) throws ClassNotFoundException {
+            return loader.loadClass(className);
+        }
+
+        @Override
+        public void sleep(long nanos) {
+            jvm.sleep(nanos);
+        }
+
+        @Override
+        public void close() {
+            jvm.close();
+        }
+    }
+}

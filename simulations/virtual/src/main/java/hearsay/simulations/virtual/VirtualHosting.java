@@ -1,0 +1,164 @@
+package hearsay.simulations.virtual;
+
+import hearsay.node.proxy.OldConnections;
+import hearsay.simulations.group.CommonDirectives;
+import hearsay.simulations.group.Group;
+import hearsay.simulations.group.HostedCluster;
+import hearsay.simulations.group.HostedManagedPrimary;
+import hearsay.simulations.group.HostedServers;
+import hearsay.simulations.group.KitUser;
+import hearsay.simulations.hosting.ClusterGroup;
+import hearsay.simulations.hosting.Hosting;
+import hearsay.simulations.hosting.ManagedGroup;
+import hearsay.simulations.hosting.ServerGroup;
+import hearsay.simulations.jvm.VirtualJvm;
+import hearsay.simulations.jvm.rewrite.ApplicationLoader;
+import hearsay.simulations.world.LoopbackPlan;
+import hearsay.simulations.world.ManagedPlan;
+import hearsay.simulations.world.ManagedService;
+import hearsay.simulations.world.SentinelPlan;
+import hearsay.simulations.world.World;
+import hearsay.simulations.world.WorldPlan;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+
+/// Starts the one group of a seed as a simulated world, configured as the test kit would configure
+/// it in real time.
+final class VirtualHosting implements Hosting, AutoCloseable {
+
+    private static final int DEFAULT_FIRST_PORT = 7000;
+
+    private final long seed;
+    private final ApplicationLoader loader;
+    private final Runnable onHeal;
+    private @Nullable World world;
+    private @Nullable VirtualJvm jvm;
+
+    /// @param onHeal runs when the test heals its group
+    VirtualHosting(long seed, ApplicationLoader loader, Runnable onHeal) {
+        this.seed = seed;
+        this.loader = loader;
+        this.onHeal = onHeal;
+    }
+
+    @Override
+    public ClusterGroup startCluster(
+            int masters, int replicas, int nodeTimeoutMillis, Common common) {
+        var plan =
+                WorldPlan.of(masters, replicas, Duration.ofMillis(nodeTimeoutMillis))
+                        .withFirstPort(firstPort(common))
+                        .onLoopback(loopback(common, true, "none"), Optional.empty());
+        return bootstrap(new HostedCluster(open(plan)));
+    }
+
+    @Override
+    public ServerGroup startServers(
+            int replicas, int sentinels, String masterName, int downAfterMillis, Common common) {
+        var downAfter = Duration.ofMillis(downAfterMillis);
+        var watch =
+                new SentinelPlan(
+                        sentinels,
+                        sentinels / 2 + 1,
+                        downAfter,
+                        downAfter.multipliedBy(CommonDirectives.FAILOVER_TIMEOUT_FACTOR),
+                        1,
+                        List.of(),
+                        1);
+        var plan =
+                WorldPlan.ofSentinels(replicas, watch)
+                        .withFirstPort(firstPort(common))
+                        .onLoopback(loopback(common, false, masterName), Optional.empty());
+        var backend = open(plan);
+        // The ports that the Sentinels have in real time, which a test may have configured.
+        int port = plan.lastPort();
+        for (var sentinel : world().sentinels()) forward(++port, sentinel.ip(), sentinel.port());
+        return bootstrap(new HostedServers(backend, replicas, masterName));
+    }
+
+    @Override
+    public ManagedGroup startManagedPrimary(
+            int replicas, int downAfterMillis, String oldConnections, Common common) {
+        var choice = OldConnections.parse(oldConnections);
+        var downAfter = Duration.ofMillis(downAfterMillis);
+        var plan =
+                WorldPlan.of(1, replicas, downAfter)
+                        .withFirstPort(firstPort(common) + 2)
+                        .onLoopback(
+                                loopback(common, false, "none"),
+                                Optional.of(new ManagedPlan(downAfter, choice, false)));
+        var backend = open(plan);
+        forward(backend.primaryPort(), ManagedService.RELAY_IP, ManagedService.PRIMARY_PORT);
+        forward(backend.readerPort(), ManagedService.RELAY_IP, ManagedService.READER_PORT);
+        return bootstrap(new HostedManagedPrimary(backend, choice));
+    }
+
+    private static int firstPort(Common common) {
+        return common.firstPort() == 0 ? DEFAULT_FIRST_PORT : common.firstPort();
+    }
+
+    private LoopbackPlan loopback(Common common, boolean isCluster, String masterName) {
+        if (common.certificate() != null)
+            throw new UnsupportedOperationException(
+                    "virtual time has no TLS. Remove tls = true, or run this test without @Simulated.");
+        var lines = new ArrayList<>(common.redisConf());
+        for (var rule : common.users()) lines.add("user " + rule);
+        var user = KitUser.of(lines, new SplittableRandom(seed));
+        return new LoopbackPlan(
+                isCluster,
+                masterName,
+                CommonDirectives.SERVER
+                        + (isCluster ? CommonDirectives.CLUSTER : "")
+                        + user.directives()
+                        + String.join("\n", lines)
+                        + "\n",
+                user.directives(masterName),
+                user.name(),
+                user.password().replaceFirst("^([\"'])(.*)\\1$", "$2"));
+    }
+
+    private VirtualBackend open(WorldPlan plan) {
+        if (world != null)
+            throw new UnsupportedOperationException(
+                    "a @Simulated test cannot start further nodes; use those of its annotation");
+        world = new World(plan, seed);
+        jvm = VirtualJvm.open(world, loader, seed);
+        var loopback = plan.platform().loopback().orElseThrow();
+        return new VirtualBackend(
+                world, jvm, new KitUser(loopback.user(), loopback.password()), onHeal);
+    }
+
+    private void forward(int port, String ip, int targetPort) {
+        world().network().nat().forward(LoopbackPlan.IP, port, ip, targetPort);
+    }
+
+    private static <G extends Group> G bootstrap(G group) {
+        try {
+            group.bootstrap();
+            return group;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    World world() {
+        if (world == null) throw new IllegalStateException("no group has been started");
+        return world;
+    }
+
+    VirtualJvm jvm() {
+        if (jvm == null) throw new IllegalStateException("no group has been started");
+        return jvm;
+    }
+
+    @Override
+    public void close() {
+        if (jvm != null) jvm.close();
+        if (world != null) world.close();
+    }
+}

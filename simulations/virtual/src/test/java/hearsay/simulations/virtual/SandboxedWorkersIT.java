@@ -1,0 +1,81 @@
+package hearsay.simulations.virtual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import hearsay.simulations.answer.OutcomeReport;
+import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.scenario.ScenarioFormatter;
+import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.simulations.story.BadStory;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
+
+@EnabledForJreRange(minVersion = 25, maxVersion = 25)
+class SandboxedWorkersIT {
+
+    private static final String LOCK =
+            "workloads = [{ kind = class, name = example.shop.JedisLock, sandbox = yes }]\n";
+
+    @Test
+    void a_paused_worker_loses_its_jedis_lock() {
+        var scenario =
+                parse(LOCK + "faults = [{ on = worker-begins, pause-worker = it, for = 6s }]");
+        RunResult result = ScenarioRun.of(scenario, 1);
+        assertThat(reportOf(result)).contains("Two workers held the lock at once");
+
+        var copy = ScenarioFile.read(ScenarioFormatter.of(scenario), "test.conf", new TreeMap<>());
+        assertThat(ScenarioRun.of(copy, 1).hash()).isEqualTo(result.hash());
+    }
+
+    @Test
+    void without_the_pause_the_lock_holds() {
+        RunResult result = ScenarioRun.of(parse(LOCK), 1);
+        assertThat(result.history().workerRecords().entries()).hasSizeGreaterThan(5);
+        assertThat(reportOf(result)).doesNotContain("Violated");
+    }
+
+    @Test
+    void lettuce_hands_out_a_number_twice_after_its_server_has_lost_the_counter() {
+        var scenario =
+                parse(
+                        """
+                        world { replicas = 0, managed {} }
+                        workloads = [{ kind = class, name = example.shop.LettuceCounter, sandbox = yes, clients = 2 }]
+                        faults = [{ at = 3s, crash = any master, for = 1s }]
+                        """);
+        assertThat(reportOf(ScenarioRun.of(scenario, 1))).contains("Violated: kept-promises");
+    }
+
+    @Test
+    void an_address_outside_the_world_stops_the_run() throws IOException {
+        try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            int port = server.getLocalPort();
+            var scenario = parse(LOCK.replace("yes", "yes, with { port = " + port + " }"));
+            assertThatThrownBy(() -> ScenarioRun.of(scenario, 1))
+                    .isInstanceOf(BadStory.class)
+                    .hasMessageContainingAll(":" + port, "JedisLock");
+        }
+    }
+
+    @Test
+    void settings_of_the_built_in_client_are_refused() {
+        assertThatThrownBy(() -> parse(LOCK.replace("yes", "yes, timeout = 1s")))
+                .hasMessageContaining("timeout configures Hearsay's client");
+    }
+
+    private static Scenario parse(String text) {
+        return ScenarioFile.read(
+                "about = test, lasts = 10s, settles = 1s\n" + text, "test.conf", new TreeMap<>());
+    }
+
+    private static String reportOf(RunResult result) {
+        return String.join("\n", OutcomeReport.of(result));
+    }
+}
