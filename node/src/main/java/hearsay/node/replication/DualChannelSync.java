@@ -128,7 +128,9 @@ final class DualChannelSync implements SnapshotConnection.Listener {
         buffer.add(Arrays.copyOfRange(bytes, from, to));
         statistics.setBufferedBytes(statistics.bufferedBytes() + to - from);
         if (!acceptsInput())
-            server.log().notice("Dual channel replication: Replication buffer limit reached, stopping buffering.");
+            server.log()
+                    .notice(
+                            "Dual channel replication: Replication buffer limit reached, stopping buffering.");
         return to - from;
     }
 
@@ -142,7 +144,9 @@ final class DualChannelSync implements SnapshotConnection.Listener {
             continuedId = Handshake.continuedId(line);
             completeIfReady();
         } else {
-            main.fail("Dual channel replication: Aborting dual channel sync. Main channel reply: " + line);
+            main.fail(
+                    "Dual channel replication: Aborting dual channel sync. Main channel reply: "
+                            + line);
         }
     }
 

@@ -215,7 +215,10 @@ final class FullSyncScheduler {
         var stream = replicas.stream();
         long clientId = replica.session.id();
         replicas.psyncWaits().add(clientId, stream.offset() + 1);
-        Replicas.send(replica, "$ENDOFF:%s %s %s %s\r\n".formatted(stream.offset(), stream.history().id(), database, clientId));
+        Replicas.send(
+                replica,
+                "$ENDOFF:%s %s %s %s\r\n"
+                        .formatted(stream.offset(), stream.history().id(), database, clientId));
     }
 
     /// Returns the diskless sync in progress, or null.

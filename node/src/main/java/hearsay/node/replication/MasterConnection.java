@@ -106,7 +106,13 @@ final class MasterConnection implements LinkListener {
         lastIoMillis = server.nowMillis();
         var protocol =
                 new ReplicaProtocol(
-                        server, link, replicas, replacement, failover, statistics, new ProtocolListener());
+                        server,
+                        link,
+                        replicas,
+                        replacement,
+                        failover,
+                        statistics,
+                        new ProtocolListener());
         state = new State.Open(link, protocol);
         protocol.begin();
     }

@@ -139,7 +139,12 @@ public final class MasterLink {
         server.log().notice("Connecting to MASTER " + host + ":" + port);
         var newConnection =
                 new MasterConnection(
-                        server, replicas, replacement, failover, statistics, new ConnectionListener());
+                        server,
+                        replicas,
+                        replacement,
+                        failover,
+                        statistics,
+                        new ConnectionListener());
         connection = newConnection;
         statistics.onConnectAttempt();
         open(newConnection);

@@ -69,7 +69,10 @@ public final class PsyncHandler {
             server.statistics().partialSyncsRefused++;
         }
         if (replicationId != null && replica.supportsDualChannel) {
-            server.log().notice("Dual channel replication: Replica %s is capable of dual channel synchronization, and partial sync isn't possible. Full sync will continue with dedicated RDB channel.".formatted(replica.name()));
+            server.log()
+                    .notice(
+                            "Dual channel replication: Replica %s is capable of dual channel synchronization, and partial sync isn't possible. Full sync will continue with dedicated RDB channel."
+                                    .formatted(replica.name()));
             Replicas.send(replica, "+DUALCHANNELSYNC\r\n");
             return null;
         }
@@ -87,7 +90,9 @@ public final class PsyncHandler {
         }
         var backlog = stream.backlog();
         long declaredBytes =
-                replicas.psyncWaits().contains(replica.snapshotClientId) ? 0 : replicas.declaredWrites().bytesAfter(requestedOffset - 1);
+                replicas.psyncWaits().contains(replica.snapshotClientId)
+                        ? 0
+                        : replicas.declaredWrites().bytesAfter(requestedOffset - 1);
         if (backlog != null
                 && backlog.contains(requestedOffset)
                 && declaredBytes <= server.settings().replication().backlogSize()) return true;

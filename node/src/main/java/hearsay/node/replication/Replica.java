@@ -82,7 +82,9 @@ final class Replica {
 
     /// Returns whether both replicas want the same snapshot contents.
     boolean hasSameFilters(Replica other) {
-        return withoutKeys == other.withoutKeys && withoutFunctions == other.withoutFunctions && isSnapshotConnection == other.isSnapshotConnection;
+        return withoutKeys == other.withoutKeys
+                && withoutFunctions == other.withoutFunctions
+                && isSnapshotConnection == other.isSnapshotConnection;
     }
 
     /// Returns whether this replica can share a snapshot that is being saved for `other`.

@@ -133,7 +133,8 @@ final class ReplicaProtocol {
         return switch (phase) {
             case Phase.Handshaking handshaking -> "handshake";
             case Phase.Receiving receiving -> "sync";
-            case Phase.DualChannel(DualChannelSync sync) -> sync.snapshot() == null ? "handshake" : "sync";
+            case Phase.DualChannel(DualChannelSync sync) ->
+                    sync.snapshot() == null ? "handshake" : "sync";
             case Phase.Streaming streaming -> "connected";
             case Phase.Closed closed -> "connect";
         };
@@ -219,15 +220,15 @@ final class ReplicaProtocol {
         if (stream.isResumable()) server.log().notice("Discarding previously cached master state.");
         stream.setResumable(false);
         return new IncomingSnapshot(
-                        replacement,
-                        server.conditions(),
-                        server.clock(),
-                        server.settings(),
-                        server.log(),
-                        id,
-                        offset,
-                        new SnapshotLoadListener(),
-                        () -> send(new byte[] {'\n'}));
+                replacement,
+                server.conditions(),
+                server.clock(),
+                server.settings(),
+                server.log(),
+                id,
+                offset,
+                new SnapshotLoadListener(),
+                () -> send(new byte[] {'\n'}));
     }
 
     private int feedSnapshot(IncomingSnapshot snapshot, byte[] bytes, int from, int to) {
@@ -275,8 +276,11 @@ final class ReplicaProtocol {
     // ---- Dual-channel sync. ----
 
     private void beginDualChannelSync() {
-        server.log().notice("Dual channel replication: PSYNC is not possible, initialize RDB channel.");
-        var sync = new DualChannelSync(server, handshakeParameters(), statistics, new MainConnection());
+        server.log()
+                .notice("Dual channel replication: PSYNC is not possible, initialize RDB channel.");
+        var sync =
+                new DualChannelSync(
+                        server, handshakeParameters(), statistics, new MainConnection());
         phase = new Phase.DualChannel(sync);
         listener.connect(sync.connection());
     }
@@ -306,7 +310,9 @@ final class ReplicaProtocol {
                 var bytes = buffered.remove();
                 ReplicaProtocol.this.feed(bytes, 0, bytes.length);
             }
-            server.log().notice("Dual channel replication: Successfully streamed replication data into memory");
+            server.log()
+                    .notice(
+                            "Dual channel replication: Successfully streamed replication data into memory");
             server.log().notice("MASTER <-> REPLICA sync: Finished with success");
             listener.acceptsInput();
         }

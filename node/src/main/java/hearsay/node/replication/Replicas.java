@@ -199,8 +199,8 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
         of(session).announcedAddress = address;
     }
 
-    /// @param capability `eof`, `psync2`, `dual-channel` or [Handshake#SETSLOT_CAPABILITY]; others are meant for
-    ///   future versions and are ignored
+    /// @param capability `eof`, `psync2`, `dual-channel` or [Handshake#SETSLOT_CAPABILITY]; others
+    ///   are meant for future versions and are ignored
     public void addCapability(Session session, String capability) {
         if (capability.equalsIgnoreCase("eof")) of(session).supportsEof = true;
         if (capability.equalsIgnoreCase("psync2")) of(session).supportsPsync2 = true;
@@ -227,8 +227,8 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
         of(session).isSnapshotConnection = isSnapshotConnection;
     }
 
-    /// Makes a session the main connection of the [DualChannelSync] whose second connection has this
-    /// client ID. Returns false if no such sync waits for one.
+    /// Makes a session the main connection of the [DualChannelSync] whose second connection has
+    /// this client ID. Returns false if no such sync waits for one.
     public boolean pairWithSnapshotConnection(Session session, long clientId) {
         if (!psyncWaits.contains(clientId)) return false;
         of(session).snapshotClientId = clientId;
@@ -309,7 +309,8 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
         send(replica, reply);
         replica.transitionTo(
                 psyncWaits.remove(replica.snapshotClientId)
-                        ? new State.Buffering(declaredWrites.total() - declaredWrites.bytesAfter(offset - 1))
+                        ? new State.Buffering(
+                                declaredWrites.total() - declaredWrites.bytesAfter(offset - 1))
                         : new State.Streaming());
         replica.acknowledgedMillis = server.nowMillis();
         replica.next = offset;
@@ -372,7 +373,8 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
         long oldest = psyncWaits.oldestNeededOffset();
         for (int i = 0; i < attached.size(); i++) {
             var replica = attached.get(i);
-            if (needsStream(replica)) oldest = Math.min(oldest, replica.next - unsentBytes(replica));
+            if (needsStream(replica))
+                oldest = Math.min(oldest, replica.next - unsentBytes(replica));
         }
         return oldest;
     }
@@ -550,7 +552,9 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
     void everySecond(boolean canPing) {
         secondsElapsed++;
         if (psyncWaits.expire(server.nowMillis()))
-            server.log().notice("Dual channel replication: Replica main channel failed to establish PSYNC within the grace period (60 seconds).");
+            server.log()
+                    .notice(
+                            "Dual channel replication: Replica main channel failed to establish PSYNC within the grace period (60 seconds).");
         if (canPing
                 && !attached.isEmpty()
                 && (secondsElapsed - 1) % settings().pingPeriodSeconds() == 0) {

@@ -64,7 +64,8 @@ final class ReplicationInfo {
         text.line("replica_announced", settings.announced() ? 1 : 0);
     }
 
-    private static void writeReplicaBuffer(MasterLinkStatistics statistics, ServerVersion version, InfoText text) {
+    private static void writeReplicaBuffer(
+            MasterLinkStatistics statistics, ServerVersion version, InfoText text) {
         String name;
         if (version.has(Difference.INFO_REPLICAS_BUFFER)) name = "replicas_repl_buffer_";
         else if (version.has(Difference.INFO_FULL_SYNC_BUFFER)) name = "replica_full_sync_buffer_";

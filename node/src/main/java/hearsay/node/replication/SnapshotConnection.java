@@ -81,7 +81,9 @@ final class SnapshotConnection implements LinkListener {
                         "listening-port",
                         Integer.toString(parameters.port())));
         if (!parameters.announcedAddress().isEmpty())
-            request(Handshake.encodeCommand("REPLCONF", "ip-address", parameters.announcedAddress()));
+            request(
+                    Handshake.encodeCommand(
+                            "REPLCONF", "ip-address", parameters.announcedAddress()));
     }
 
     private void request(byte[] command) {

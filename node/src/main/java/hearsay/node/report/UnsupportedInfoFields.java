@@ -6,8 +6,8 @@ import hearsay.node.version.ServerVersion;
 import hearsay.node.version.Since;
 import java.util.List;
 
-/// INFO fields of newer servers that a Hearsay node reports as 0: it has no I/O threads, and does not
-/// account for the buffers and traffic of slot migrations and syncs separately.
+/// INFO fields of newer servers that a Hearsay node reports as 0: it has no I/O threads, and does
+/// not account for the buffers and traffic of slot migrations and syncs separately.
 final class UnsupportedInfoFields {
 
     private record FieldGroup(String section, Since since, List<String> names) {}

@@ -1,6 +1,5 @@
 package hearsay.node.slotmigration;
 
-import java.util.BitSet;
 import hearsay.gossip.model.Slot;
 import hearsay.gossip.model.SlotSet;
 import hearsay.gossip.routing.HashSlot;
@@ -15,6 +14,7 @@ import hearsay.node.server.Server;
 import hearsay.node.storage.AofCommandSink;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.BitSet;
 import java.util.LinkedHashSet;
 
 /// Writes the keys of some slots as commands, a slice at a time, followed by their later writes.

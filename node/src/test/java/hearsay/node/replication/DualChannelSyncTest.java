@@ -89,7 +89,8 @@ class DualChannelSyncTest {
             master.call("APPEND during " + KILOBYTE);
             network.advance(100);
         }
-        assertThat(Long.parseLong(replica.info("replicas_repl_buffer_size"))).isBetween(4096L, 6000L);
+        assertThat(Long.parseLong(replica.info("replicas_repl_buffer_size")))
+                .isBetween(4096L, 6000L);
         network.advance(3000);
         assertInSync();
     }
@@ -144,8 +145,12 @@ class DualChannelSyncTest {
         second.call("REPLCONF capa eof rdb-only 1 rdb-channel 1");
         second.send("SYNC");
         network.advance(500);
-        var endOffset = Pattern.compile("\\$ENDOFF:(\\d+) \\w{40} -?\\d+ (\\d+)")
-                .matcher(new String(second.takeBytes(), java.nio.charset.StandardCharsets.ISO_8859_1));
+        var endOffset =
+                Pattern.compile("\\$ENDOFF:(\\d+) \\w{40} -?\\d+ (\\d+)")
+                        .matcher(
+                                new String(
+                                        second.takeBytes(),
+                                        java.nio.charset.StandardCharsets.ISO_8859_1));
         assertThat(endOffset.find()).isTrue();
         for (int i = 0; i < 100; i++) master.call("SET during " + KILOBYTE);
         assertThat(Long.parseLong(master.info("repl_backlog_first_byte_offset")))

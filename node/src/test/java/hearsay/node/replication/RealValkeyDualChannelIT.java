@@ -33,8 +33,13 @@ class RealValkeyDualChannelIT {
     @CsvSource({"valkey-9.0, disabled", "valkey-9.1, swapdb"})
     void writes_during_the_snapshot_arrive_in_either_direction(String version, String loadMethod)
             throws Exception {
-        var ourArgs = Stream.concat(ARGS.stream(), Stream.of("--hearsay-version", version, "--loglevel", "warning"));
-        try (var real = RealRedis.start(RealRedis.programFor(version), ARGS.toArray(String[]::new));
+        var ourArgs =
+                Stream.concat(
+                        ARGS.stream(),
+                        Stream.of("--hearsay-version", version, "--loglevel", "warning"));
+        try (var real =
+                        RealRedis.start(
+                                RealRedis.programFor(version), ARGS.toArray(String[]::new));
                 var ours = new InProcessNode(directory, ourArgs.toArray(String[]::new))) {
             sync(real::callRaw, real.port(), ours::call, loadMethod);
             ours.call("REPLICAOF", "NO", "ONE");
@@ -50,13 +55,16 @@ class RealValkeyDualChannelIT {
         replica.call("REPLICAOF", "127.0.0.1", "" + masterPort);
         Eventually.holds(() -> {
             master.call("INCR", "counter");
-            assertThat(master.call("INFO", "replication")).containsPattern("state=online.*type=replica");
+            assertThat(master.call("INFO", "replication"))
+                    .containsPattern("state=online.*type=replica");
         });
         Eventually.holds(() ->
-                assertThat(replica.call("DEBUG", "DIGEST")).isEqualTo(master.call("DEBUG", "DIGEST")));
+                assertThat(replica.call("DEBUG", "DIGEST"))
+                        .isEqualTo(master.call("DEBUG", "DIGEST")));
         assertThat(replica.call("INFO", "replication"))
                 .contains("master_link_status:up")
                 .containsPattern("replicas_repl_buffer_peak:[1-9]");
-        assertThat(master.call("INFO", "stats")).contains("sync_full:1\r\n", "sync_partial_ok:1\r\n");
+        assertThat(master.call("INFO", "stats"))
+                .contains("sync_full:1\r\n", "sync_partial_ok:1\r\n");
     }
 }

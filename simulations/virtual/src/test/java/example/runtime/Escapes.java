@@ -78,10 +78,11 @@ public final class Escapes {
     public static void realExecutor(Sandbox sandbox) {
         var main = Thread.currentThread();
         var isDone = new AtomicBoolean();
-        ((Executor) sandbox.argument()).execute(() -> {
-            LockSupport.unpark(main);
-            isDone.set(true);
-        });
+        ((Executor) sandbox.argument())
+                .execute(() -> {
+                    LockSupport.unpark(main);
+                    isDone.set(true);
+                });
         while (!isDone.get()) {}
     }
 

@@ -40,7 +40,9 @@ public final class LettuceClient implements LibraryClient {
     private void connectToCluster(List<String> addresses) {
         var cluster =
                 RedisClusterClient.create(
-                        addresses.stream().map(node -> RedisURI.create("redis://" + node)).toList());
+                        addresses.stream()
+                                .map(node -> RedisURI.create("redis://" + node))
+                                .toList());
         var refresh =
                 ClusterTopologyRefreshOptions.builder()
                         .enableAllAdaptiveRefreshTriggers()

@@ -87,7 +87,8 @@ public final class Sockets {
     }
 
     public static Object blockingChannel(Sandbox sandbox) throws Exception {
-        try (var channel = SocketChannel.open(new InetSocketAddress(sandbox.ip(), sandbox.port()))) {
+        try (var channel =
+                SocketChannel.open(new InetSocketAddress(sandbox.ip(), sandbox.port()))) {
             channel.write(ByteBuffer.wrap(PING));
             String reply = readReply(channel.socket(), 7);
             Threads.start(Thread.currentThread()::interrupt);

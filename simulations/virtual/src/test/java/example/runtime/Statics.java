@@ -11,7 +11,11 @@ import java.util.Locale;
 import java.util.TimeZone;
 import java.util.concurrent.atomic.AtomicInteger;
 
-@SuppressWarnings({"ImmutableEnumChecker", "ClassInitializationDeadlock", "InterfaceWithOnlyStatics"})
+@SuppressWarnings({
+    "ImmutableEnumChecker",
+    "ClassInitializationDeadlock",
+    "InterfaceWithOnlyStatics"
+})
 public final class Statics {
 
     private static final List<String> ORDER = new ArrayList<>();
@@ -62,7 +66,8 @@ public final class Statics {
     public static Object jvmDefaultsAreRestored(Sandbox sandbox) {
         var zone = TimeZone.getTimeZone("Antarctica/Troll");
         var locale = Locale.of("kl");
-        var isLeftOver = List.of(TimeZone.getDefault().equals(zone), Locale.getDefault().equals(locale));
+        var isLeftOver =
+                List.of(TimeZone.getDefault().equals(zone), Locale.getDefault().equals(locale));
         TimeZone.setDefault(zone);
         Locale.setDefault(locale);
         return isLeftOver;

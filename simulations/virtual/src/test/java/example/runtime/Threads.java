@@ -23,7 +23,12 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Assertions;
 
-@SuppressWarnings({"FutureReturnValueIgnored", "ThreadPriorityCheck", "JavaUtilDate", "WaitNotInLoop"})
+@SuppressWarnings({
+    "FutureReturnValueIgnored",
+    "ThreadPriorityCheck",
+    "JavaUtilDate",
+    "WaitNotInLoop"
+})
 public final class Threads {
 
     private int count;
@@ -136,10 +141,12 @@ public final class Threads {
         var calls = new AtomicInteger();
         Sandbox.Action load =
                 () ->
-                        cache.computeIfAbsent("key", key -> {
-                            pause(4);
-                            return calls.incrementAndGet();
-                        });
+                        cache.computeIfAbsent(
+                                "key",
+                                key -> {
+                                    pause(4);
+                                    return calls.incrementAndGet();
+                                });
         long seconds = sandbox.secondsOf(() -> inParallel(load, load, load));
         return "computed %s time in %s s".formatted(calls, seconds);
     }
@@ -174,7 +181,8 @@ public final class Threads {
 
     public static Object busyWaitLetsTimePass(Sandbox sandbox) throws Exception {
         var seconds = new ArrayList<Long>();
-        for (Runnable poll : List.<Runnable>of(System::nanoTime, Thread::onSpinWait, Thread::yield)) {
+        for (Runnable poll :
+                List.<Runnable>of(System::nanoTime, Thread::onSpinWait, Thread::yield)) {
             var timer = start(() -> pause(2));
             seconds.add(
                     sandbox.secondsOf(() -> {
@@ -206,15 +214,18 @@ public final class Threads {
         var ticks = new AtomicInteger();
         var process = sandbox.jvm().call(() -> sandbox.jvm().newProcess(1));
         var worker = sandbox.world().worker(1);
-        process.start("parent", () ->
-                start(() -> {
-                    for (int i = 0; i < 100; i++) {
-                        ticks.incrementAndGet();
-                        pause(4);
-                    }
-                }));
+        process.start(
+                "parent",
+                () ->
+                        start(() -> {
+                            for (int i = 0; i < 100; i++) {
+                                ticks.incrementAndGet();
+                                pause(4);
+                            }
+                        }));
         var seen = new ArrayList<Integer>();
-        for (Runnable change : List.<Runnable>of(() -> {}, worker::pause, worker::resume, process::kill)) {
+        for (Runnable change :
+                List.<Runnable>of(() -> {}, worker::pause, worker::resume, process::kill)) {
             sandbox.inject(change);
             pause(10);
             seen.add(ticks.get());
@@ -242,9 +253,11 @@ public final class Threads {
     public static Object failedAssertionsAreNotLost(Sandbox sandbox) {
         var messages = new ArrayList<String>();
         sandbox.jvm().onUncaughtException((thread, error) -> messages.add(error.getMessage()));
-        Thread.ofPlatform().uncaughtExceptionHandler((thread, error) -> {}).start(() -> {
-            assert messages.contains("none") : "assert";
-        });
+        Thread.ofPlatform()
+                .uncaughtExceptionHandler((thread, error) -> {})
+                .start(() -> {
+                    assert messages.contains("none") : "assert";
+                });
         pause(1);
         Thread.ofPlatform()
                 .uncaughtExceptionHandler((thread, error) -> Assertions.fail("handler"))
@@ -270,12 +283,13 @@ public final class Threads {
     }
 
     static Thread start(Sandbox.Action action) {
-        return Thread.ofPlatform().start(() -> {
-            try {
-                action.run();
-            } catch (Exception e) {
-                throw new IllegalStateException(e);
-            }
-        });
+        return Thread.ofPlatform()
+                .start(() -> {
+                    try {
+                        action.run();
+                    } catch (Exception e) {
+                        throw new IllegalStateException(e);
+                    }
+                });
     }
 }

@@ -24,7 +24,10 @@ class AtomicReshardIT {
     void only_an_atomic_migration_moves_keys_outside_database_0() throws Exception {
         var target = "" + (PORT + 1);
         try {
-            assertThat(run("up --masters 3 --replicas 0 --jvms 1 --version valkey-9.1 --cluster-databases 2 --port " + PORT))
+            assertThat(
+                            run(
+                                    "up --masters 3 --replicas 0 --jvms 1 --version valkey-9.1 --cluster-databases 2 --port "
+                                            + PORT))
                     .endsWith("exit 0");
             assertThat(callInDatabase1(PORT, "SET", "b", "kept")).isEqualTo("OK"); // Slot 3300.
 
@@ -35,7 +38,9 @@ class AtomicReshardIT {
                     .contains("Moved 1000 slots")
                     .endsWith("exit 0");
             assertThat(callInDatabase1(PORT + 1, "GET", "b")).isEqualTo("kept");
-            assertThat(run("rebalance --yes --method atomic")).contains("Moved ").endsWith("exit 0");
+            assertThat(run("rebalance --yes --method atomic"))
+                    .contains("Moved ")
+                    .endsWith("exit 0");
             assertThat(run("fix")).startsWith("Nothing is wrong");
         } finally {
             assertThat(run("down --purge")).endsWith("exit 0");

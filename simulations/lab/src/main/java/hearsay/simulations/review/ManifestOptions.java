@@ -105,7 +105,8 @@ final class ManifestOptions {
                                         text.equals("0") ? 0 : SizeOption.parse("--writes", text)))
                         .orElse(OptionalLong.empty()),
                 given,
-                rates.keySet().containsAll(List.of("fork", "snapshot", "transfer", "load", "free")));
+                rates.keySet()
+                        .containsAll(List.of("fork", "snapshot", "transfer", "load", "free")));
     }
 
     private static long takeRate(Map<String, String> rates, String name, long defaultValue) {

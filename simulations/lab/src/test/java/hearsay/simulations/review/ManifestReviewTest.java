@@ -39,7 +39,8 @@ import org.yaml.snakeyaml.Yaml;
 /// stands for a line break.
 class ManifestReviewTest {
 
-    private static final String RATES = "--rates=fork=20gb,snapshot=100mb,transfer=100mb,load=100mb,free=1gb";
+    private static final String RATES =
+            "--rates=fork=20gb,snapshot=100mb,transfer=100mb,load=100mb,free=1gb";
 
     private static final String ONLY_ON_MASTER = "redis-cli role | grep -q master || exit 0;";
 
@@ -179,7 +180,8 @@ class ManifestReviewTest {
     })
     void sentinel_failover_needs_a_lasting_pause_the_right_name_and_a_running_sentinel(
             int pauseMillis, String name, int sentinelSleep, Outcome outcome) throws IOException {
-        KubernetesAnswer answer = answerWithSentinels(sentinelHook(pauseMillis, name), sentinelSleep);
+        KubernetesAnswer answer =
+                answerWithSentinels(sentinelHook(pauseMillis, name), sentinelSleep);
 
         if (outcome == Outcome.UNKNOWN)
             assertThat(answer.notices())
@@ -202,8 +204,7 @@ class ManifestReviewTest {
 
     @Test
     void failover_on_sigterm_needs_a_grace_period() throws IOException {
-        String yaml =
-                failoverOnSigterm("valkey/valkey:9.0.3");
+        String yaml = failoverOnSigterm("valkey/valkey:9.0.3");
         String hurried =
                 yaml.replace(
                         "      containers:",
@@ -249,7 +250,8 @@ class ManifestReviewTest {
     @CsvSource({"1, OK", "15, LOSES_AVAILABILITY"})
     void pause_long_before_the_failover_is_an_outage(int seconds, Outcome outcome)
             throws IOException {
-        String hook = sentinelHook(30_000, "shop").replace("write;", "write; sleep " + seconds + ";");
+        String hook =
+                sentinelHook(30_000, "shop").replace("write;", "write; sleep " + seconds + ";");
 
         assertThat(answerWithSentinels(hook, 30).findings().outcomeOf(Topic.DRAIN))
                 .isEqualTo(outcome);
@@ -296,7 +298,9 @@ class ManifestReviewTest {
 
         assertThat(review(yaml, "--data=2gb", "--writes=1mb", RATES).text())
                 .doesNotContain("too close to call");
-        assertThat(review(yaml, "--data=2gb", "--writes=1mb", RATES.replace(",free=1gb", "")).text())
+        assertThat(
+                        review(yaml, "--data=2gb", "--writes=1mb", RATES.replace(",free=1gb", ""))
+                                .text())
                 .contains("too close to call");
     }
 
@@ -310,7 +314,11 @@ class ManifestReviewTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"7.2.11-alpine, a != b, true", "7.2.11-alpine, a == a*, false", "7.2.11, 1 -eq 1, false"})
+    @CsvSource({
+        "7.2.11-alpine, a != b, true",
+        "7.2.11-alpine, a == a*, false",
+        "7.2.11, 1 -eq 1, false"
+    })
     void sh_of_alpine_has_double_brackets(String tag, String test, boolean isInterpreted)
             throws IOException {
         String yaml =
@@ -457,10 +465,10 @@ class ManifestReviewTest {
                 """;
 
         return answer(
-                        yaml,
-                        servers,
-                        new Assumptions(Map.of("scripts", "harmless")),
-                        OptionalLong.of(1 << 20));
+                yaml,
+                servers,
+                new Assumptions(Map.of("scripts", "harmless")),
+                OptionalLong.of(1 << 20));
     }
 
     private static List<String> doubts(KubernetesAnswer answer) {

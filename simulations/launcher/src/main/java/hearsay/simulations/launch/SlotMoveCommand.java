@@ -223,10 +223,12 @@ abstract class SlotMoveCommand implements Callable<Integer> {
                 + addressOptions.toCommandLine();
     }
 
-    private void awaitStop(java.util.concurrent.CountDownLatch done, Optional<AtomicSlotMover> atomicMover) {
+    private void awaitStop(
+            java.util.concurrent.CountDownLatch done, Optional<AtomicSlotMover> atomicMover) {
         try {
             if (done.await(SHUTDOWN_GRACE_MILLIS, TimeUnit.MILLISECONDS)) return;
-            if (atomicMover.filter(AtomicSlotMover::isUndecided).isPresent()) System.err.println(undecidedAdvice());
+            if (atomicMover.filter(AtomicSlotMover::isUndecided).isPresent())
+                System.err.println(undecidedAdvice());
             else
                 System.err.println(
                         "Some slots may be half moved: "

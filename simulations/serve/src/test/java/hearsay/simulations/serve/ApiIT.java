@@ -57,7 +57,8 @@ final class ApiIT {
         keywords.addAll(ClientFaultSyntax.keywords());
         keywords.addAll(List.of("kill", "partition"));
         // These are valid only in a scenario.
-        keywords.removeAll(List.of("pause-worker", "busy", "delete-pod", "drain", "rolling-update"));
+        keywords.removeAll(
+                List.of("pause-worker", "busy", "delete-pod", "drain", "rolling-update"));
         var fields = (JSONObject) API.document.query("/components/schemas/FaultRequest/properties");
         assertThat(((JSONArray) fields.query("/fault/enum")).toList())
                 .containsExactlyInAnyOrderElementsOf(keywords);

@@ -14,8 +14,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Finds a replica that is or was stuck in a full-sync loop, by counting the full syncs that its master
-/// caused by dropping it.
+/// Finds a replica that is or was stuck in a full-sync loop, by counting the full syncs that its
+/// master caused by dropping it.
 final class SyncLoopDetector implements MechanismDetector {
 
     /// One full sync is normal after a start, and another one after a fault.

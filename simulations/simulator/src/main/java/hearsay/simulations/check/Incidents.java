@@ -164,7 +164,8 @@ final class Incidents {
         for (var incident : incidents) {
             if (incident.nanos > operation.completedNanos()) break;
             if (incident.nanos < fromNanos || !incident.isRoleChangeOrCrash()) continue;
-            if (incident.subject.equals(operation.node()) || shards.affects(incident, operation.key())) return true;
+            if (incident.subject.equals(operation.node())
+                    || shards.affects(incident, operation.key())) return true;
         }
         return false;
     }

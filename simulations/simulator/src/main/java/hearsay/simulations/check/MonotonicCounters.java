@@ -1,7 +1,7 @@
 package hearsay.simulations.check;
 
-import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.check.RedisReply.Number;
+import hearsay.simulations.eventlog.EventLogEntry;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -9,7 +9,8 @@ import java.util.Map;
 
 /// Checks that an increment-only counter never decreases for one client at one master.
 ///
-/// A decrease across a crash or role change in its shard is counted as a metric, not as a violation.
+/// A decrease across a crash or role change in its shard is counted as a metric, not as a
+/// violation.
 final class MonotonicCounters extends InvariantCheck {
 
     static final Invariant INVARIANT =

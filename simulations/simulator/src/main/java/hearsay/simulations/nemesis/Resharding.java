@@ -1,7 +1,7 @@
 package hearsay.simulations.nemesis;
 
-import hearsay.gossip.migration.OtherDatabases;
 import hearsay.client.connection.Reply;
+import hearsay.gossip.migration.OtherDatabases;
 import hearsay.node.link.Links;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.fault.Fault;

@@ -415,7 +415,8 @@ class ClientInvariantsTest {
             run.request(1, "b", ClientCall.MSET, 2000, Ok.DONE) // slot 3300, on 7000
                     .logEvent(run.node(7004), new ClusterLogEvent.ElectionWon())
                     .request(1, "b", ClientCall.MGET, 0, Ok.numbers(0, 0))
-                    .assertViolated("MGET b → [0, 0] adds up to 0, but the initial total was [2000]");
+                    .assertViolated(
+                            "MGET b → [0, 0] adds up to 0, but the initial total was [2000]");
         }
 
         @Test

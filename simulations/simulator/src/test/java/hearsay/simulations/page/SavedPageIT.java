@@ -269,7 +269,8 @@ class SavedPageIT {
         browser.open(file.toUri());
         browser.awaitText("#legend", "fails a probe");
 
-        // The lanes are a canvas, so this records its labels during the redraw that scrolling causes.
+        // The lanes are a canvas, so this records its labels during the redraw that scrolling
+        // causes.
         browser.executeScript(
                 """
                 const draw = document.querySelector('#lanes').getContext('2d');

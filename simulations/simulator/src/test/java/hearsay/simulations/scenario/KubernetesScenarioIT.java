@@ -170,7 +170,10 @@ class KubernetesScenarioIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"10mb, is in a full-sync loop", "1gb, was in a full-sync loop until a sync succeeded"})
+    @CsvSource({
+        "10mb, is in a full-sync loop",
+        "1gb, was in a full-sync loop until a sync succeeded"
+    })
     void a_sync_loop_ends_with_a_sync_that_succeeds(String limit, String words) {
         var result =
                 ScenarioFixture.run(

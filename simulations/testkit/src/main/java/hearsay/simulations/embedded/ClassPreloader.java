@@ -38,8 +38,7 @@ final class ClassPreloader {
 
     private static void load() {
         var home = new NodeHome(1);
-        home.write(
-                NodeHome.REDIS_CONF, "port 1\n" + NodeHome.DIRECTIVES + "cluster-enabled yes\n");
+        home.write(NodeHome.REDIS_CONF, "port 1\n" + NodeHome.DIRECTIVES + "cluster-enabled yes\n");
         RedisConf.read(
                 new CommandLine(Optional.of(NodeHome.REDIS_CONF), false, ""),
                 new MemoryFiles(home.disk()),

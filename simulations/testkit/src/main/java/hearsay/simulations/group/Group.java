@@ -19,8 +19,8 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// A group of related processes, and the operations common to all kinds of group. A [Backend]
-/// runs the processes, in real or in virtual time.
+/// A group of related processes, and the operations common to all kinds of group. A [Backend] runs
+/// the processes, in real or in virtual time.
 public abstract class Group implements NodeGroup {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -122,11 +122,7 @@ public abstract class Group implements NodeGroup {
     public abstract LiveTargetResolver.Node<GroupNode> snapshot(GroupNode node);
 
     static LiveTargetResolver.Node<GroupNode> snapshot(
-            GroupNode node,
-            Role role,
-            Optional<GroupNode> master,
-            SlotSet slots,
-            long epoch) {
+            GroupNode node, Role role, Optional<GroupNode> master, SlotSet slots, long epoch) {
         var view = node.view();
         return new LiveTargetResolver.Node<>(
                 node,

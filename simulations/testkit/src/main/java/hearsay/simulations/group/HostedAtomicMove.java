@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// An atomic slot migration in a [HostedCluster], driven by the operator's commands and held
-/// with DEBUG SLOTMIGRATION.
+/// An atomic slot migration in a [HostedCluster], driven by the operator's commands and held with
+/// DEBUG SLOTMIGRATION.
 final class HostedAtomicMove implements ClusterGroup.AtomicMove {
 
     /// A state in which a node holds its migrations.

@@ -93,13 +93,7 @@ public final class HostedCluster extends Group implements ClusterGroup {
         disturb();
         var kind = typeOf(type);
         var fault =
-                new MessageFault(
-                        from,
-                        to,
-                        kind,
-                        delayNanos,
-                        times,
-                        message -> log("bus", message));
+                new MessageFault(from, to, kind, delayNanos, times, message -> log("bus", message));
         Runnable undo = backend().begin(fault);
         return new BusFault() {
             @Override

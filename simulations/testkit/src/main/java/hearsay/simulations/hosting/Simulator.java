@@ -33,7 +33,8 @@ public interface Simulator {
     ///
     /// @param problem why the body did not finish, or the exception that ended another thread;
     ///   otherwise empty
-    /// @param missedFault describes a scheduled fault that never took effect; empty if there is none
+    /// @param missedFault describes a scheduled fault that never took effect; empty if there is
+    ///   none
     /// @param idleFaults the scheduled faults, random ones included, that did not take effect
     /// @param faultCount the number of scheduled faults that were injected
     /// @param elapsed the virtual time since the start of the body

@@ -10,9 +10,8 @@ import java.util.jar.JarFile;
 import org.jspecify.annotations.Nullable;
 
 /// The classes and resources of the nodes inside the test kit's jar, or of the simulator inside
-/// that of `hearsay:virtual-time`. They are stored in a
-/// subdirectory, and classes have the suffix `.classdata`, so that neither compilers nor class path
-/// scanners see them.
+/// that of `hearsay:virtual-time`. They are stored in a subdirectory, and classes have the suffix
+/// `.classdata`, so that neither compilers nor class path scanners see them.
 @SuppressWarnings("deprecation") // A jar entry's URL cannot be resolved as a URI.
 final class BundledClasses {
 
@@ -71,9 +70,7 @@ final class BundledClasses {
     /// @return the URL, or null if there is no such resource
     @Nullable URL url(String name) {
         if (jar != null && jar.getEntry(directory + storedName(name)) == null) return null;
-        if (jar == null
-                && LOADER.getResource(directory + storedName(name)) == null)
-            return null;
+        if (jar == null && LOADER.getResource(directory + storedName(name)) == null) return null;
         try {
             return new URL(base, storedName(name));
         } catch (MalformedURLException e) {

@@ -1,7 +1,7 @@
 package hearsay.simulations.junit;
 
-import hearsay.gossip.migration.OtherDatabases;
 import hearsay.client.connection.Reply;
+import hearsay.gossip.migration.OtherDatabases;
 import hearsay.simulations.hosting.ClusterGroup;
 import java.util.ArrayList;
 import java.util.List;

@@ -135,7 +135,8 @@ final class SeedCampaign {
                 %s
                 Repeat it with @Simulated(firstSeed = %s, seeds = 1, …), or: mvn test -Dtest='%s' -D%s=%s
                 The end of the event log%s:
-                %s"""
+                %s\
+                """
                         .formatted(
                                 seed,
                                 format(outcome.elapsed()),

@@ -28,10 +28,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// and any shared constructor in real time.
 ///
 /// Each seed gets new nodes, new static fields and a new test instance, and runs the `@BeforeAll`,
-/// `@BeforeEach`, `@AfterEach` and `@AfterAll` methods. It also fails if another thread ends with an
-/// exception that it has no handler for. The first seed that fails ends the test. It
-/// is run a second time to check that it repeats, and reported with its event log. The system
-/// property `hearsay.seed` selects a single seed.
+/// `@BeforeEach`, `@AfterEach` and `@AfterAll` methods. It also fails if another thread ends with
+/// an exception that it has no handler for. The first seed that fails ends the test. It is run a
+/// second time to check that it repeats, and reported with its event log. The system property
+/// `hearsay.seed` selects a single seed.
 @Documented
 @Inherited
 @Target({ElementType.TYPE, ElementType.METHOD, ElementType.ANNOTATION_TYPE})
@@ -48,9 +48,9 @@ public @interface Simulated {
     /// one every 4 s on average, until the test ends or calls `heal()`.
     boolean randomFaults() default false;
 
-    /// Faults in the syntax of a scenario, with times from the start of the test:
-    /// `"between = [1s, 5s], crash = any master, for = 10s"`. `pause-worker = any` pauses all
-    /// threads of the test. `heal()` ends and cancels them.
+    /// Faults in the syntax of a scenario, with times from the start of the test: `"between = [1s,
+    /// 5s], crash = any master, for = 10s"`. `pause-worker = any` pauses all threads of the test.
+    /// `heal()` ends and cancels them.
     String[] faults() default {};
 
     /// The virtual time after which a seed has failed.

@@ -10,7 +10,6 @@ import hearsay.simulations.jvm.thread.ApplicationProcess;
 import hearsay.simulations.jvm.thread.Scheduler;
 import hearsay.simulations.jvm.thread.Signal;
 import hearsay.simulations.jvm.thread.SimulatedThread;
-import hearsay.simulations.jvm.thread.SimulationEscapeException;
 import hearsay.simulations.jvm.thread.SupervisedThread;
 import hearsay.simulations.world.ClientAddresses;
 import hearsay.simulations.world.ClientProcess;
@@ -22,8 +21,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Runs unmodified application code in a [World]. Its threads, monitors, clocks, randomness, sockets
-/// and name resolution belong to the simulation, and its static fields start from scratch.
+/// Runs unmodified application code in a [World]. Its threads, monitors, clocks, randomness,
+/// sockets and name resolution belong to the simulation, and its static fields start from scratch.
 ///
 /// ```java
 /// VirtualJvm.supervise(() -> {

@@ -127,7 +127,8 @@ final class FaultSchedule {
     List<String> findIdle() {
         var idle = new ArrayList<String>();
         for (int i = 0; i < faults.size(); i++)
-            if (!hasTriggered(i)) idle.add(i < plan.faults().size() ? texts.get(i) : "randomFaults");
+            if (!hasTriggered(i))
+                idle.add(i < plan.faults().size() ? texts.get(i) : "randomFaults");
         return idle;
     }
 

@@ -16,8 +16,8 @@ final class SeedHashes {
 
     private SeedHashes() {}
 
-    /// @param args a range of seeds such as `1-1000`; `forward`, or `backward` to reverse the order within each
-    ///   block of seeds; and optionally the libraries
+    /// @param args a range of seeds such as `1-1000`; `forward`, or `backward` to reverse the order
+    ///   within each block of seeds; and optionally the libraries
     public static void main(String[] args) {
         String[] range = args[0].split("-", 2);
         int last = Integer.parseInt(range[1]);

@@ -22,10 +22,12 @@ class SpeedReport {
     @Test
     void print() {
         for (int run = 1; run <= RUNS; run++)
-            measure("Lettuce waits for a dead master, run " + run, () -> {
-                Sandbox.run("DeadMaster.lettuce");
-                return 60;
-            });
+            measure(
+                    "Lettuce waits for a dead master, run " + run,
+                    () -> {
+                        Sandbox.run("DeadMaster.lettuce");
+                        return 60;
+                    });
         for (var library : Library.values()) {
             var setup =
                     library.setups().stream()
@@ -37,14 +39,17 @@ class SpeedReport {
     }
 
     private static void measureLoad(Library library, Library.Setup setup, int seed) {
-        measure("%s, %s clients, seed %s".formatted(library, CLIENTS, seed), () -> {
-            var result = LibraryRun.run(Sandbox.LOADER, setup, seed, CLIENTS, DURATION, FAULTS);
-            double seconds = result.nanos() / 1e9;
-            System.out.printf(
-                    "%.0f operations per virtual second. ",
-                    (result.succeeded() + result.failed()) / seconds);
-            return seconds;
-        });
+        measure(
+                "%s, %s clients, seed %s".formatted(library, CLIENTS, seed),
+                () -> {
+                    var result =
+                            LibraryRun.run(Sandbox.LOADER, setup, seed, CLIENTS, DURATION, FAULTS);
+                    double seconds = result.nanos() / 1e9;
+                    System.out.printf(
+                            "%.0f operations per virtual second. ",
+                            (result.succeeded() + result.failed()) / seconds);
+                    return seconds;
+                });
     }
 
     /// @param simulation returns the virtual seconds that it has covered

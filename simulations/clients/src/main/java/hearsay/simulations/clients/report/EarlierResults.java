@@ -53,7 +53,8 @@ public final class EarlierResults {
         return new EarlierResults(earlier);
     }
 
-    /// Returns the entries of the cells that both runs have, and that both kinds of server can stage.
+    /// Returns the entries of the cells that both runs have, and that both kinds of server can
+    /// stage.
     public List<Results.Entry> common(Results results) {
         return results.entries().stream()
                 .filter(entry -> cellsById.containsKey(entry.cell().id()))

@@ -21,7 +21,8 @@ public record Cell(Client client, Situation situation) {
                 .replaceAll("[^\\w.@-]", "_");
     }
 
-    /// Returns whether this is a tuned cell that would only repeat the other, with default settings.
+    /// Returns whether this is a tuned cell that would only repeat the other, with default
+    /// settings.
     boolean repeats(Cell other) {
         return client.settings() == Settings.TUNED
                 && other.client.settings() == Settings.DEFAULTS

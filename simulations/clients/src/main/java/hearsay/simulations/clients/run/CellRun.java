@@ -241,9 +241,9 @@ final class CellRun implements AutoCloseable {
         return false;
     }
 
-    /// Creates the client as an application would that is restarted until it comes up. Luck is taken
-    /// out for a library that shuffles its seeds: it is restarted many times, and is spared the bad
-    /// seed after a failure.
+    /// Creates the client as an application would that is restarted until it comes up. Luck is
+    /// taken out for a library that shuffles its seeds: it is restarted many times, and is spared
+    /// the bad seed after a failure.
     private void connectLate() {
         List<Call> connects = session().calls(Order.Op.CONNECT);
         if (!connects.stream().allMatch(Call::isAnswered)) return;
@@ -276,7 +276,10 @@ final class CellRun implements AutoCloseable {
         List<Call> smooth = starts.stream().takeWhile(CellRun::wasSmooth).toList();
         if (smooth.size() < starts.size()) return starts.get(smooth.size()).sentAt();
         return starts.getLast().answeredAt()
-                - starts.stream().mapToLong(call -> call.answeredAt() - call.sentAt()).max().orElse(0);
+                - starts.stream()
+                        .mapToLong(call -> call.answeredAt() - call.sentAt())
+                        .max()
+                        .orElse(0);
     }
 
     private boolean shufflesSeeds() {
@@ -287,7 +290,8 @@ final class CellRun implements AutoCloseable {
     /// Pings show a driver that hangs, or that the machine or another session stalls.
     private void ping() {
         long now = System.currentTimeMillis();
-        if (cell.client().manifest().isBlocking() || now - lastPingAt < PING_INTERVAL_MILLIS) return;
+        if (cell.client().manifest().isBlocking() || now - lastPingAt < PING_INTERVAL_MILLIS)
+            return;
         lastPingAt = now;
         session().send(Order.of(Order.Op.PING, new JsonObject()));
     }

@@ -54,7 +54,8 @@ record SettingsCheck(StatefulSet set, ServerConfig config, Notices notices) {
         if (declared.isEmpty()) return;
         List<Member> differing =
                 servers.stream()
-                        .filter(server -> !runningValue.apply(server).equalsIgnoreCase(declared.get()))
+                        .filter(server ->
+                                !runningValue.apply(server).equalsIgnoreCase(declared.get()))
                         .toList();
         if (differing.isEmpty()) return;
         String running = runningValue.apply(differing.getFirst());

@@ -59,7 +59,11 @@ public record DisruptionBudget(String name, Set<String> pods, int allowedDisrupt
             if (expected.number(0) != total)
                 notices.doubt(
                         "%s is %s, but the PodDisruptionBudget %s selects %s pods of the input. Provide all workloads with its labels: %s",
-                        expected, expected.number(0), budget.name(), total, ManifestReader.KUBECTL_COMMAND);
+                        expected,
+                        expected.number(0),
+                        budget.name(),
+                        total,
+                        ManifestReader.KUBECTL_COMMAND);
         } else if (!budget.root().get("spec", "maxUnavailable").text("").matches("\\d+"))
             notices.assumption(
                     "The PodDisruptionBudget %s is assumed to select only the %s pods of the input. Other pods with its labels would allow more evictions.",

@@ -361,7 +361,10 @@ final class LifecycleReader {
             boolean asksMaster = call.isLocal() == initialState.isMaster();
             if (asksMaster) return call.print("-ERR You should send CLUSTER FAILOVER to a replica");
             losesWrites |= call.command().size() > 2;
-            start(new FailoverRequest.ToReplica(), CLUSTER_FAILOVER_MILLIS, CLUSTER_FAILOVER_MILLIS);
+            start(
+                    new FailoverRequest.ToReplica(),
+                    CLUSTER_FAILOVER_MILLIS,
+                    CLUSTER_FAILOVER_MILLIS);
             return call.print("OK");
         }
 

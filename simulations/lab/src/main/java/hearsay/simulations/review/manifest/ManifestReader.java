@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 public final class ManifestReader {
 
     /// Deployments are included because their pods may count toward a disruption budget.
-    static final String KUBECTL_COMMAND = "kubectl get statefulset,deployment,pdb,configmap -o yaml";
+    static final String KUBECTL_COMMAND =
+            "kubectl get statefulset,deployment,pdb,configmap -o yaml";
 
     private static final int MAX_RESOURCES = 5000;
 

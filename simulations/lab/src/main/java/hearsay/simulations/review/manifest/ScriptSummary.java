@@ -58,7 +58,10 @@ final class ScriptSummary {
         Set<String> paths = new LinkedHashSet<>();
         var text = new StringBuilder();
         Deque<String> pending = new ArrayDeque<>();
-        pending.add(command.stream().map(ScriptSummary::withoutRemarks).collect(Collectors.joining(" ")));
+        pending.add(
+                command.stream()
+                        .map(ScriptSummary::withoutRemarks)
+                        .collect(Collectors.joining(" ")));
         while (!pending.isEmpty()) {
             String script = withoutRemarks(pending.pop());
             text.append(script).append('\n');

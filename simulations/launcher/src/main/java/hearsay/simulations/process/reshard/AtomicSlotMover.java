@@ -129,7 +129,12 @@ public final class AtomicSlotMover {
             }
         }
         return new SlotMover.Outcome(
-                slotCount, keyCount, List.of(), errors, stopRequested && slotCount < moves.size(), isUndecided);
+                slotCount,
+                keyCount,
+                List.of(),
+                errors,
+                stopRequested && slotCount < moves.size(),
+                isUndecided);
     }
 
     /// Starts no further migration. The one in progress is not cancelled: a cancellation that meets
@@ -153,7 +158,8 @@ public final class AtomicSlotMover {
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
             report = poll(driver, started, slots);
         }
-        if (report.outcome() == MigrationDialect.Outcome.FAILED && dialect == MigrationDialect.REDIS) {
+        if (report.outcome() == MigrationDialect.Outcome.FAILED
+                && dialect == MigrationDialect.REDIS) {
             // The target would try again. The reply may be an error, if it has just succeeded.
             driver.await(driver.send(NodeLink.encode(dialect.cancelCommand(started))));
             var last = poll(driver, started, slots);

@@ -1,7 +1,7 @@
 package hearsay.simulations.process.reshard;
 
-import hearsay.gossip.migration.OtherDatabases;
 import hearsay.client.connection.Reply;
+import hearsay.gossip.migration.OtherDatabases;
 import hearsay.simulations.reshard.ClusterNodesLine;
 import hearsay.simulations.reshard.MergedTopology;
 import hearsay.simulations.reshard.SlotMove;
@@ -66,7 +66,12 @@ public final class SlotMover {
     /// @param errors error messages; empty on success
     /// @param undecided true if an atomic migration may still run, or may have succeeded
     public record Outcome(
-            long slots, long keys, List<SlotMove> open, List<String> errors, boolean stopped, boolean undecided) {
+            long slots,
+            long keys,
+            List<SlotMove> open,
+            List<String> errors,
+            boolean stopped,
+            boolean undecided) {
         public boolean isComplete() {
             return errors.isEmpty() && !stopped;
         }
@@ -110,7 +115,8 @@ public final class SlotMover {
                     migrator.movedKeyCount(),
                     List.copyOf(open),
                     List.copyOf(errors),
-                    stopRequested && slotsMoved.get() < moves.size(), false);
+                    stopRequested && slotsMoved.get() < moves.size(),
+                    false);
         }
     }
 

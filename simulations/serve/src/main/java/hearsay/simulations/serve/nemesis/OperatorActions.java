@@ -1,8 +1,8 @@
 package hearsay.simulations.serve.nemesis;
 
-import hearsay.gossip.migration.OtherDatabases;
 import hearsay.client.connection.Reply;
 import hearsay.gossip.migration.MigrationMethod;
+import hearsay.gossip.migration.OtherDatabases;
 import hearsay.gossip.model.SlotSet;
 import hearsay.node.config.ConfigTokenizer;
 import hearsay.simulations.embedded.GroupControl;

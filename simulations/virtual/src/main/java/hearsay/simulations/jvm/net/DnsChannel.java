@@ -179,8 +179,8 @@ final class DnsChannel extends DatagramChannel implements Pollable {
         return NetworkStack.refuse("uses UDP");
     }
 
-    /// The channel as a `DatagramSocket`, with the methods that Netty calls. It is allocated without
-    /// a constructor, because those of `DatagramSocket` open a real socket.
+    /// The channel as a `DatagramSocket`, with the methods that Netty calls. It is allocated
+    /// without a constructor, because those of `DatagramSocket` open a real socket.
     private static final class Adaptor extends DatagramSocket {
 
         @SuppressWarnings("NullAway.Init")

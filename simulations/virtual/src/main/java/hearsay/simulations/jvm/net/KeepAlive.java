@@ -9,8 +9,8 @@ import java.net.StandardSocketOptions;
 import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
 
-/// The TCP keepalive timer of one connection, as on Linux. It probes an idle connection, but not one
-/// with unacknowledged data, which is left to the much longer retransmission timeout.
+/// The TCP keepalive timer of one connection, as on Linux. It probes an idle connection, but not
+/// one with unacknowledged data, which is left to the much longer retransmission timeout.
 final class KeepAlive {
 
     private final TcpLink link;

@@ -1,7 +1,5 @@
 package hearsay.simulations.jvm.net;
 
-import java.nio.channels.SelectionKey;
-
 /// A channel that a [SimulatedSelector] can watch.
 interface Pollable {
 

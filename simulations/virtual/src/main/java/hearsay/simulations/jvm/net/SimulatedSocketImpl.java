@@ -18,8 +18,8 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Set;
 
-/// A blocking `java.net.Socket` on the simulated network. As on a real platform thread, an interrupt
-/// does not end a blocked call.
+/// A blocking `java.net.Socket` on the simulated network. As on a real platform thread, an
+/// interrupt does not end a blocked call.
 final class SimulatedSocketImpl extends SocketImpl {
 
     private static final Map<Integer, SocketOption<?>> OPTIONS_BY_ID =
@@ -67,7 +67,8 @@ final class SimulatedSocketImpl extends SocketImpl {
         long deadline = thread.deadlineOfTimeout(timeoutMillis);
         connection.connect(remote);
         while (!connection.finishConnect()) {
-            if (thread.nanoTime() >= deadline) throw new SocketTimeoutException("Connect timed out");
+            if (thread.nanoTime() >= deadline)
+                throw new SocketTimeoutException("Connect timed out");
             connection.awaitChange(deadline);
         }
         localport = connection.localAddress().getPort();

@@ -51,7 +51,9 @@ final class Bridge {
     private static final Map<String, String> HOOKS =
             Arrays.stream(JdkHooks.class.getDeclaredMethods())
                     .filter(method -> !Modifier.isPrivate(method.getModifiers()))
-                    .collect(Collectors.toMap(method -> method.getName(), Type::getMethodDescriptor));
+                    .collect(
+                            Collectors.toMap(
+                                    method -> method.getName(), Type::getMethodDescriptor));
 
     private Bridge() {}
 
@@ -86,7 +88,11 @@ final class Bridge {
         if (subject == Subject.ARGUMENT) method.visitVarInsn(ALOAD, variable);
         else
             method.visitMethodInsn(
-                    INVOKESTATIC, "java/lang/Thread", "currentThread", "()Ljava/lang/Thread;", false);
+                    INVOKESTATIC,
+                    "java/lang/Thread",
+                    "currentThread",
+                    "()Ljava/lang/Thread;",
+                    false);
         method.visitMethodInsn(INVOKESTATIC, NAME, "isSimulated", IS_SIMULATED_THREAD, false);
     }
 
@@ -101,7 +107,11 @@ final class Bridge {
         addIsSimulated(writer);
         HOOKS.forEach((hook, descriptor) -> {
             writer.visitMethod(
-                    ACC_PUBLIC | Opcodes.ACC_ABSTRACT, "call$".concat(hook), descriptor, null, null);
+                    ACC_PUBLIC | Opcodes.ACC_ABSTRACT,
+                    "call$".concat(hook),
+                    descriptor,
+                    null,
+                    null);
             addConditionalCall(writer, hook);
         });
         var redirects = new HashSet<String>();
@@ -169,7 +179,8 @@ final class Bridge {
         var writer = newClass(SUBCLASS, Opcodes.ACC_FINAL, NAME);
         String hooksClass = Type.getInternalName(JdkHooks.class);
         HOOKS.forEach((hook, descriptor) -> {
-            var method = writer.visitMethod(ACC_PUBLIC, "call$".concat(hook), descriptor, null, null);
+            var method =
+                    writer.visitMethod(ACC_PUBLIC, "call$".concat(hook), descriptor, null, null);
             method.visitCode();
             load(method, hookType(hook), 1);
             method.visitMethodInsn(INVOKESTATIC, hooksClass, hook, descriptor, false);
@@ -182,7 +193,8 @@ final class Bridge {
         var type = hookType(hook);
         method.visitFieldInsn(Opcodes.GETSTATIC, NAME, "hooks", DESCRIPTOR);
         load(method, type, firstVariable);
-        method.visitMethodInsn(INVOKEVIRTUAL, NAME, "call$".concat(hook), type.getDescriptor(), false);
+        method.visitMethodInsn(
+                INVOKEVIRTUAL, NAME, "call$".concat(hook), type.getDescriptor(), false);
     }
 
     private static String redirectName(CallPatch patch) {

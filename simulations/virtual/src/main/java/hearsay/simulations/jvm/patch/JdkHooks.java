@@ -114,7 +114,9 @@ final class JdkHooks {
     static void park(boolean isAbsolute, long time) {
         var thread = Scheduler.current();
         long nanos =
-                isAbsolute ? TimeUnit.MILLISECONDS.toNanos(time - thread.currentTimeMillis()) : time;
+                isAbsolute
+                        ? TimeUnit.MILLISECONDS.toNanos(time - thread.currentTimeMillis())
+                        : time;
         thread.park(!isAbsolute && time == 0 ? SimulatedThread.NEVER : thread.deadlineAfter(nanos));
     }
 

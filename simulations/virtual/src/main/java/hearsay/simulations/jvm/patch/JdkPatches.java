@@ -48,11 +48,15 @@ final class JdkPatches {
                     field(CONCURRENT + "ForkJoinPool", "common", "commonPool"),
                     field(CONCURRENT + "ForkJoinTask", "common", "commonPool"),
                     field(CONCURRENT + "CompletableFuture", "ASYNC_POOL", "commonPool"),
-                    field(CONCURRENT + "CompletableFuture$DelayedExecutor", "ASYNC_POOL", "commonPool"),
+                    field(
+                            CONCURRENT + "CompletableFuture$DelayedExecutor",
+                            "ASYNC_POOL",
+                            "commonPool"),
                     field(CONCURRENT + "Executors$DefaultThreadFactory", "poolNumber", "counter"),
                     field("java/util/Timer", "nextSerialNumber", "counter"));
 
-    /// The JDK's classes that run application code, which may block, inside a monitor; or that wait.
+    /// The JDK's classes that run application code, which may block, inside a monitor; or that
+    /// wait.
     private static final List<Patch> MONITORS =
             List.of(
                     new MonitorPatch(CONCURRENT + "ConcurrentHashMap", "enterMonitor"),

@@ -53,7 +53,8 @@ final class MethodPatcher extends MethodVisitor {
             for (var patch : patches)
                 if (patch instanceof MethodPatch method
                         && method.position() == Position.AFTER
-                        && signature.startsWith(method.method())) Bridge.callWithLocalsIfSimulated(mv, method.hook());
+                        && signature.startsWith(method.method()))
+                    Bridge.callWithLocalsIfSimulated(mv, method.hook());
         }
         if (monitorPatch != null && opcode == Opcodes.MONITORENTER) {
             // javac has just stored the object in the variable from which it will exit the monitor.

@@ -97,8 +97,8 @@ final class CallRewriter extends MethodVisitor {
             String name, String descriptor, Handle bootstrap, Object... arguments) {
         Object[] redirected = arguments.clone();
         for (int i = 0; i < arguments.length; i++) {
-            if (!(arguments[i] instanceof Handle method) || method.getTag() < Opcodes.H_INVOKEVIRTUAL)
-                continue;
+            if (!(arguments[i] instanceof Handle method)
+                    || method.getTag() < Opcodes.H_INVOKEVIRTUAL) continue;
             boolean isStatic = method.getTag() == Opcodes.H_INVOKESTATIC;
             var hook = hookFor(isStatic, method.getOwner(), method.getName(), method.getDesc());
             if (hook == null) continue;

@@ -116,7 +116,8 @@ final class ClassInfo {
         return isInterface() ? name + COMPANION_SUFFIX : name;
     }
 
-    /// Returns the ID of the nearest class with static state, this one or a superclass; or [#NO_ID].
+    /// Returns the ID of the nearest class with static state, this one or a superclass; or
+    /// [#NO_ID].
     int initializationId() {
         return hasStaticState() ? id : superInitializationId();
     }

@@ -2,7 +2,6 @@ package hearsay.simulations.jvm.thread;
 
 import hearsay.simulations.jvm.jdk.IdentityHashes;
 import hearsay.simulations.jvm.jdk.JdkInternals;
-import java.lang.ref.Reference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A monitor has no state of its own: each thread has a stack of the objects that it has entered.
 /// Only a suspended thread can be in the way, and few are suspended inside a monitor, so entering
-/// is nearly always a push. Entering and leaving also run inside `ConcurrentHashMap`, on which class
-/// loading depends, so their usual paths must not load a class or link a lambda.
+/// is nearly always a push. Entering and leaving also run inside `ConcurrentHashMap`, on which
+/// class loading depends, so their usual paths must not load a class or link a lambda.
 public final class Monitors {
 
     /// The suspended threads that have entered a monitor.

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A turn lasts until the thread blocks, and takes no virtual time. A woken thread runs after a
 /// random delay, so that the seed decides the order of threads that become runnable together.
-/// Threads are never preempted: a simulation finds faults of protocols and timeouts, not data races.
+/// Threads are never preempted: a simulation finds faults of protocols and timeouts, not data
+/// races.
 ///
 /// The patched JDK is shared by the whole JVM, so only one scheduler is open at a time.
 public final class Scheduler {

@@ -76,8 +76,8 @@ public final class SimulatedThread {
         return coroutine.stackTrace();
     }
 
-    /// Returns whether the thread is inside the JVM's loading, linking or initialization of a class.
-    /// Such work happens in only one seed per JVM, so it must not affect the simulation.
+    /// Returns whether the thread is inside the JVM's loading, linking or initialization of a
+    /// class. Such work happens in only one seed per JVM, so it must not affect the simulation.
     public boolean isInOneTimeSetup() {
         return coroutine().isPinned();
     }
@@ -164,8 +164,9 @@ public final class SimulatedThread {
                 : deadlineAfter(millis * 1_000_000);
     }
 
-    /// Records that the thread has checked for a change without blocking, for example by reading the
-    /// clock. Nothing changes during a turn, so a thread that keeps polling has to let time pass.
+    /// Records that the thread has checked for a change without blocking, for example by reading
+    /// the clock. Nothing changes during a turn, so a thread that keeps polling has to let time
+    /// pass.
     public void onPoll() {
         if (++pollsInTurn < MAX_POLLS) return;
         pollsInTurn = 0;
