@@ -79,7 +79,7 @@ public final class ApplicationRun implements Audience, AutoCloseable {
             return ServerView.notMeasured(
                     situation.name(),
                     "the application sent no command with a key; restart it if it has not recovered");
-        Set<String> subscriptions = subscriptions();
+        Set<String> subscriptions = subscriptions(operator.responsiveDataNodes());
         var nemesis = new Nemesis(situation, servers, operator, this, operator.awaitHealthy(slot));
         try {
             return observe(situation, nemesis, subscriptions);
@@ -126,7 +126,7 @@ public final class ApplicationRun implements Audience, AutoCloseable {
                 List<LoggedCommand> log = servers.log();
                 OptionalLong recovery = findRecovery(log, nemesis);
                 var lost = new TreeSet<>(subscriptions);
-                lost.removeAll(subscriptions());
+                lost.removeAll(subscriptions(nodesThatDeliver(situation, nemesis)));
                 boolean hasLasted =
                         now - hitAt >= Math.max(MIN_WATCH_MILLIS, situation.lasts().toMillis());
                 if ((hasLasted && recovery.isPresent() && lost.isEmpty())
@@ -179,9 +179,17 @@ public final class ApplicationRun implements Audience, AutoCloseable {
                 .findFirst();
     }
 
-    private Set<String> subscriptions() throws IOException {
+    /// An old master whose connections have gone silent still lists their subscriptions.
+    private List<Integer> nodesThatDeliver(Situation situation, Nemesis nemesis) {
+        return situation.steps().stream()
+                        .anyMatch(step -> "silent".equals(step.options().get("old-connections")))
+                ? List.of(nemesis.master())
+                : operator.responsiveDataNodes();
+    }
+
+    private Set<String> subscriptions(List<Integer> ports) throws IOException {
         var channels = new HashSet<String>();
-        for (int port : operator.responsiveDataNodes()) {
+        for (int port : ports) {
             channels.addAll(operator.callForList(port, "PUBSUB", "CHANNELS"));
             channels.addAll(operator.callForList(port, "PUBSUB", "SHARDCHANNELS"));
             if (!operator.call(port, "PUBSUB", "NUMPAT").equals("0")) channels.add("(a pattern)");
