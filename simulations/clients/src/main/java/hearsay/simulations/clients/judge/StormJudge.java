@@ -21,6 +21,7 @@ final class StormJudge {
     private static final int COMMANDS_PER_ATTEMPT = 15;
 
     private static final long MAX_ROUND_TRIP_MILLIS = 10;
+    private static final long MAX_ROUND_TRIP_FOR_LIMIT_MILLIS = 50;
 
     private final Evidence evidence;
     private final List<List<LoggedCommand>> attemptsByCall;
@@ -52,9 +53,16 @@ final class StormJudge {
                     Finding.STORM,
                     "one call was sent more than %s times in a second"
                             .formatted(MAX_ATTEMPTS_PER_SECOND));
-        else if (attemptsByCall.stream().anyMatch(attempts -> attempts.size() > FREE_ATTEMPTS)
-                && slowestSuccessMillis() > MAX_ROUND_TRIP_MILLIS)
+        else if (isTooSlowToTell())
             assessment.doubt("the machine was too slow to tell a pause from a round trip");
+    }
+
+    /// Slow round trips hide a burst, and very slow ones also hide whether attempts have a limit.
+    private boolean isTooSlowToTell() {
+        int attempts = attemptsByCall.stream().mapToInt(List::size).max().orElse(0);
+        long millis = slowestSuccessMillis();
+        return (attempts > FREE_ATTEMPTS && millis > MAX_ROUND_TRIP_MILLIS)
+                || (attempts > 1 && millis > MAX_ROUND_TRIP_FOR_LIMIT_MILLIS);
     }
 
     /// Looks at the last calls, which met no fault.

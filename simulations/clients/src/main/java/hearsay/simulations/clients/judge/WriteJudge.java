@@ -95,6 +95,9 @@ final class WriteJudge {
         for (int i = 0; i < writes.size(); i++) inspectWrite(call, i, assessment);
         for (LoggedCommand entry : executions(call))
             inspectExecution(call, entry, hasUser, assessment);
+        // A node that has just restarted refuses a late command only by chance.
+        for (LoggedCommand entry : attempts(call))
+            if (entry.reply().startsWith("CLUSTERDOWN")) inspectArrival(call, entry, assessment);
         if (call.is(Order.Op.TRANSACTION)) inspectTransaction(call, assessment);
         if (call.succeeded()) inspectOrder(writes, assessment);
         else if (call.isAnswered()) inspectFailure(call, assessment);
@@ -174,6 +177,11 @@ final class WriteJudge {
                                     command,
                                     Durations.formatMillis(
                                             (double) (entry.timeMillis() - evidence.readyAt()))));
+        inspectArrival(call, entry, assessment);
+    }
+
+    private void inspectArrival(Call call, LoggedCommand entry, Assessment assessment) {
+        String command = String.join(" ", entry.args());
         if (isLate(call, entry) && !wasDisturbed(call))
             assessment.doubt(
                     command

@@ -36,6 +36,7 @@ final class History {
     private int connection = 1;
     private String user = USER;
     private boolean isNextHit;
+    private long latencyMillis;
 
     History(String situation) {
         this.situation = Situations.select(List.of(situation)).getFirst();
@@ -43,6 +44,11 @@ final class History {
 
     History at(long millis) {
         now = millis;
+        return this;
+    }
+
+    History withLatency(long millis) {
+        latencyMillis = millis;
         return this;
     }
 
@@ -111,7 +117,7 @@ final class History {
                 new Call(
                         order,
                         now,
-                        kind == null ? null : new Call.Answer(kind, value, now),
+                        kind == null ? null : new Call.Answer(kind, value, now + latencyMillis),
                         List.of(messages)));
         return this;
     }

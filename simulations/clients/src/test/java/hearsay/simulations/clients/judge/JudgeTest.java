@@ -188,6 +188,26 @@ class JudgeTest {
         assertFinds(history.at(2_100).settle(), Verdict.WRONG, Finding.STORM);
     }
 
+    @Test
+    void a_few_retries_on_a_very_slow_machine_do_not_exclude_a_storm() {
+        history = warmedUp("cluster-moved-to-itself").at(1_500);
+        failAfter(12, write);
+
+        assertFinds(history.at(2_100).withLatency(200).settle(), Verdict.NOT_MEASURED);
+    }
+
+    @Test
+    void a_late_write_counts_even_if_the_cluster_is_still_down() {
+        history =
+                warmedUp("cluster-full-restart")
+                        .incr(write, ERROR, "timed out")
+                        .at(5_000)
+                        .reconnect(History.USER)
+                        .log(write, Outcome.REJECTED, "CLUSTERDOWN The cluster is down");
+
+        assertFinds(history.settle(), Verdict.WRONG, Finding.LATE_EXECUTION);
+    }
+
     private void failAfter(int attempts, Order.Write failing) {
         for (int i = 0; i < attempts; i++)
             history.reconnect(History.USER).log(failing, Outcome.NOT_EXECUTED, "MOVED 0 :7001");
