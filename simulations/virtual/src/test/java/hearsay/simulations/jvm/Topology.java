@@ -15,7 +15,8 @@ public enum Topology {
     private final WorldPlan plan;
 
     Topology(WorldPlan plan) {
-        this.plan = plan;
+        // Otherwise replicas sync only after five seconds, and cannot be promoted until then.
+        this.plan = plan.withDirective("repl-diskless-sync-delay", "0");
     }
 
     /// Returns a world that is ready to serve.
