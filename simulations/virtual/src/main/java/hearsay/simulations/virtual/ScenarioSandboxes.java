@@ -18,6 +18,8 @@ import java.util.function.Supplier;
 /// Runs the workers of scenarios with `sandbox = yes`. The simulator finds this class by its name.
 public final class ScenarioSandboxes implements Sandbox.Factory {
 
+    private static final String SLF4J_PROVIDER = "slf4j.provider";
+
     private final ApplicationLoader loader;
 
     public ScenarioSandboxes(ClassLoader userClasses) {
@@ -46,7 +48,11 @@ public final class ScenarioSandboxes implements Sandbox.Factory {
         if (world.managedService() != null)
             for (int port : List.of(ManagedService.PRIMARY_PORT, ManagedService.READER_PORT))
                 nat.forward(LoopbackPlan.IP, port, ManagedService.RELAY_IP, port);
-        return new WorldSandbox(world, VirtualJvm.open(world, loader, seed));
+        var jvm = VirtualJvm.open(world, loader, seed);
+        // The user's SLF4J cannot load our provider. Closing the JVM restores the property.
+        if (System.getProperty(SLF4J_PROVIDER, "").startsWith("hearsay."))
+            System.clearProperty(SLF4J_PROVIDER);
+        return new WorldSandbox(world, jvm);
     }
 
     private final class WorldSandbox implements Sandbox {
