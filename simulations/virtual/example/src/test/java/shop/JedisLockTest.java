@@ -12,6 +12,7 @@ import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.params.SetParams;
 
 @HearsayCluster
+@Simulated(seeds = 200, randomFaults = true)
 class JedisLockTest {
 
     private static final String UNLOCK =
@@ -21,7 +22,6 @@ class JedisLockTest {
 
     /** Fails: the lock is lost with its master. */
     @Test
-    @Simulated(seeds = 200, randomFaults = true)
     void naive(Cluster cluster) throws Exception {
         try (var jedis = new JedisCluster(HostAndPort.from(cluster.address()))) {
             stock.check(JedisException.class, () -> withLock(jedis, stock::sell));

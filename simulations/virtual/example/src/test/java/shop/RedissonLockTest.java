@@ -14,6 +14,7 @@ import org.redisson.client.RedisException;
 import org.redisson.config.Config;
 
 @HearsayCluster
+@Simulated(seeds = 200, randomFaults = true)
 class RedissonLockTest {
 
     private final Stock stock = new Stock();
@@ -32,7 +33,6 @@ class RedissonLockTest {
 
     /** Fails: the lock is lost with its master. */
     @Test
-    @Simulated(seeds = 200, randomFaults = true)
     void naive() throws Exception {
         var lock = redisson.getLock("lock");
         stock.check(
