@@ -96,8 +96,11 @@ def run(order)
   raise Unsupported, 'redis-rb leaves the caching of scripts to the application' if order[:source]
   raise Unsupported, "redis-rb has no means to #{order[:op]}" unless Driver.public_method_defined?(order[:op], false)
 
-  driver = order[:op] == 'close' ? DRIVERS.delete(order[:session]) : DRIVERS[order[:session]]
-  driver&.public_send(order[:op], order)
+  driver_for(order)&.public_send(order[:op], order)
+end
+
+def driver_for(order)
+  order[:op] == 'close' ? DRIVERS.delete(order[:session]) : DRIVERS[order[:session]]
 end
 
 def answer(order)
