@@ -3,6 +3,7 @@ package hearsay.simulations.jvm;
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.DoubleSupplier;
 import org.junit.jupiter.api.Test;
 
@@ -28,19 +29,21 @@ class SpeedReport {
                         Sandbox.run("DeadMaster.lettuce");
                         return 60;
                     });
-        for (var library : Library.values()) {
-            var setup =
-                    library.setups().stream()
-                            .filter(candidate -> candidate.topology() == Topology.CLUSTER)
-                            .findFirst()
-                            .orElseThrow();
-            for (int seed = 1; seed <= RUNS; seed++) measureLoad(library, setup, seed);
+        for (var topology : List.of(Topology.SENTINEL, Topology.CLUSTER)) {
+            for (var library : Library.values()) {
+                var setup =
+                        library.setups().stream()
+                                .filter(candidate -> candidate.topology() == topology)
+                                .findFirst()
+                                .orElseThrow();
+                for (int seed = 1; seed <= RUNS; seed++) measureLoad(library, setup, seed);
+            }
         }
     }
 
     private static void measureLoad(Library library, Library.Setup setup, int seed) {
         measure(
-                "%s, %s clients, seed %s".formatted(library, CLIENTS, seed),
+                "%s, %s, seed %s".formatted(library, setup.topology(), seed),
                 () -> {
                     var result =
                             LibraryRun.run(Sandbox.LOADER, setup, seed, CLIENTS, DURATION, FAULTS);
