@@ -176,7 +176,9 @@ final class TestLifecycle {
             Class<?>[] types = executable.getParameterTypes();
             @Nullable Object[] values = new Object[types.length];
             for (int i = 0; i < types.length; i++) {
-                if (types[i] == nodes.getClass()) values[i] = nodes;
+                boolean isOuterInstance = executable instanceof Constructor<?> && i < given.size();
+                if (isOuterInstance) values[i] = given.get(i);
+                else if (types[i] == nodes.getClass()) values[i] = nodes;
                 else if (i < given.size() && fits(types[i], given.get(i))) values[i] = given.get(i);
                 else
                     throw new ExtensionConfigurationException(

@@ -212,10 +212,12 @@ public final class Scheduler {
     }
 
     void recordEscape(Thread thread, String action, String advice) {
+        if (escape == null) {
+            var stack = SimulationEscapeException.applicationFrames(thread.getStackTrace());
+            escape = new SimulationEscapeException(thread.getName(), action, advice, stack);
+        }
+        // Set last, because a thread that sees it without a cause blames the timeout.
         isStopRequested = true;
-        if (escape != null) return;
-        var stack = SimulationEscapeException.applicationFrames(thread.getStackTrace());
-        escape = new SimulationEscapeException(thread.getName(), action, advice, stack);
     }
 
     public void throwIfEscaped() {
