@@ -20,7 +20,7 @@ class JedisLockTest {
 
     private final Stock stock = new Stock();
 
-    /** Fails: the lock is lost with its master. */
+    /** Fails: the lease expires while the holder is paused. */
     @Test
     void naive(Cluster cluster) throws Exception {
         try (var jedis = new JedisCluster(HostAndPort.from(cluster.address()))) {

@@ -31,7 +31,7 @@ class RedissonLockTest {
         redisson.shutdown();
     }
 
-    /** Fails: the lock is lost with its master. */
+    /** Fails: the lease expires while the holder is paused. */
     @Test
     void naive() throws Exception {
         var lock = redisson.getLock("lock");

@@ -13,7 +13,6 @@ import java.util.concurrent.Executors;
 final class Stock {
 
     private static final int INITIAL = 1000;
-    private static final long SALE_MILLIS = 2000;
 
     interface Sale {
         void attempt() throws InterruptedException;
@@ -26,7 +25,7 @@ final class Stock {
     /** Sells one item, trusting that the caller still holds the lock. */
     void sell() throws InterruptedException {
         int before = read();
-        Thread.sleep(SALE_MILLIS);
+        work();
         write(before - 1);
     }
 
@@ -38,10 +37,15 @@ final class Stock {
             highestToken = token;
             before = read();
         }
-        Thread.sleep(SALE_MILLIS);
+        work();
         synchronized (this) {
             if (token == highestToken) write(before - 1);
         }
+    }
+
+    /** Takes 2 s in ten steps. Like real work, and unlike one sleep, it stops during a pause. */
+    private static void work() throws InterruptedException {
+        for (int step = 0; step < 10; step++) Thread.sleep(200);
     }
 
     private synchronized int read() {
