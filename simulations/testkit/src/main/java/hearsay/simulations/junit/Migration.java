@@ -1,7 +1,6 @@
 package hearsay.simulations.junit;
 
 import hearsay.client.connection.Reply;
-import hearsay.gossip.migration.OtherDatabases;
 import hearsay.simulations.hosting.ClusterGroup;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,8 +87,10 @@ public final class Migration {
     /// new owner.
     public void finish() {
         moveAllKeys();
-        if (OtherDatabases.haveKeys(from.call("INFO", "keyspace").text()))
-            throw new IllegalStateException(from + ": " + OtherDatabases.REFUSAL);
+        // The nodes' classes, such as OtherDatabases, are hidden from this one.
+        if (from.call("INFO", "keyspace").text().matches("(?s).*\\ndb[1-9].*"))
+            throw new IllegalStateException(
+                    from + " has keys outside database 0, which only an atomic migration moves");
         setSlot(to, "NODE", to.id());
         setSlot(from, "NODE", to.id());
         Nodes.translateTimeout(() -> group.awaitOwner(slot, to.port()));
