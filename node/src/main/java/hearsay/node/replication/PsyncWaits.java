@@ -9,7 +9,7 @@ import java.util.Map;
 /// A sync is identified by the client ID of its snapshot connection.
 final class PsyncWaits {
 
-    /// How long a wait outlasts its snapshot connection.
+    /// The time allowed for the PSYNC after the snapshot connection has closed.
     private static final long GRACE_MILLIS = 60_000;
 
     private record Wait(long firstOffset, long deadlineMillis) {}

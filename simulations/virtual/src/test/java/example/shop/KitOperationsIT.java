@@ -126,7 +126,7 @@ class KitOperationsIT {
 
     @Test
     @HearsayCluster
-    void what_virtual_time_lacks_is_refused(Cluster cluster) {
+    void unsupported_operations_and_expired_waits_throw(Cluster cluster) {
         assertThatThrownBy(() -> cluster.bus().delay(BusMessage.Type.FAIL, Duration.ofSeconds(1)))
                 .hasMessageContaining("cannot delay one type of bus message");
         assertThatThrownBy(Redis::start).hasMessageContaining("cannot start further nodes");

@@ -1,5 +1,7 @@
 package hearsay.simulations.answer;
 
+import hearsay.simulations.check.History;
+import hearsay.simulations.check.Operation;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.LogLine;
 import hearsay.simulations.text.ByteSizes;
@@ -13,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /// Finds a replica that is or was stuck in a full-sync loop, by counting the full syncs that its
 /// master caused by dropping it.
@@ -36,8 +39,17 @@ final class SyncLoopDetector implements MechanismDetector {
     /// The replicas that have completed a sync since they were last dropped.
     private final Set<String> recovered = new HashSet<>(); // never iterated
 
-    SyncLoopDetector(WorldPlan world) {
+    /// The time of the clients' last request. A later sync succeeds only because the load is gone.
+    private final long loadEndNanos;
+
+    SyncLoopDetector(WorldPlan world, History history) {
         this.world = world;
+        loadEndNanos =
+                IntStream.range(0, history.size())
+                        .filter(i -> history.client(i) != Operation.READ_BACK)
+                        .mapToLong(history::invokedNanos)
+                        .max()
+                        .orElse(Long.MAX_VALUE);
     }
 
     @Override
@@ -51,8 +63,9 @@ final class SyncLoopDetector implements MechanismDetector {
         }
         if (NodeStatuses.isEndOfPartialSync(entry)) dropReasons.remove(entry.source());
         // A replica that was dropped while it loaded still logs that its sync has finished.
-        if (NodeStatuses.isEndOfSync(entry) && !dropReasons.containsKey(entry.source()))
-            recovered.add(entry.source());
+        if (NodeStatuses.isEndOfSync(entry)
+                && entry.nanos() <= loadEndNanos
+                && !dropReasons.containsKey(entry.source())) recovered.add(entry.source());
         String reason =
                 text.startsWith(FULL_SYNC_MESSAGE) ? dropReasons.remove(entry.source()) : null;
         if (reason == null) return;

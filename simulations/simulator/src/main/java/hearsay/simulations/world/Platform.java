@@ -7,7 +7,7 @@ import java.util.Optional;
 /// The circumstances of a production deployment: the size of its data, the Kubernetes that runs it,
 /// and its name service.
 ///
-/// @param loopback present if the world stands in for a group of the test kit
+/// @param loopback present if the world simulates a group of the test kit
 public record Platform(
         Optional<DataPlan> data,
         Optional<KubernetesPlan> kubernetes,

@@ -176,7 +176,7 @@ public record WorldPlan(
         return copyWith(replicas, firstPort, directives, watch, found, layout, Optional.of(mode));
     }
 
-    /// Returns a copy that stands in for a group of the test kit.
+    /// Returns a copy that simulates a group of the test kit.
     ///
     /// @param service the managed service in front of the nodes, if any
     public WorldPlan onLoopback(LoopbackPlan loopback, Optional<ManagedPlan> service) {

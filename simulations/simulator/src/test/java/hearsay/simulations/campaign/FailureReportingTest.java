@@ -50,7 +50,7 @@ class FailureReportingTest {
                         """);
 
         assertThat(ResultFormatter.of(result, false))
-                .startsWith("Replica 7001 was in a full-sync loop")
+                .startsWith("Replica 7001 is in a full-sync loop")
                 .contains("client-output-buffer-limit")
                 .doesNotContain("laws held");
     }

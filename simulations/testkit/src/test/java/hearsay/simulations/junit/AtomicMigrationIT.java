@@ -64,6 +64,21 @@ class AtomicMigrationIT {
     }
 
     @Test
+    void a_migration_key_by_key_refuses_to_drop_keys_outside_database_0() {
+        var lines = RedisConfLines.of("valkey-9.1", "cluster-databases 2");
+        try (var cluster = Cluster.start(new ClusterOptions(3, 0, 2_000, lines))) {
+            var source = cluster.master(SLOT);
+            source.call("SET", "b", "value");
+            assertThat(source.call("MOVE", "b", "1").text()).isEqualTo("1");
+
+            var migration = cluster.migrate(SLOT, cluster.master(16_383));
+
+            assertThatThrownBy(migration::finish).hasMessageContaining("keys outside database 0");
+            assertThat(source.call("INFO", "keyspace").text()).contains("db1:keys=1");
+        }
+    }
+
+    @Test
     void an_older_version_moves_key_by_key_and_refuses_an_atomic_migration() {
         try (var cluster = start("redis-7.2")) {
             var target = cluster.master(16_383);

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 
-/// One seed of several processes that use a client library, each at 20 operations a second. Every
-/// result goes into the event log.
+/// A seeded run of several processes that use a client library, each at 20 operations a second.
+/// Every result goes into the event log.
 final class LibraryRun {
 
     private static final long SECOND = 1_000_000_000;

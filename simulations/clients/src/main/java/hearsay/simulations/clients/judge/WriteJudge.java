@@ -95,7 +95,7 @@ final class WriteJudge {
         for (int i = 0; i < writes.size(); i++) inspectWrite(call, i, assessment);
         for (LoggedCommand entry : executions(call))
             inspectExecution(call, entry, hasUser, assessment);
-        // A node that has just restarted refuses a late command only by chance.
+        // A late command counts even if a node that has just restarted refuses it.
         for (LoggedCommand entry : attempts(call))
             if (entry.reply().startsWith("CLUSTERDOWN")) inspectArrival(call, entry, assessment);
         if (call.is(Order.Op.TRANSACTION)) inspectTransaction(call, assessment);
@@ -285,15 +285,15 @@ final class WriteJudge {
             if (last.reply().startsWith("NOSCRIPT") && !call.answerText().contains("READONLY"))
                 assessment.add(Finding.NO_SCRIPT, example);
             else if (last.reply().startsWith("ASK ") && !hasMigration())
-                assessment.doubt(describe(write) + " ran into a move of the slot by chance");
+                assessment.doubt(describe(write) + " happened to overlap a slot migration");
             else if (evidence.requires(Situation.Requirement.REDIRECTS)
                     && REDIRECTION.matcher(last.reply()).find())
                 assessment.add(Finding.REDIRECT_FAILED, example);
         }
     }
 
-    /// One timeout after MOVED may be the machine's fault. If the next call meets the same end, the
-    /// client has not understood the redirection.
+    /// A slow machine can cause one timeout after MOVED. If the next call fails in the same way,
+    /// the client has not understood the redirection.
     private void inspectTimeouts(List<Call> after, Assessment assessment) {
         for (int i = 1; i < after.size(); i++) {
             Call call = after.get(i);

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinWorkerThread;
 
-/// One process's replacement for [ForkJoinPool#commonPool]. Like that pool, it cannot be shut down.
+/// The [ForkJoinPool#commonPool] of a simulated process. Like that pool, it cannot be shut down.
 final class CommonPool extends ForkJoinPool {
 
     CommonPool() {

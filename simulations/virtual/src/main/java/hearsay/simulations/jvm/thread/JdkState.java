@@ -11,7 +11,7 @@ import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import org.jspecify.annotations.Nullable;
 
-/// One simulation's replacement for the state that the JDK keeps once per JVM.
+/// The JDK's global state, replaced for each simulation.
 public final class JdkState {
 
     /// The number of processors that applications see, whatever the machine has.

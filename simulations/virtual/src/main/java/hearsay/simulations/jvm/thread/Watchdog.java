@@ -15,7 +15,7 @@ public final class Watchdog extends Thread {
     public static final String TIMEOUT_PROPERTY = "hearsay.virtual.turnTimeoutMillis";
 
     static final String ADVICE =
-            "Virtual time stands still until a thread blocks: wait with a lock, a future or Thread.sleep instead of a loop or real I/O. If it only computes for long, raise -D"
+            "Virtual time does not advance until a thread blocks: wait with a lock, a future or Thread.sleep instead of a loop or real I/O. If it only computes for long, raise -D"
                     + TIMEOUT_PROPERTY
                     + ".";
 
