@@ -10,9 +10,11 @@ public final class ChildProcess implements AutoCloseable {
 
     private static final Set<ChildProcess> RUNNING = ConcurrentHashMap.newKeySet();
 
+    /// Other threads keep running while the JVM exits, and would replace the killed processes.
+    private static boolean isExiting;
+
     static {
-        Runtime.getRuntime()
-                .addShutdownHook(new Thread(() -> RUNNING.forEach(ChildProcess::close)));
+        Runtime.getRuntime().addShutdownHook(new Thread(ChildProcess::closeAll));
     }
 
     private final Process process;
@@ -21,10 +23,16 @@ public final class ChildProcess implements AutoCloseable {
         this.process = process;
     }
 
-    public static ChildProcess start(ProcessBuilder builder) throws IOException {
+    public static synchronized ChildProcess start(ProcessBuilder builder) throws IOException {
+        if (isExiting) throw new IOException("Hearsay is exiting");
         var child = new ChildProcess(builder.start());
         RUNNING.add(child);
         return child;
+    }
+
+    private static synchronized void closeAll() {
+        isExiting = true;
+        RUNNING.forEach(ChildProcess::close);
     }
 
     public Process process() {
