@@ -4,6 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.clients.input.Keywords;
+import hearsay.simulations.clients.servers.InProcessServers;
+import hearsay.simulations.clients.servers.Operator;
+import hearsay.simulations.clients.situation.Topology;
+import hearsay.simulations.clients.situation.World;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.ShellQuoting;
 import hearsay.simulations.serve.http.JsonReader;
@@ -139,6 +143,19 @@ class ClientsCommandIT {
         assertThat(verdicts())
                 .as(output.toString())
                 .containsEntry("resending managed-reply-lost", "wrong duplicate");
+    }
+
+    @Test
+    void clients_start_only_when_the_slot_map_lists_the_replicas() throws Exception {
+        var world = new World(Topology.CLUSTER, 3, 1, 0, Duration.ofSeconds(3));
+        try (var servers = InProcessServers.factory(0).start(world, List.of());
+                var operator = new Operator(servers, world)) {
+            operator.awaitHealthy(0);
+
+            for (int port : servers.ports())
+                assertThat(operator.callForList(port, "CLUSTER", "SLOTS"))
+                        .containsAll(servers.ports().stream().map(String::valueOf).toList());
+        }
     }
 
     @Test

@@ -20,8 +20,7 @@ import javax.net.ssl.SSLSocket;
 /// A blocking connection to a node, for the launcher's queries and for benchmarks that pipeline
 /// commands.
 ///
-/// Simple strings, bulk strings and integers are returned as text. Only arrays of strings are
-/// supported.
+/// Simple strings, bulk strings and integers are returned as text, and arrays as lists of text.
 public final class RespConnection implements AutoCloseable {
 
     /// An error reply.
@@ -149,7 +148,7 @@ public final class RespConnection implements AutoCloseable {
         }
     }
 
-    /// Sends a command that returns an array of strings.
+    /// Sends a command that returns an array. Nested arrays are flattened.
     ///
     /// @return empty for null
     public List<String> callForList(String... args) throws IOException {
@@ -167,7 +166,13 @@ public final class RespConnection implements AutoCloseable {
 
     private List<String> readItems() throws IOException {
         List<String> items = new ArrayList<>();
-        for (int remaining = readArrayLength(); remaining > 0; remaining--) items.add(readReply());
+        for (int remaining = readArrayLength(); remaining > 0; remaining--) {
+            in.mark(1);
+            boolean isNested = in.read() == '*';
+            in.reset();
+            if (isNested) items.addAll(readItems());
+            else items.add(readReply());
+        }
         return items;
     }
 

@@ -212,6 +212,7 @@ public final class Operator implements AutoCloseable {
                 if (lines.stream().anyMatch(ClusterNodesLine::isFailing)) return false;
                 if (lines.stream().filter(line -> !line.masterId().isEmpty()).count() != replicas)
                     return false;
+                if (!listsAllReplicas(port, lines)) return false;
             }
         for (int port : sentinels()) {
             String state = call(port, "INFO", "sentinel");
@@ -223,6 +224,15 @@ public final class Operator implements AutoCloseable {
         int replicating = 0;
         for (int port : dataNodes()) if (!isMaster(port)) replicating++;
         return replicating == replicas;
+    }
+
+    /// CLUSTER SLOTS omits a replica until gossip has brought a replication offset above 0. A
+    /// client that starts before then behaves differently in a failover.
+    private boolean listsAllReplicas(int port, List<ClusterNodesLine> lines) throws IOException {
+        List<String> slotMap = callForList(port, "CLUSTER", "SLOTS");
+        return lines.stream()
+                .filter(line -> !line.masterId().isEmpty())
+                .allMatch(line -> slotMap.contains(line.id()));
     }
 
     /// Waits until the replicas have all writes made so far, so that a crash loses none.
