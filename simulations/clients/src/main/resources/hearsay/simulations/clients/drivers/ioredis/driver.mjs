@@ -9,7 +9,7 @@ const IORedis = /** @type {typeof Redis} */ (/** @type {unknown} */ (ioredis));
 
 const TUNED = {
   cluster: { retryDelayOnFailover: 0, redisOptions: { socketTimeout: 2000 } },
-  sentinel: { socketTimeout: 2000, sentinelCommandTimeout: 2000, maxRetriesPerRequest: 0, failoverDetector: true },
+  sentinel: { sentinelCommandTimeout: 2000, maxRetriesPerRequest: 0, failoverDetector: true },
   managed: {
     socketTimeout: 2000,
     maxRetriesPerRequest: 0,

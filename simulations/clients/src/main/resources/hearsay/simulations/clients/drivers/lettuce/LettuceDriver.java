@@ -152,7 +152,7 @@ final class LettuceDriver implements Protocol.Client {
     }
 
     private static RedisURI uri(RedisURI.Builder builder, Protocol.Order target) {
-        if (target.tuned()) {
+        if (target.tuned() && !target.topology().equals("managed")) {
             builder.withTimeout(TUNED_TIMEOUT);
         }
         return builder.withAuthentication(target.username(), target.password())

@@ -4,10 +4,9 @@ import { compute, describe, emit, forever, lazy, log, onClose, serve, Unsupporte
 /** @import { CommandParser, RedisClientType, RedisClusterType, RedisSentinelType } from "redis" */
 /** @import { Order } from "./protocol.mjs" */
 
-const TUNED = {
-  pingInterval: 1000,
-  socket: { socketTimeout: 3000, reconnectStrategy: () => 200 + Math.random() * 300 },
-};
+const TIMEOUTS = { pingInterval: 1000, socket: { socketTimeout: 3000 } };
+const RECONNECTING = { ...TIMEOUTS, socket: { ...TIMEOUTS.socket, reconnectStrategy: () => 200 + Math.random() * 300 } };
+const TUNED = { cluster: RECONNECTING, sentinel: TIMEOUTS, managed: RECONNECTING };
 
 await serve("redis", async (target) => {
   const client = await open(target);
@@ -74,7 +73,7 @@ async function open(target, scripts) {
  * @returns {unknown}
  */
 function create({ topology, nodes, master, username, password, database, tuned }, scripts) {
-  const options = { username, password, ...(tuned ? TUNED : { socket: {} }) };
+  const options = { username, password, ...(tuned ? TUNED[topology] : { socket: {} }) };
   switch (topology) {
     case "cluster":
       return redis.createCluster({ rootNodes: nodes.map((socket) => ({ socket })), defaults: options, scripts });
@@ -85,7 +84,7 @@ function create({ topology, nodes, master, username, password, database, tuned }
         sentinelRootNodes: nodes,
         nodeClientOptions: { ...options, database },
         scripts,
-        ...(tuned && { maxCommandRediscovers: 0, sentinelClientOptions: TUNED }),
+        ...(tuned && { maxCommandRediscovers: 0, sentinelClientOptions: TUNED.sentinel }),
       });
     case "managed":
       return redis.createClient({ ...options, socket: { ...options.socket, ...nodes[0] }, database, scripts });
