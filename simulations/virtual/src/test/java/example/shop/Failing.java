@@ -12,8 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,6 +117,30 @@ public class Failing {
                 new Jedis("localhost", Integer.getInteger("example.shop.port")).ping();
 
         @Test
+        void is_refused() {}
+    }
+
+    @HearsayRedis
+    public static class WithRealTimeSetUp {
+
+        @BeforeAll
+        static void connect() {
+            new Jedis("localhost", Integer.getInteger("example.shop.port")).ping();
+        }
+
+        @Test
+        @Simulated
+        void is_refused() {}
+    }
+
+    public static class WithRealTimeTearDown {
+
+        @AfterAll
+        static void cleanUp() {}
+
+        @Test
+        @Simulated
+        @HearsayRedis
         void is_refused() {}
     }
 

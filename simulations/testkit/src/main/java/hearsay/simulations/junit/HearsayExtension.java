@@ -54,9 +54,14 @@ public final class HearsayExtension
 
     @Override
     public void beforeAll(ExtensionContext context) {
+        var type = context.getRequiredTestClass();
+        // The extension of a method's @Simulated is registered only after @BeforeAll has run.
+        if (!isSimulated(context)
+                && !SimulatedExtension.annotatedMethods(type, Simulated.class).isEmpty())
+            SimulatedExtension.refuseRealTimeSetUp(type);
         for (var kind : Kind.values()) {
             var fixture = classFixture(context, kind);
-            if (fixture != null) inject(context.getRequiredTestClass(), null, fixture.nodes());
+            if (fixture != null) inject(type, null, fixture.nodes());
         }
     }
 

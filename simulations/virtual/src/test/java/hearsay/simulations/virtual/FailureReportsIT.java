@@ -72,10 +72,18 @@ class FailureReportsIT {
                     .hasMessageContaining("Failing.by_leaving_the_simulation");
             assertThat(failureOf(Failing.WithStaticConnection.class, "is_refused"))
                     .hasMessageContaining("move that to @BeforeAll");
+            assertThat(failureOf(Failing.WithRealTimeSetUp.class, "is_refused"))
+                    .hasMessageContaining("@BeforeAll method connect would run outside");
             assertThat(server.accept()).isNull();
         } finally {
             System.clearProperty("example.shop.port");
         }
+    }
+
+    @Test
+    void a_class_method_that_would_run_in_real_time_is_refused() {
+        assertThat(failureOf(Failing.WithRealTimeTearDown.class, "is_refused"))
+                .hasMessageContaining("Put @Simulated on the class WithRealTimeTearDown");
     }
 
     @Test
