@@ -90,8 +90,8 @@ public final class VirtualJvm implements AutoCloseable {
     }
 
     /// Sets the listener for exceptions that end an application thread which has no handler, and
-    /// for failed assertions even if it has one. The listener is called on that thread. Without a
-    /// listener, they are noted in the event log.
+    /// for failed assertions even if it has one. The listener is called on that thread. They are
+    /// also noted in the event log.
     public void onUncaughtException(BiConsumer<Thread, Throwable> listener) {
         scheduler.onUncaughtException(listener);
     }

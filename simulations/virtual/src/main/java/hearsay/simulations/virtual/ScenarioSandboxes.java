@@ -64,6 +64,9 @@ public final class ScenarioSandboxes implements Sandbox.Factory {
         WorldSandbox(World world, VirtualJvm jvm) {
             this.world = world;
             this.jvm = jvm;
+            jvm.onUncaughtException((thread, thrown) -> {
+                if (thrown instanceof Error) abort("thread " + thread.getName(), thrown);
+            });
         }
 
         @Override
@@ -77,21 +80,21 @@ public final class ScenarioSandboxes implements Sandbox.Factory {
                                         task.run();
                                         return true;
                                     })
-                            .exceptionally(error -> abort(worker, error));
+                            .whenComplete((result, error) -> {
+                                if (error != null) abort("worker " + worker, error);
+                            });
         }
 
-        /// An error that a worker does not handle ends the simulation, as it does without a
-        /// sandbox.
-        private boolean abort(int worker, Throwable error) {
+        /// An error that a worker or one of its threads does not handle ends the simulation, as it
+        /// does without a sandbox.
+        private void abort(String culprit, Throwable error) {
             var unused =
                     world.eventQueue()
                             .after(
                                     0,
                                     () -> {
-                                        throw new IllegalStateException(
-                                                "worker " + worker + " failed", error);
+                                        throw new IllegalStateException(culprit + " failed", error);
                                     });
-            return false;
         }
 
         @Override

@@ -65,6 +65,14 @@ class SandboxedWorkersIT {
     }
 
     @Test
+    void a_failed_assertion_on_another_thread_stops_the_run() {
+        var scenario = parse(LOCK.replace("JedisLock", "BackgroundCheck"));
+        assertThatThrownBy(() -> ScenarioRun.of(scenario, 1))
+                .hasStackTraceContaining("thread auditor failed")
+                .hasRootCauseMessage("the stock is negative");
+    }
+
+    @Test
     void settings_of_the_built_in_client_are_refused() {
         assertThatThrownBy(() -> parse(LOCK.replace("yes", "yes, timeout = 1s")))
                 .hasMessageContaining("timeout configures Hearsay's client");

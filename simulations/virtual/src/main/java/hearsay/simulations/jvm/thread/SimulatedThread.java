@@ -132,14 +132,13 @@ public final class SimulatedThread {
     }
 
     private void notifyListener(Throwable error) {
+        process()
+                .worker()
+                .logEvent(
+                        WorldEvent.WORKER_FAILS,
+                        "fails in thread %s: %s".formatted(identity.getName(), error));
         var listener = scheduler.uncaughtExceptionListener();
         if (listener != null) listener.accept(identity, error);
-        else
-            process()
-                    .worker()
-                    .logEvent(
-                            WorldEvent.WORKER_FAILS,
-                            "fails in thread %s: %s".formatted(identity.getName(), error));
     }
 
     // Time.
