@@ -71,16 +71,8 @@ class LibrariesIT {
 
     private static Process fork(List<String> prefix, String order, Path output) throws IOException {
         var command = new ArrayList<>(prefix);
-        command.addAll(
-                List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:+EnableDynamicAgentLoading",
-                        "-Xmx1g",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        SeedHashes.class.getName(),
-                        "1-" + SOAK_SEEDS,
-                        order));
+        command.addAll(ForkedJvm.command(SeedHashes.class, "-Xmx1g"));
+        command.addAll(List.of("1-" + SOAK_SEEDS, order));
         return new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
