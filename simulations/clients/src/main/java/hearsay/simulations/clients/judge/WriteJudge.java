@@ -383,8 +383,12 @@ final class WriteJudge {
                         .anyMatch(call -> isGood(call) && !evidence.isEarly(call.answeredAt()));
         OptionalLong streakAt = firstStreak(after);
         if (evidence.isSettled()) {
-            if (streakAt.isPresent()) assessment.recovered(streakAt.getAsLong(), evidence);
-            else assessment.doubt("calls succeeded, but not on the current master");
+            if (streakAt.isEmpty())
+                assessment.doubt("calls succeeded, but not on the current master");
+            else if (keepsReadOnlyConnection())
+                assessment.doubt(
+                        "the client recovered by chance: it opened a second connection while it sent PING on the one that gets READONLY");
+            else assessment.recovered(streakAt.getAsLong(), evidence);
         } else if (!workedLate) {
             assessment.add(
                     Finding.NO_RECOVERY,
@@ -408,6 +412,19 @@ final class WriteJudge {
                     "some calls succeeded, but not %s in a row at the end of the watch"
                             .formatted(Load.STREAK));
         }
+    }
+
+    /// A pool opens another connection if a call arrives while it checks its only one. Calls then
+    /// succeed until two overlap, because the old one has passed the check and stays in the pool.
+    private boolean keepsReadOnlyConnection() {
+        if (evidence.situation().world().topology() != Topology.MANAGED) return false;
+        var lastCommands = new HashMap<String, String>();
+        for (LoggedCommand entry : evidence.log()) {
+            String connection = ConnectionStates.connectionOf(entry);
+            if (entry.reply().startsWith("READONLY") || lastCommands.containsKey(connection))
+                lastCommands.put(connection, entry.command());
+        }
+        return lastCommands.containsValue("ping");
     }
 
     /// Returns when the first of several successes in a row was answered.

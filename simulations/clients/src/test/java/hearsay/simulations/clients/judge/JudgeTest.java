@@ -389,6 +389,22 @@ class JudgeTest {
     }
 
     @Test
+    void a_pool_that_keeps_a_read_only_connection_has_recovered_only_by_chance() {
+        assertFinds(rejectedAsReadOnly().on(History.MASTER).settle(), Verdict.CORRECT);
+        assertFinds(
+                rejectedAsReadOnly().execute("ping").on(History.MASTER).settle(),
+                Verdict.NOT_MEASURED);
+    }
+
+    private static History rejectedAsReadOnly() {
+        var rejecting = warmedUp("managed-failover-readonly").on(History.OLD_MASTER);
+        var rejected = rejecting.write("k");
+        return rejecting
+                .log(rejected, Outcome.REJECTED, "READONLY")
+                .incr(rejected, ERROR, "READONLY");
+    }
+
+    @Test
     void a_client_that_hangs_has_not_recovered() {
         assertFinds(
                 history.incr(write, null, null).judge(false), Verdict.WRONG, Finding.NO_RECOVERY);
