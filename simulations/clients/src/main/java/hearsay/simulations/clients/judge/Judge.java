@@ -31,7 +31,7 @@ public final class Judge {
             default -> writes.judge(assessment);
         }
         if (evidence.requires(Situation.Requirement.BACKOFF))
-            new StormJudge(evidence, writes.attemptsByCall()).judge(assessment);
+            new StormJudge(evidence, writes).judge(assessment);
 
         var observations = new ArrayList<Judgement.Observation>();
         assessment

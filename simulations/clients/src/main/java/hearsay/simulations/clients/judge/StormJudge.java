@@ -23,12 +23,17 @@ final class StormJudge {
     private static final long MAX_ROUND_TRIP_MILLIS = 10;
     private static final long MAX_ROUND_TRIP_FOR_LIMIT_MILLIS = 50;
 
+    /// Even on a very slow machine, a loop without a pause makes more attempts than this.
+    private static final int FEW_ATTEMPTS = 5;
+
     private final Evidence evidence;
+    private final WriteJudge writes;
     private final List<List<LoggedCommand>> attemptsByCall;
 
-    StormJudge(Evidence evidence, List<List<LoggedCommand>> attemptsByCall) {
+    StormJudge(Evidence evidence, WriteJudge writes) {
         this.evidence = evidence;
-        this.attemptsByCall = attemptsByCall;
+        this.writes = writes;
+        attemptsByCall = writes.attemptsByCall();
     }
 
     void judge(Assessment assessment) {
@@ -58,9 +63,11 @@ final class StormJudge {
     }
 
     /// Slow round trips hide a burst, and very slow ones also hide whether attempts have a limit.
+    /// The machine may have been slow only during the fault.
     private boolean isTooSlowToTell() {
         int attempts = attemptsByCall.stream().mapToInt(List::size).max().orElse(0);
-        long millis = slowestSuccessMillis();
+        long millis =
+                Math.max(slowestSuccessMillis(), writes.slowestStartOfRetriesMillis(FEW_ATTEMPTS));
         return (attempts > FREE_ATTEMPTS && millis > MAX_ROUND_TRIP_MILLIS)
                 || (attempts > 1 && millis > MAX_ROUND_TRIP_FOR_LIMIT_MILLIS);
     }

@@ -90,6 +90,21 @@ final class WriteJudge {
                 .toList();
     }
 
+    /// Returns the longest time that a call's first attempt took to reach a server, among the calls
+    /// that made more than this many attempts and showed no limit on them.
+    long slowestStartOfRetriesMillis(int minAttempts) {
+        return calls.stream()
+                .filter(call ->
+                        call.sentAt() >= evidence.faultAt() && attempts(call).size() > minAttempts)
+                .filter(call ->
+                        call.succeeded()
+                                || !call.isAnswered()
+                                || TIMEOUT.matcher(call.answerText()).find())
+                .mapToLong(call -> attempts(call).getFirst().timeMillis() - call.sentAt())
+                .max()
+                .orElse(0);
+    }
+
     private void inspect(Call call, boolean hasUser, Assessment assessment) {
         List<Order.Write> writes = call.order().writes();
         for (int i = 0; i < writes.size(); i++) inspectWrite(call, i, assessment);

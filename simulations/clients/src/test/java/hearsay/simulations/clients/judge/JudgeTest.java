@@ -197,6 +197,15 @@ class JudgeTest {
     }
 
     @Test
+    void a_machine_that_is_slow_only_during_the_fault_does_not_exclude_a_storm() {
+        history = warmedUp("cluster-moved-to-itself").at(1_500);
+        for (int i = 0; i < 18; i++) history.log(write, Outcome.NOT_EXECUTED, "MOVED 0 :7001");
+        history.at(1_100).withLatency(500).incr(write, ERROR, "timed out");
+
+        assertFinds(history.at(2_100).withLatency(0).settle(), Verdict.NOT_MEASURED);
+    }
+
+    @Test
     void a_late_write_counts_even_if_the_cluster_is_still_down() {
         history =
                 warmedUp("cluster-full-restart")
