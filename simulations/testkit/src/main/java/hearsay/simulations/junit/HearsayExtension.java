@@ -57,8 +57,8 @@ public final class HearsayExtension
         var type = context.getRequiredTestClass();
         // The extension of a method's @Simulated is registered only after @BeforeAll has run.
         if (!isSimulated(context)
-                && !SimulatedExtension.annotatedMethods(type, Simulated.class).isEmpty())
-            SimulatedExtension.refuseRealTimeSetUp(type);
+                && !RealTimeSetUp.annotatedMethods(type, Simulated.class).isEmpty())
+            RealTimeSetUp.refuse(type);
         for (var kind : Kind.values()) {
             var fixture = classFixture(context, kind);
             if (fixture != null) inject(type, null, fixture.nodes());

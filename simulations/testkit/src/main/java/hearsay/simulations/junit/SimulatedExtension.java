@@ -7,8 +7,6 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
@@ -35,7 +33,7 @@ public final class SimulatedExtension
         for (var element : HearsayExtension.elementsOf(context)) {
             refuseExtensions(element);
             if (!(element instanceof Class<?> type)) continue;
-            if (!isSimulated(context, type)) refuseRealTimeSetUp(type);
+            if (!isSimulated(context, type)) RealTimeSetUp.refuse(type);
             for (var field :
                     ReflectionSupport.findFields(
                             type, any -> true, HierarchyTraversalMode.TOP_DOWN))
@@ -49,24 +47,6 @@ public final class SimulatedExtension
         var elements = HearsayExtension.elementsOf(context);
         return elements.subList(elements.indexOf(type), elements.size()).stream()
                 .anyMatch(element -> AnnotationSupport.isAnnotated(element, Simulated.class));
-    }
-
-    /// Refuses a class that has simulated tests without being [Simulated] itself, if JUnit would
-    /// run their set-up in real time too, where it could reach a real server.
-    static void refuseRealTimeSetUp(Class<?> type) {
-        for (var annotation : List.of(BeforeAll.class, AfterAll.class))
-            for (var method : annotatedMethods(type, annotation))
-                throw new ExtensionConfigurationException(
-                        "the @%s method %s would run outside the simulation. Put @Simulated on the class %s, or use @BeforeEach and @AfterEach instead."
-                                .formatted(
-                                        annotation.getSimpleName(),
-                                        method.getName(),
-                                        type.getSimpleName()));
-    }
-
-    static List<Method> annotatedMethods(Class<?> type, Class<? extends Annotation> annotation) {
-        return AnnotationSupport.findAnnotatedMethods(
-                type, annotation, HierarchyTraversalMode.TOP_DOWN);
     }
 
     private static void refuseExtensions(AnnotatedElement element) {
