@@ -24,8 +24,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// ```
 ///
 /// Without this annotation the same test runs in real time. On a method, it applies to that test
-/// only, and the class must have no `@BeforeAll` or `@AfterAll` method. JUnit runs argument
-/// factories in real time, and so it does a constructor that real-time tests share.
+/// only, and the class must have no `@BeforeAll` or `@AfterAll` method. Argument factories run in
+/// real time, as does the constructor of a `PER_CLASS` class that is not itself annotated.
 ///
 /// Each seed gets new nodes, new static fields and a new test instance, and runs the `@BeforeAll`,
 /// `@BeforeEach`, `@AfterEach` and `@AfterAll` methods. It also fails if another thread ends with

@@ -402,7 +402,7 @@ final class WriteJudge {
                 assessment.doubt("calls succeeded, but not on the current master");
             else if (keepsReadOnlyConnection())
                 assessment.doubt(
-                        "the client recovered by chance: it opened a second connection while it sent PING on the one that gets READONLY");
+                        "the client kept the connection that gets READONLY, and opened a second one only because a call coincided with its PING");
             else assessment.recovered(streakAt.getAsLong(), evidence);
         } else if (!workedLate) {
             assessment.add(

@@ -398,7 +398,7 @@ class JudgeTest {
     }
 
     @Test
-    void a_pool_that_keeps_a_read_only_connection_has_recovered_only_by_chance() {
+    void a_pool_that_keeps_a_read_only_connection_is_not_measured() {
         assertFinds(rejectedAsReadOnly().on(History.MASTER).settle(), Verdict.CORRECT);
         assertFinds(
                 rejectedAsReadOnly().execute("ping").on(History.MASTER).settle(),
