@@ -30,7 +30,7 @@ public record MigrationStateEvent(boolean isExport, String slots, String state, 
                     Pattern.DOTALL);
     private static final Pattern TRANSITION = Pattern.compile(" state transition: \\S+ -> (\\S+)");
     private static final Pattern END =
-            Pattern.compile(" finished\\. State: (\\S+), Message: (.*)", Pattern.DOTALL);
+            Pattern.compile(" finished\\. State: (\\S+), Message: ?(.*)", Pattern.DOTALL);
 
     /// Returns the event that a log line reports, or empty if it reports none.
     public static Optional<MigrationStateEvent> parse(String line) {
