@@ -32,11 +32,7 @@ public final class RealServers {
     /// @param programs an empty one stands for the model
     /// @throws BadStory listing everything in the scenario that real servers cannot do
     public static Scenario apply(Scenario scenario, List<Optional<ServerProgram>> programs) {
-        List<ServerVersion> targets =
-                scenario.faults().stream()
-                        .flatMap(scheduled -> upgradeTargets(scheduled.fault()))
-                        .distinct()
-                        .toList();
+        List<ServerVersion> targets = upgradeTargets(scenario);
         ServerPlan servers = assign(programs, targets);
         if (!servers.hasRealServers()) return scenario;
 
@@ -55,6 +51,28 @@ public final class RealServers {
                             .map(text -> new BadStory.Mistake(OPTION, 0, text))
                             .toList());
         return scenario.withWorld(scenario.world().withServers(servers));
+    }
+
+    /// Chooses the programs that a scenario's model imitates: the one of its version's release
+    /// line, or else the first, followed by those to which it upgrades.
+    public static List<ServerProgram> choose(Scenario scenario, List<ServerProgram> programs) {
+        Optional<ServerVersion> named =
+                ServerVersion.fromId(
+                        scenario.world().directives().getOrDefault("hearsay-version", ""));
+        var available = new ServerPlan(List.of(), programs);
+        return Stream.concat(
+                        Stream.of(named.flatMap(available::find).orElse(programs.getFirst())),
+                        upgradeTargets(scenario).stream()
+                                .flatMap(target -> available.find(target).stream()))
+                .distinct()
+                .toList();
+    }
+
+    private static List<ServerVersion> upgradeTargets(Scenario scenario) {
+        return scenario.faults().stream()
+                .flatMap(scheduled -> upgradeTargets(scheduled.fault()))
+                .distinct()
+                .toList();
     }
 
     private static ServerPlan assign(

@@ -10,6 +10,7 @@ import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.story.BadStory;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -61,6 +62,23 @@ class RealServersTest {
 
         assertThat(IntStream.range(7000, 7004).mapToObj(port -> world.programOf(port).orElse(null)))
                 .containsExactly(REDIS, null, VALKEY, REDIS);
+    }
+
+    @Test
+    void a_comparison_chooses_the_programs_of_the_versions_that_a_scenario_names() {
+        var programs = List.of(REDIS, VALKEY);
+        var onValkey = new TreeMap<>(Map.of("version", "valkey-9.0"));
+
+        assertThat(RealServers.choose(ScenarioCatalogue.scenario("kill-master"), programs))
+                .containsExactly(REDIS);
+        assertThat(
+                        RealServers.choose(
+                                ScenarioCatalogue.scenario("atomic-migration", onValkey), programs))
+                .containsExactly(VALKEY);
+        assertThat(
+                        RealServers.choose(
+                                ScenarioCatalogue.scenario("rolling-upgrade"), programs.reversed()))
+                .containsExactly(REDIS, VALKEY);
     }
 
     @Test

@@ -1,6 +1,8 @@
 package hearsay.simulations.experiment.compare;
 
 import hearsay.node.version.ServerVersion;
+import hearsay.simulations.binary.ServerPlan;
+import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.campaign.LocalSeedRunner;
 import hearsay.simulations.campaign.SeedProgressBar;
 import hearsay.simulations.campaign.SeedRange;
@@ -13,6 +15,7 @@ import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.deployment.ReportedVersion;
 import hearsay.simulations.experiment.option.ExperimentOptions;
 import hearsay.simulations.experiment.option.NumberOption;
+import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioRun;
@@ -20,6 +23,7 @@ import hearsay.simulations.story.BadStory;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -36,6 +40,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         header = "Runs scenarios on the model and on a real server, both in virtual time.",
         description = {
+            "A scenario runs on the --server of the version that it names, or else on the first.",
             "Exits with 1 if an invariant fails on one side only, if the medians of outage or lost writes differ by more than 10 %%, or if no scenario could be compared.",
             ""
         })
@@ -62,10 +67,10 @@ final class CatalogueCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        if (servers.programs().size() != 1 || servers.programs().getFirst().isEmpty())
-            throw options.usageError("Name one real server, as in --server redis-server.");
-        var program = servers.programs().getFirst().orElseThrow();
-        ServerVersion version = ReportedVersion.modelOf(program.release());
+        if (servers.programs().isEmpty() || servers.programs().contains(Optional.empty()))
+            throw options.usageError("Name only real servers, as in --server redis-server.");
+        List<ServerProgram> programs =
+                servers.programs().stream().flatMap(Optional::stream).toList();
         List<Scenario> scenarios =
                 (names.isEmpty() ? ScenarioCatalogue.names() : names)
                         .stream()
@@ -73,14 +78,11 @@ final class CatalogueCommand implements Callable<Integer> {
                                 .toList();
         PrintWriter out = spec.commandLine().getOut();
         out.printf(
-                "Medians of %s seeds: the model %s / %s%n%n",
-                options.get(NumberOption.SEEDS), version, program.describe());
+                "Medians of %s seeds: the model / %s%n%n",
+                options.get(NumberOption.SEEDS), ServerPlan.describe(servers.programs()));
         out.printf(ROW, "scenario", "outage, ms", "lost writes", "differences").flush();
         for (Scenario scenario : scenarios)
-            compare(
-                    scenario.withWorld(
-                            scenario.world().withDirective("hearsay-version", version.id())),
-                    out);
+            compare(scenario, RealServers.choose(scenario, programs), out);
         out.printf(
                         "%n%s agree, %s differ, %s are refused.%n",
                         sameCount, differentCount, scenarios.size() - sameCount - differentCount)
@@ -88,11 +90,15 @@ final class CatalogueCommand implements Callable<Integer> {
         return differentCount == 0 && sameCount > 0 ? 0 : 1;
     }
 
-    private void compare(Scenario onModel, PrintWriter out) throws InterruptedException {
+    private void compare(Scenario scenario, List<ServerProgram> programs, PrintWriter out)
+            throws InterruptedException {
+        ServerVersion version = ReportedVersion.modelOf(programs.getFirst().release());
+        Scenario onModel =
+                scenario.withWorld(scenario.world().withDirective("hearsay-version", version.id()));
         var json = new JsonObject().put("name", onModel.name());
         Scenario onBinary;
         try {
-            onBinary = servers.applyTo(onModel);
+            onBinary = RealServers.apply(onModel, programs.stream().map(Optional::of).toList());
         } catch (BadStory e) {
             out.printf(
                             ROW,
