@@ -17,7 +17,7 @@
   <dependencies>
     <dependency>
       <groupId>hearsay</groupId>
-      <artifactId>simulator</artifactId>
+      <artifactId>lab</artifactId>
     </dependency>
     <dependency>
       <groupId>hearsay</groupId>

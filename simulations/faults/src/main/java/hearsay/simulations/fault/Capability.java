@@ -9,6 +9,7 @@ public enum Capability {
     KUBERNETES("Kubernetes"),
     CLOCKS("control of the clocks"),
     DISKS("control of the disks"),
+    BACKUPS("a copy of the initial files"),
     PARTITIONS("partitions"),
     /// Each client has an address of its own, which a partition can put on either side.
     CLIENT_MACHINES("clients on machines of their own"),

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// A failure or an operator action, as a value. [ScheduledFault] adds the time, the targets and the
 /// duration. A fault with a duration is reverted when that ends, as described for each type.
@@ -29,6 +30,11 @@ public sealed interface Fault {
     /// Returns what a runtime needs for this fault, besides processes to kill and send commands to.
     default List<Capability> requirements() {
         return List.of();
+    }
+
+    /// Returns a copy with the ports that it names shifted by the given offset.
+    default Fault shiftPorts(int offset) {
+        return this;
     }
 
     /// A fault that `heal` with `what = processes` reverts.
@@ -107,6 +113,15 @@ public sealed interface Fault {
         @Override
         public String toString() {
             return "Restart[withDisk=%s%s]".formatted(withDisk, bySigterm ? ", bySigterm" : "");
+        }
+    }
+
+    /// Crashes a node, and starts it with the files that it had when the scenario began, as from an
+    /// old backup. Not reverted.
+    record Restore() implements Fault {
+        @Override
+        public List<Capability> requirements() {
+            return List.of(Capability.BACKUPS);
         }
     }
 
@@ -503,11 +518,23 @@ public sealed interface Fault {
     /// An operator sends one command to the targets. `id-of:7001` in the command is replaced with
     /// the current ID of the node on that port, and `host-of:7001` with its IP. Not reverted.
     record Order(String command) implements Fault {
+
+        private static final Pattern PORT =
+                Pattern.compile("(?<=id-of:|host-of:|host-of:\\d{1,5} )\\d{1,5}\\b");
+
         public Order {
             if (command.isBlank())
                 throw new IllegalArgumentException("the command must not be empty");
             if (!command.chars().allMatch(c -> c >= ' ' && c < 127))
                 throw new IllegalArgumentException("the command must be one line of ASCII");
+        }
+
+        /// Shifts the ports in placeholders, and a port that follows a host.
+        @Override
+        public Order shiftPorts(int offset) {
+            return new Order(
+                    PORT.matcher(command)
+                            .replaceAll(port -> "" + (Integer.parseInt(port.group()) + offset)));
         }
     }
 
@@ -658,6 +685,11 @@ public sealed interface Fault {
                 throw new IllegalArgumentException("random must list at least one fault");
         }
 
+        @Override
+        public Random shiftPorts(int offset) {
+            return new Random(choices.stream().map(choice -> choice.shiftPorts(offset)).toList());
+        }
+
         /// One of the alternatives.
         ///
         /// @param weight its relative probability
@@ -684,7 +716,12 @@ public sealed interface Fault {
             }
 
             Choice shiftPorts(int offset) {
-                return new Choice(weight, fault, target.shiftPorts(offset), atLeast, atMost);
+                return new Choice(
+                        weight,
+                        fault.shiftPorts(offset),
+                        target.shiftPorts(offset),
+                        atLeast,
+                        atMost);
             }
 
             /// Keeps the released text, from which the nemesis derives a fault's seed.

@@ -24,11 +24,7 @@ public record ScheduledFault(
 
     /// Returns a copy with all ports shifted by the given offset.
     public ScheduledFault shiftPorts(int offset) {
-        Fault shifted =
-                fault instanceof Fault.Random(var choices)
-                        ? new Fault.Random(
-                                choices.stream().map(choice -> choice.shiftPorts(offset)).toList())
-                        : fault;
+        Fault shifted = fault.shiftPorts(offset);
         return new ScheduledFault(when, shifted, target.shiftPorts(offset), duration);
     }
 

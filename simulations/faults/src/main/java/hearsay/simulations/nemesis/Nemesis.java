@@ -172,6 +172,8 @@ public final class Nemesis {
             case Fault.PowerCut f -> Effect.onEach(ports, processes::cutPower);
             case Fault.Restart restart ->
                     Effect.onEach(ports, port -> processes.restart(port, restart, steps));
+            case Fault.Restore f ->
+                    Effect.onEach(ports, port -> processes.restore(port, platform()));
             case Fault.RollingRestart rolling ->
                     new RollingRestarter(testbed, processes, rolling, ports, steps, onChange)
                             .begin();

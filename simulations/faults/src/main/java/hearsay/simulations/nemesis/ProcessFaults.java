@@ -4,6 +4,7 @@ import hearsay.simulations.fault.Fault;
 import hearsay.simulations.testbed.Effect;
 import hearsay.simulations.testbed.FaultEvent;
 import hearsay.simulations.testbed.Processes;
+import hearsay.simulations.testbed.ScenarioTestbed;
 import hearsay.simulations.testbed.Testbed;
 import java.util.List;
 import java.util.Map;
@@ -90,6 +91,14 @@ final class ProcessFaults {
             log(port, FaultEvent.Type.FAULT, "the disk is lost");
             processes.replaceDisk(port);
         }
+        start(port);
+        return Effect.done();
+    }
+
+    Effect restore(int port, ScenarioTestbed.Platform platform) {
+        crash(port);
+        log(port, FaultEvent.Type.FAULT, "the initial files are restored, and all else is lost");
+        platform.restoreInitialFiles(port);
         start(port);
         return Effect.done();
     }

@@ -106,6 +106,7 @@ public final class FaultFormatter {
             case Fault.PowerCut powerCut -> "power-cut";
             case Fault.Stop stop -> "stop";
             case Fault.Restart restart -> "restart";
+            case Fault.Restore restore -> "restart";
             case Fault.RollingRestart restarts -> "rolling-restart";
             case Fault.Pause pause -> "pause";
             case Fault.PauseWorker pause -> "pause-worker";
@@ -149,6 +150,7 @@ public final class FaultFormatter {
                             .formatted(
                                     restart.withDisk() ? "kept" : "lost",
                                     restart.bySigterm() ? ", signal = term" : "");
+            case Fault.Restore restore -> ", disk = initial";
             case Fault.RollingRestart restarts ->
                     ", order = %s, step = %s, signal = %s, down = %s, gap = %s%s"
                             .formatted(

@@ -129,6 +129,12 @@ public final class FaultKeywords {
 
     private enum Disk {
         KEPT,
+        LOST,
+        INITIAL
+    }
+
+    private enum Volume {
+        KEPT,
         LOST
     }
 
@@ -151,7 +157,7 @@ public final class FaultKeywords {
         return new Fault.DeletePod(
                 section.duration("grace-period"),
                 section.has("volume")
-                        ? Optional.of(section.enumValue("volume", Disk.KEPT) == Disk.KEPT)
+                        ? Optional.of(section.enumValue("volume", Volume.KEPT) == Volume.KEPT)
                         : Optional.empty(),
                 section.read("address", Optional.empty(), Optional::of));
     }
@@ -179,12 +185,15 @@ public final class FaultKeywords {
     }
 
     private static Fault parseRestart(ScenarioSection section) {
-        boolean withDisk = section.enumValue("disk", Disk.KEPT) == Disk.KEPT;
+        Disk disk = section.enumValue("disk", Disk.KEPT);
         boolean bySigterm = isSigterm(section, Signal.KILL);
-        if (bySigterm && !withDisk)
+        if (bySigterm && disk != Disk.KEPT)
             throw new IllegalArgumentException(
-                    "disk = lost cannot be combined with signal = term; expected signal = kill");
-        return new Fault.Restart(withDisk, bySigterm);
+                    "disk = %s cannot be combined with signal = term; expected signal = kill"
+                            .formatted(ScenarioSection.keyword(disk)));
+        return disk == Disk.INITIAL
+                ? new Fault.Restore()
+                : new Fault.Restart(disk == Disk.KEPT, bySigterm);
     }
 
     private static Fault parseRollingRestart(ScenarioSection section) {

@@ -1,5 +1,6 @@
 package hearsay.simulations.testbed;
 
+import static hearsay.simulations.fault.Capability.BACKUPS;
 import static hearsay.simulations.fault.Capability.CLIENT_FAULTS;
 import static hearsay.simulations.fault.Capability.CLIENT_MACHINES;
 import static hearsay.simulations.fault.Capability.HELD_MIGRATIONS;
@@ -27,7 +28,8 @@ public enum RuntimeKind {
     SIMULATED("the simulator (sim)", allExcept(LOST_WRITES)),
     EMBEDDED(
             "in-process nodes (the test kit and serve)",
-            allExcept(LONG_COMMANDS, WORKERS, KUBERNETES, CLIENT_MACHINES, HELD_MIGRATIONS)),
+            allExcept(
+                    BACKUPS, LONG_COMMANDS, WORKERS, KUBERNETES, CLIENT_MACHINES, HELD_MIGRATIONS)),
     JVMS("JVMs (--on jvms)", EnumSet.of(PARTITIONS, CLIENT_FAULTS)),
     PRIVATE_NETWORK(
             "JVMs on a private network (--on network-jvms)",
@@ -40,6 +42,7 @@ public enum RuntimeKind {
     CLIENTS(
             "situations (check clients)",
             allExcept(
+                    BACKUPS,
                     LONG_COMMANDS,
                     WORKERS,
                     KUBERNETES,

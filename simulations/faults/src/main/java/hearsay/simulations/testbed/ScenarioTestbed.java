@@ -25,6 +25,9 @@ public interface ScenarioTestbed extends Testbed {
         /// @param pause pauses the node with the given log entry, and returns its undo
         Effect runLongCommand(int port, Fault.Busy.Kind kind, Function<FaultEvent, Runnable> pause);
 
+        /// Gives a node that is down the files with which it first started, and no others.
+        void restoreInitialFiles(int port);
+
         void requestOfKubernetes(Fault.OnPods request, List<Integer> ports);
 
         /// Returns the number of each worker by its name in the event log, in order.

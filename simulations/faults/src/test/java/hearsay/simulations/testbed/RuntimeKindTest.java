@@ -48,6 +48,7 @@ class RuntimeKindTest {
     void manual_has_the_table_of_the_capabilities() throws IOException {
         Map<List<RuntimeKind>, List<String>> rows = new LinkedHashMap<>();
         for (String keyword : ImmediateFault.keywords()) addRow(rows, keyword, example(keyword));
+        addRow(rows, "restart` with `disk = initial", new Fault.Restore());
         addRow(
                 rows,
                 "rolling-restart` with `version",

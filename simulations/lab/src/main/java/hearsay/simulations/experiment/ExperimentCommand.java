@@ -6,7 +6,10 @@ import static hearsay.simulations.experiment.option.NumberOption.RUNS;
 import static hearsay.simulations.experiment.option.NumberOption.SEEDS;
 import static hearsay.simulations.experiment.option.NumberOption.TIMEOUT;
 
+import hearsay.simulations.binary.ServerPlan;
+import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.campaign.ResultJson;
+import hearsay.simulations.campaign.ServerOption;
 import hearsay.simulations.campaign.SimCommand;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.JsonReport;
@@ -62,7 +65,7 @@ import picocli.CommandLine.Spec;
             "SCENARIO is a built-in scenario (${ROOT-COMMAND-NAME} sim --list) or a file. A fault that real"
                     + " processes cannot take is refused before anything starts. ${ROOT-COMMAND-NAME} dev has benchmarks and other measurements.",
             "",
-            "--on jvms starts one JVM per node, and redis-server uses the one on the PATH. network (redis-server)"
+            "--on jvms starts one JVM per node, and redis-server uses the one on the PATH, or that of --server. network (redis-server)"
                     + " and network-jvms add packet loss, latency and partitions; they need root on Linux.",
             "",
             "With several worlds, as in --on virtual,jvms,redis-server, the metrics are compared, and a summary"
@@ -123,6 +126,8 @@ public final class ExperimentCommand implements Callable<Integer> {
 
     @Mixin private VersionsOption versions = new VersionsOption();
 
+    @Mixin private ServerOption servers = new ServerOption();
+
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
@@ -178,6 +183,7 @@ public final class ExperimentCommand implements Callable<Integer> {
         if (!virtualSettings.isEmpty() && (isVirtualOnly || !worlds.contains(WorldKind.VIRTUAL)))
             throw options.usageError(
                     "--set-virtual requires virtual time and another world, as in --on virtual,redis-server.");
+        if (!servers.names().isEmpty()) checkServers(worlds);
         if ((tls || login) && isVirtualOnly)
             throw options.usageError(
                     "--tls and --login do not apply to virtual time. Use --on jvms or --on redis-server.");
@@ -192,6 +198,19 @@ public final class ExperimentCommand implements Callable<Integer> {
                     ? new CommandFailedException(EXIT_UNKNOWN, e.text())
                     : e;
         }
+    }
+
+    private void checkServers(List<WorldKind> worlds) {
+        boolean startsServers = worlds.stream().anyMatch(WorldKind::usesRedisServer);
+        if (versions.isPresent() || !(startsServers || worlds.contains(WorldKind.VIRTUAL)))
+            throw options.usageError(
+                    "--server needs --on virtual or --on redis-server, and cannot be combined with --version.");
+        if (startsServers && (servers.programs().size() > 1 || realServer().isEmpty()))
+            throw options.usageError("In real time, --server takes one real server.");
+    }
+
+    private Optional<ServerProgram> realServer() {
+        return servers.programs().stream().flatMap(Optional::stream).findFirst();
     }
 
     private ExperimentPage newPage(Scenario loaded) {
@@ -243,7 +262,13 @@ public final class ExperimentCommand implements Callable<Integer> {
 
     private ScenarioExperiment newExperiment(
             Scenario loaded, WorldKind world, PortRangeAllocator ports) {
-        var launch = new ScenarioLauncher(world, tls, login, options.get(TIMEOUT));
+        var launch =
+                new ScenarioLauncher(
+                        world,
+                        tls,
+                        login,
+                        options.get(TIMEOUT),
+                        realServer().map(ServerProgram::path));
         var experiment =
                 new ScenarioExperiment(run -> loaded, launch, ports, spec.commandLine().getOut());
         return endsAtFailover ? experiment.untilFailover() : experiment;
@@ -254,13 +279,22 @@ public final class ExperimentCommand implements Callable<Integer> {
         Scenario virtual = find(scenarioName.orElseThrow(), virtualSettings);
         Optional<ReportedVersion> installed =
                 options.worlds().stream().anyMatch(WorldKind::usesRedisServer)
-                        ? InstalledServerVersion.find()
+                        ? InstalledServerVersion.find(
+                                realServer()
+                                        .map(server -> server.path().toString())
+                                        .orElse("redis-server"))
                         : Optional.empty();
-        installed.ifPresent(version ->
-                spec.commandLine().getOut().printf("Hearsay runs as %s.%n%n", version.describe()));
+        PrintWriter out = spec.commandLine().getOut();
+        virtual = servers.applyTo(emulating(installed, virtual));
+        ServerPlan plan = virtual.world().servers();
+        if (plan.hasRealServers())
+            out.printf("Virtual time runs %s.%n%n", String.join(" and ", plan.describe()));
+        else
+            installed.ifPresent(
+                    version -> out.printf("Hearsay runs as %s.%n%n", version.describe()));
         Scenario emulated = emulating(installed, loaded);
         return new MultiWorldExperiment(
-                        emulating(installed, virtual),
+                        virtual,
                         world ->
                                 newExperiment(
                                         world.usesRedisServer() ? loaded : emulated,
@@ -271,7 +305,7 @@ public final class ExperimentCommand implements Callable<Integer> {
                         options,
                         Optional.ofNullable(outputDir),
                         newPage(loaded),
-                        spec.commandLine().getOut(),
+                        out,
                         spec.commandLine().getErr())
                 .run();
     }
@@ -310,6 +344,7 @@ public final class ExperimentCommand implements Callable<Integer> {
             arguments.add("--out");
             arguments.add(outputDir.toString());
         }
+        arguments.addAll(servers.toArguments());
         arguments.addAll(report.toArgs());
         var commandLine = CommandLines.of(new SimCommand());
         commandLine.setOut(spec.commandLine().getOut()).setErr(spec.commandLine().getErr());

@@ -25,8 +25,12 @@ final class InstalledServerVersion {
     }
 
     static Optional<ReportedVersion> find() {
+        return find("redis-server");
+    }
+
+    static Optional<ReportedVersion> find(String program) {
         try {
-            Process process = new ProcessBuilder("redis-server", "--version").start();
+            Process process = new ProcessBuilder(program, "--version").start();
             return parse(
                     new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
         } catch (IOException e) {

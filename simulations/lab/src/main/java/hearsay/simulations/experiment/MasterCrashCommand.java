@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -55,7 +56,9 @@ abstract class MasterCrashCommand implements Callable<Integer> {
                         ExperimentPage.reproduceCommand(spec));
         Map<WorldKind, ScenarioExperiment> experiments = new LinkedHashMap<>();
         for (WorldKind world : options.worlds()) {
-            var launch = new ScenarioLauncher(world, tls, false, options.get(NumberOption.TIMEOUT));
+            var launch =
+                    new ScenarioLauncher(
+                            world, tls, false, options.get(NumberOption.TIMEOUT), Optional.empty());
             var ports = new PortRangeAllocator(options.get(NumberOption.PORT));
             experiments.put(
                     world,

@@ -138,33 +138,35 @@ final class ScenarioExperiment {
             throws IOException, InterruptedException {
         var outcomes = new ConcurrentSkipListMap<Integer, RealRunOutcome>();
         var nextRun = new AtomicInteger();
+        boolean isReusable = !RealScenarioRun.changesMembers(scenarios.apply(0));
         ParallelTasks.forEach(
                 clusterCount,
                 Collections.nCopies(clusterCount, scenarios.apply(0).world()),
                 plan -> {
-                    try (var group = new ProcessGroup(out)) {
-                        int port = launch(group, plan, isVerbose);
-                        RealRunOutcome previous = null;
-                        for (int run = nextRun.getAndIncrement();
-                                run < runCount;
-                                run = nextRun.getAndIncrement()) {
-                            if (previous != null) ElectionCooldown.await(previous.result());
-                            Scenario scenario = scenarios.apply(run).withFirstPort(port);
-                            var execution =
-                                    new RealScenarioRun(group, scenario, seed + run)
-                                            .until(stopCondition);
-                            String title =
-                                    "run %s of %s, seed %s"
-                                            .formatted(run + 1, runCount, seed + run);
-                            previous =
-                                    isVerbose
-                                            ? runAndPrint(execution, scenario, title)
-                                            : execution.run();
-                            outcomes.put(run, previous);
-                            listener.onOutcome(run, previous);
+                    int run = nextRun.getAndIncrement();
+                    while (run < runCount)
+                        try (var group = new ProcessGroup(out)) {
+                            int port = launch(group, plan, isVerbose);
+                            RealRunOutcome previous = null;
+                            do {
+                                if (previous != null) ElectionCooldown.await(previous.result());
+                                Scenario scenario = scenarios.apply(run).withFirstPort(port);
+                                var execution =
+                                        new RealScenarioRun(group, scenario, seed + run)
+                                                .until(stopCondition);
+                                String title =
+                                        "run %s of %s, seed %s"
+                                                .formatted(run + 1, runCount, seed + run);
+                                previous =
+                                        isVerbose
+                                                ? runAndPrint(execution, scenario, title)
+                                                : execution.run();
+                                outcomes.put(run, previous);
+                                listener.onOutcome(run, previous);
+                                run = nextRun.getAndIncrement();
+                            } while (run < runCount && isReusable);
+                            group.markSucceeded();
                         }
-                        group.markSucceeded();
-                    }
                 });
         return List.copyOf(outcomes.values());
     }

@@ -30,13 +30,12 @@ final class BlackBoxInvariants {
 
     /// Invariants that cannot be checked from outside. Failure reports and what a minority received
     /// are visible only on the cluster bus, and checking what WAIT confirmed would require
-    /// inspecting the nodes at that exact moment. The polls do not keep whole node lists.
+    /// inspecting the nodes at that exact moment.
     static final List<String> UNOBSERVABLE_INVARIANTS =
             List.of(
                     "reports-suffice",
                     "minority-stops",
                     "wait-is-true",
-                    "members-agree",
                     "one-leader-per-epoch",
                     "one-sentinel-vote-per-epoch",
                     "configurations-only-advance",

@@ -1,9 +1,13 @@
 package hearsay.simulations.realtime;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import hearsay.gossip.bus.BusMessage;
 import hearsay.gossip.bus.Extensions;
 import hearsay.gossip.bus.Gossip;
 import hearsay.gossip.bus.Header;
+import hearsay.gossip.member.NodesConf;
+import hearsay.gossip.model.Address;
 import hearsay.gossip.model.NodeFlags;
 import hearsay.gossip.model.NodeId;
 import hearsay.gossip.model.SlotSet;
@@ -12,10 +16,13 @@ import hearsay.simulations.process.LaunchedMember;
 import hearsay.simulations.process.NodeStatus;
 import hearsay.simulations.process.NodeStatus.NodeReport;
 import hearsay.simulations.process.ProcessDirectory;
+import hearsay.simulations.program.RespConnection;
 import hearsay.simulations.reshard.ClusterNodesLine;
+import hearsay.simulations.status.ShardList;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -190,14 +197,48 @@ final class PolledNodeView implements hearsay.simulations.check.InspectedNode {
         return report().offset();
     }
 
+    @Override
+    public List<NodesConf.Entry> knownNodes() {
+        return report().nodes().stream().map(PolledNodeView::toEntry).toList();
+    }
+
+    private static NodesConf.Entry toEntry(ClusterNodesLine line) {
+        return new NodesConf.Entry(
+                new NodeId(line.id()),
+                Address.of(line.host(), line.port()),
+                "",
+                null,
+                line.flags().stream().mapToInt(NodeFlags::parse).filter(flag -> flag > 0).sum(),
+                line.masterId().isEmpty() ? null : new NodeId(line.masterId()),
+                0,
+                0,
+                line.configEpoch(),
+                true,
+                line.slots(),
+                List.of());
+    }
+
+    /// Queries the node now, instead of using the latest poll.
+    @Override
+    public Map<NodeId, String> knownShards() {
+        try (var node = connect()) {
+            return ShardList.parse(
+                    node.exchange(List.of("CLUSTER".getBytes(UTF_8), "SHARDS".getBytes(UTF_8))));
+        } catch (IOException e) {
+            throw new CommandFailedException(
+                    "Cannot read the shards of " + name() + ": " + e.getMessage());
+        }
+    }
+
+    private RespConnection connect() throws IOException {
+        return NodeStatus.connect(
+                member, new ProcessDirectory(member.directory(directory)), REPLY_TIMEOUT_MILLIS);
+    }
+
     /// Queries the node now, instead of using the latest poll.
     @Override
     public String digest() {
-        try (var node =
-                NodeStatus.connect(
-                        member,
-                        new ProcessDirectory(member.directory(directory)),
-                        REPLY_TIMEOUT_MILLIS)) {
+        try (var node = connect()) {
             return node.call("DEBUG", "DIGEST");
         } catch (IOException e) {
             throw new CommandFailedException(

@@ -13,9 +13,8 @@ import java.util.stream.Stream;
 /// Checks whether a scenario can run on real processes on one machine.
 public final class RealProcessSupport {
 
-    /// Matches what a command can name only in virtual time: the IP address of a simulated machine,
-    /// and the ID of the node on a port that a real run may not use.
-    private static final Pattern VIRTUAL_ONLY = Pattern.compile("(id|host)-of:|\\d+(\\.\\d+){3}");
+    /// Matches an IP address, which in a scenario is that of a simulated machine.
+    private static final Pattern VIRTUAL_ONLY = Pattern.compile("\\d+(\\.\\d+){3}");
 
     private RealProcessSupport() {}
 
@@ -50,7 +49,7 @@ public final class RealProcessSupport {
                 .anyMatch(fault ->
                         fault instanceof Fault.Order(String command)
                                 && VIRTUAL_ONLY.matcher(command).find()))
-            unsupported.add("commands with node IDs or IP addresses");
+            unsupported.add("commands with IP addresses");
         if (!scenario.programs().isEmpty()) unsupported.add("workers that run user code");
         WorldPlan world = scenario.world();
         boolean hasSentinels = !world.sentinelPlan().isNone();
@@ -68,7 +67,8 @@ public final class RealProcessSupport {
                         .anyMatch(value -> WorldPlan.valuesOf(value).size() > 1))
             unsupported.add("rename-command, user and directives with several values");
         if (!world.sentinelPlan().options().isEmpty()) unsupported.add("sentinel-conf");
-        if (!world.observedNodes().isEmpty()) unsupported.add("nodes with individual settings");
+        if (!world.observedNodes().isEmpty() && !NodeListWriter.canLaunch(world))
+            unsupported.add("nodes with individual settings");
         if (world.managed().isPresent()) unsupported.add("a managed primary");
         if (world.platform().data().isPresent()) unsupported.add("a declared data size");
         if (world.platform().kubernetes().isPresent()) unsupported.add("Kubernetes");

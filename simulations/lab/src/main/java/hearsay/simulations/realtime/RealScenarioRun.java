@@ -73,6 +73,17 @@ public final class RealScenarioRun {
         this.seed = seed;
     }
 
+    /// Returns whether an invariant can be checked on real processes.
+    public static boolean canCheck(String invariant) {
+        return !BlackBoxInvariants.UNOBSERVABLE_INVARIANTS.contains(invariant);
+    }
+
+    /// Returns whether a scenario expects nodes to be removed or reset, so that its cluster cannot
+    /// be used for another run.
+    public static boolean changesMembers(Scenario scenario) {
+        return scenario.world().isCluster() && scenario.invariants().contains("members-agree");
+    }
+
     /// @param faultListener receives each fault as it is injected
     public RealScenarioRun withProgress(
             Consumer<EventLogEntry> faultListener, ScenarioProgressBar progressBar) {
@@ -247,7 +258,10 @@ public final class RealScenarioRun {
                 });
     }
 
+    /// A cluster whose members change gets its whole settle time, because roles and slots may agree
+    /// long before the lists of members do.
     private boolean isInAgreement(ClusterStatus poll) {
+        if (changesMembers(scenario)) return false;
         return scenario.world().sentinelPlan().isNone()
                 ? poll.describeDisagreement().isEmpty()
                 : SentinelAgreement.findDisagreement(

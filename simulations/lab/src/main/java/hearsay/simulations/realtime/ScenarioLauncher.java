@@ -7,11 +7,16 @@ import hearsay.simulations.packets.NetworkPrivileges;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.story.BadStory;
 import hearsay.simulations.world.WorldPlan;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
@@ -20,13 +25,15 @@ import java.util.random.RandomGenerator;
 /// @param world any world except virtual time
 /// @param tls true if nodes and clients use TLS
 /// @param login true if clients and replicas must authenticate, with a generated password
-public record ScenarioLauncher(WorldKind world, boolean tls, boolean login, int timeoutSeconds) {
+/// @param server the program to run in place of the redis-server on the PATH
+public record ScenarioLauncher(
+        WorldKind world, boolean tls, boolean login, int timeoutSeconds, Optional<Path> server) {
 
     private static final int PASSWORD_BYTES = 16;
 
     /// Creates a launcher without TLS or authentication.
     public ScenarioLauncher(WorldKind world, int timeoutSeconds) {
-        this(world, false, false, timeoutSeconds);
+        this(world, false, false, timeoutSeconds, Optional.empty());
     }
 
     /// Checks that the scenario can run here, before anything starts.
@@ -34,12 +41,7 @@ public record ScenarioLauncher(WorldKind world, boolean tls, boolean login, int 
     /// @throws CommandFailedException naming what is missing
     public void checkPrerequisites(Scenario scenario) {
         if (world.hasPrivateNetwork()) NetworkPrivileges.require();
-        List<String> missing =
-                new ArrayList<>(RealProcessSupport.unsupportedFeatures(scenario, world));
-        boolean hasSentinels = !scenario.world().sentinelPlan().isNone();
-        if (hasSentinels && (tls || login)) missing.add("Sentinels with TLS or a password");
-        List<String> reasons = new ArrayList<>(RealProcessSupport.refusedFaults(scenario, world));
-        if (!missing.isEmpty()) reasons.addFirst("it needs " + String.join(", and ", missing));
+        List<String> reasons = findObstacles(scenario);
         if (!reasons.isEmpty())
             throw new CommandFailedException(
                     BadStory.EXIT_CODE,
@@ -52,22 +54,54 @@ public record ScenarioLauncher(WorldKind world, boolean tls, boolean login, int 
                                     world.displayName(),
                                     String.join(".\n  ", reasons),
                                     ProgramName.NAME));
-        world.requirePrograms(hasSentinels);
+        if (server.isEmpty()) world.requirePrograms(!scenario.world().sentinelPlan().isNone());
+    }
+
+    /// Returns the reasons why this world cannot run the scenario.
+    public List<String> findObstacles(Scenario scenario) {
+        List<String> missing =
+                new ArrayList<>(RealProcessSupport.unsupportedFeatures(scenario, world));
+        boolean hasSentinels = !scenario.world().sentinelPlan().isNone();
+        if (hasSentinels && (tls || login)) missing.add("Sentinels with TLS or a password");
+        List<String> reasons = new ArrayList<>(RealProcessSupport.refusedFaults(scenario, world));
+        if (!missing.isEmpty()) reasons.addFirst("it needs " + String.join(", and ", missing));
+        return reasons;
     }
 
     /// Launches the nodes and Sentinels of a plan, and waits until they are healthy.
     public void launch(ProcessGroup group, WorldPlan plan) throws InterruptedException {
+        try {
+            if (server.isPresent()) group.cluster().useServer(server.get().toString());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         var directives = new TreeMap<>(plan.directives());
         if (world.usesRedisServer())
             directives.keySet().removeIf(RealProcessSupport::isHearsayDirective);
-        if (plan.sentinelPlan().isNone()) group.launch(clusterArguments(plan, directives));
+        if (plan.sentinelPlan().isNone()) group.launch(clusterArguments(group, plan, directives));
         else
             new SentinelLauncher(group, plan, world.nodeKind(), directives)
                     .run(Duration.ofSeconds(timeoutSeconds));
     }
 
-    private LaunchPlan clusterArguments(WorldPlan plan, Map<String, String> directives) {
-        var up = world.plan(plan.topology(), plan.firstPort(), timeoutSeconds);
+    private static LaunchPlan topologyOf(WorldPlan plan, Path directory) {
+        if (plan.observedNodes().isEmpty()) return LaunchPlan.of(plan.topology());
+        try {
+            Path nodeList =
+                    Files.writeString(directory.resolve("like.txt"), NodeListWriter.format(plan));
+            return LaunchPlan.like(nodeList.toString())
+                    .flag("in-file-order")
+                    .option("cluster-node-timeout", plan.nodeTimeout().toMillis());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private LaunchPlan clusterArguments(
+            ProcessGroup group, WorldPlan plan, Map<String, String> directives) {
+        var up =
+                world.configure(
+                        topologyOf(plan, group.directory()), plan.firstPort(), timeoutSeconds);
         if (tls) up.flag("tls");
         if (login) up.directive("requirepass", randomPassword());
         // On a private network, digest requests come from this machine but not through its

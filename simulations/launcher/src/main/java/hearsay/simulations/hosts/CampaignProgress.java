@@ -27,6 +27,7 @@ final class CampaignProgress implements Coordinator.Listener {
 
     private final Consumer<SeedResult> onComplete;
     private final SeedProgressBar bar;
+    private final String howToResume;
     private final CompletableFuture<Done> completion = new CompletableFuture<>();
     private final Map<String, Integer> failures = new HashMap<>();
 
@@ -36,13 +37,23 @@ final class CampaignProgress implements Coordinator.Listener {
     /// The hosts that run seeds, by name.
     private final Map<String, Rate> working = new TreeMap<>();
 
-    private int remaining;
+    private long remaining;
     private volatile boolean hasSeedsOutsideRange;
 
     private record Rate(long startNanos, AtomicInteger seeds) {}
 
     CampaignProgress(SeedRange seeds, Consumer<SeedResult> onComplete, SeedProgressBar bar) {
-        this.remaining = seeds.count();
+        this(seeds.count(), "the same command and --resume", onComplete, bar);
+    }
+
+    /// @param howToResume completes "continue with"
+    CampaignProgress(
+            long resultCount,
+            String howToResume,
+            Consumer<SeedResult> onComplete,
+            SeedProgressBar bar) {
+        this.remaining = resultCount;
+        this.howToResume = howToResume;
         this.onComplete = onComplete;
         this.bar = bar;
     }
@@ -83,7 +94,8 @@ final class CampaignProgress implements Coordinator.Listener {
                 bar.printMessage("Host %s was lost; the others run its seeds.".formatted(name));
         if (names.isEmpty() && !working.isEmpty())
             bar.printMessage(
-                    "No host is reachable; waiting for one. After Ctrl-C, continue with the same command and --resume.");
+                    "No host is reachable; waiting for one. After Ctrl-C, continue with %s."
+                            .formatted(howToResume));
         working.keySet().retainAll(names);
         for (String name : names)
             working.putIfAbsent(name, new Rate(System.nanoTime(), new AtomicInteger()));

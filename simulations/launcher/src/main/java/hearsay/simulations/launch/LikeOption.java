@@ -38,6 +38,10 @@ final class LikeOption {
             description = "With --like: the machine and zone of each address, as for review.")
     private Optional<Path> places = Optional.empty();
 
+    /// A scenario names its nodes by their ports, so their order must not change.
+    @Option(names = "--in-file-order", hidden = true)
+    private boolean keepsOrder;
+
     private Deployment deployment = Deployment.cluster(List.of(), List.of());
     private final Map<String, Integer> portsById = new HashMap<>();
 
@@ -54,7 +58,7 @@ final class LikeOption {
     /// @param firstPortFor returns the first port for a number of nodes
     ClusterPlan readPlan(IntUnaryOperator firstPortFor) {
         deployment = InventoryReader.readCluster(file.orElseThrow(), places);
-        List<Member> members = deployment.mastersFirst();
+        List<Member> members = keepsOrder ? deployment.members() : deployment.mastersFirst();
         int firstPort = firstPortFor.applyAsInt(members.size());
         for (int i = 0; i < members.size(); i++) portsById.put(members.get(i).id(), firstPort + i);
         List<PlannedNode> nodes = new ArrayList<>();

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /// Runs seeds in a child process, see [SeedsCommand]. The agent stays small, and a simulation that
 /// exhausts its heap cannot delay the agent's heartbeats.
@@ -65,12 +66,13 @@ public final class ChildProcessSimulator implements Simulator {
     }
 
     @Override
-    public synchronized CompletionStage<List<SeedResult>> run(List<Long> seeds) {
+    public synchronized CompletionStage<List<SeedResult>> run(
+            List<Long> seeds, @Nullable String probeText) {
         var results = new CompletableFuture<List<SeedResult>>();
         pending.put(++lastId, results);
         try {
             Json.MAPPER.writeValue(
-                    process.getOutputStream(), new SeedsCommand.Request(lastId, seeds));
+                    process.getOutputStream(), new SeedsCommand.Request(lastId, seeds, probeText));
         } catch (IOException e) {
             fail(e);
         }

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Hands out the seeds of a campaign and records their results, each exactly once.
 ///
@@ -42,7 +43,8 @@ public final class Coordinator
 
     record ReportFailure(String host, String reason) implements Command {}
 
-    record Seeds(List<Long> seeds) implements JsonSerializable {}
+    /// @param probeText for a probe, its scenario, and the only seed is its number; otherwise null
+    record Seeds(List<Long> seeds, @Nullable String probeText) implements JsonSerializable {}
 
     public record SeedsCompleted(List<SeedResult> results) implements JsonSerializable {}
 
@@ -113,7 +115,7 @@ public final class Coordinator
                     case Pull(var replyTo) ->
                             state.results.size() == range.count()
                                     ? Effect().noReply()
-                                    : Effect().reply(replyTo, new Seeds(nextSeeds(state)));
+                                    : Effect().reply(replyTo, new Seeds(nextSeeds(state), null));
                     case Submit submit -> onSubmit(state, submit);
                     case ReportFailure(var host, var reason) ->
                             Effect().none().thenRun(() -> listener.onHostFailure(host, reason));

@@ -15,6 +15,7 @@ import hearsay.simulations.machines.JsonSerializable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// The producer of a campaign's reliable delivery. Whenever a worker has demand, it pulls seeds
 /// from the [Coordinator]. Akka redelivers the unconfirmed items of a worker that stops or whose
@@ -31,9 +32,12 @@ final class Dispatcher {
 
     private record Demand(RequestNext<WorkItem> request) implements Command {}
 
-    private record Pulled(RequestNext<WorkItem> request, List<Long> seeds) implements Command {}
+    private record Pulled(RequestNext<WorkItem> request, Coordinator.Seeds work)
+            implements Command {}
 
-    record WorkItem(List<Long> seeds, ActorRef<Command> replyTo) implements JsonSerializable {}
+    /// @param probeText see [Coordinator.Seeds]
+    record WorkItem(List<Long> seeds, @Nullable String probeText, ActorRef<Command> replyTo)
+            implements JsonSerializable {}
 
     /// Timeout for the coordinator's replies, which wait for its journal.
     static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -80,9 +84,10 @@ final class Dispatcher {
                             TIMEOUT,
                             Coordinator.Pull::new,
                             (reply, timeout) ->
-                                    reply == null ? command : new Pulled(request, reply.seeds()));
-            case Pulled(var request, var seeds) ->
-                    request.sendNextTo().tell(new WorkItem(seeds, context.getSelf()));
+                                    reply == null ? command : new Pulled(request, reply));
+            case Pulled(var request, var work) ->
+                    request.sendNextTo()
+                            .tell(new WorkItem(work.seeds(), work.probeText(), context.getSelf()));
             case Submit(var host, var results, var replyTo) ->
                     AskPattern.<Coordinator.Command, Done>ask(
                                     coordinator,

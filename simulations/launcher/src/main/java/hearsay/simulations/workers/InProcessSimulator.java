@@ -1,5 +1,8 @@
 package hearsay.simulations.workers;
 
+import hearsay.simulations.binary.ServerPlan;
+import hearsay.simulations.campaign.Exploration.Probe;
+import hearsay.simulations.campaign.LocalExplorer;
 import hearsay.simulations.campaign.LocalSeedRunner;
 import hearsay.simulations.campaign.SeedResult;
 import hearsay.simulations.campaign.WorldPool;
@@ -8,11 +11,14 @@ import hearsay.simulations.scenario.ScenarioRun;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// Runs seeds on threads of this process.
 public final class InProcessSimulator implements Simulator {
 
     private final LocalSeedRunner runner;
+    private final ServerPlan servers;
     private final WorldPool pool;
 
     /// @throws BadStory if the scenario does not fit in memory, or a server is missing
@@ -20,6 +26,7 @@ public final class InProcessSimulator implements Simulator {
         Scenario scenario = spec.toScenario();
         int threads = WorldPool.maxParallelism(scenario, Math.min(spec.threads(), WorldPool.CORES));
         runner = new LocalSeedRunner(seed -> ScenarioRun.of(scenario, seed), threads);
+        servers = scenario.world().servers();
         pool = new WorldPool(threads);
     }
 
@@ -29,9 +36,12 @@ public final class InProcessSimulator implements Simulator {
     }
 
     @Override
-    public CompletionStage<List<SeedResult>> run(List<Long> seeds) {
-        return CompletableFuture.supplyAsync(
-                () -> seeds.stream().map(runner::runSeed).toList(), pool::execute);
+    public CompletionStage<List<SeedResult>> run(List<Long> seeds, @Nullable String probeText) {
+        Function<Long, SeedResult> run =
+                probeText == null
+                        ? runner::runSeed
+                        : number -> LocalExplorer.run(new Probe(number, probeText), servers);
+        return CompletableFuture.supplyAsync(() -> seeds.stream().map(run).toList(), pool::execute);
     }
 
     @Override

@@ -60,7 +60,8 @@ final class SeedWorker {
             switch (command) {
                 case Delivered(var delivery) ->
                         context.pipeToSelf(
-                                simulator.run(delivery.message().seeds()),
+                                simulator.run(
+                                        delivery.message().seeds(), delivery.message().probeText()),
                                 (results, error) ->
                                         error == null
                                                 ? new Simulated(delivery, results)

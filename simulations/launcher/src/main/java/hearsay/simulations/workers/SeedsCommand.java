@@ -13,6 +13,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
 /// The child process of a [ChildProcessSimulator]. It reads a [CampaignSpec] and then requests from
@@ -22,7 +23,7 @@ public final class SeedsCommand implements Callable<Integer> {
 
     static final String NAME = "seeds";
 
-    record Request(long id, List<Long> seeds) {}
+    record Request(long id, List<Long> seeds, @Nullable String probeText) {}
 
     sealed interface Reply {}
 
@@ -58,7 +59,7 @@ public final class SeedsCommand implements Callable<Integer> {
                 var request = input.readValueAs(Request.class);
                 var unused =
                         simulator
-                                .run(request.seeds)
+                                .run(request.seeds, request.probeText)
                                 .<Reply>thenApply(results -> new Finished(request.id, results))
                                 .exceptionally(error -> new Failed("" + error.getCause()))
                                 .thenAccept(this::reply);

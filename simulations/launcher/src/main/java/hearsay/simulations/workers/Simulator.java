@@ -3,6 +3,7 @@ package hearsay.simulations.workers;
 import hearsay.simulations.campaign.SeedResult;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /// Runs the seeds of one campaign on this machine's cores.
 public interface Simulator extends AutoCloseable {
@@ -11,7 +12,9 @@ public interface Simulator extends AutoCloseable {
     /// here.
     CompletionStage<Integer> threads();
 
-    CompletionStage<List<SeedResult>> run(List<Long> seeds);
+    /// @param probeText null to run the campaign's scenario; otherwise the scenario of a probe,
+    ///   whose number is the only seed
+    CompletionStage<List<SeedResult>> run(List<Long> seeds, @Nullable String probeText);
 
     /// Discards all unfinished work.
     @Override

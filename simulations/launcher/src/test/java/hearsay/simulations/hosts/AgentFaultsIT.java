@@ -219,7 +219,7 @@ class AgentFaultsIT {
         }
 
         @Override
-        public CompletionStage<List<SeedResult>> run(List<Long> seeds) {
+        public CompletionStage<List<SeedResult>> run(List<Long> seeds, String probeText) {
             return gates.get((int) (Collections.max(seeds) / SEEDS_PER_STEP))
                     .thenCompose(open -> simulate(seeds));
         }
@@ -228,7 +228,7 @@ class AgentFaultsIT {
             List<SeedResult> cached = CACHE.get(seeds);
             if (cached != null) return CompletableFuture.completedStage(cached);
             return simulator
-                    .run(seeds)
+                    .run(seeds, null)
                     .thenApply(results -> CACHE.merge(seeds, results, (first, second) -> first));
         }
 

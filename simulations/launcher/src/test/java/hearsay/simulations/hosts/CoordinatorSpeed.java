@@ -39,7 +39,7 @@ public final class CoordinatorSpeed {
         try (var simulator =
                 new InProcessSimulator(
                         CampaignSpec.of(ScenarioCatalogue.scenario("kill-master"), 1))) {
-            sample = simulator.run(List.of(1L)).toCompletableFuture().join().getFirst();
+            sample = simulator.run(List.of(1L), null).toCompletableFuture().join().getFirst();
         }
         try (var group =
                 new TestGroup(
@@ -74,7 +74,7 @@ public final class CoordinatorSpeed {
         }
 
         @Override
-        public CompletionStage<List<SeedResult>> run(List<Long> seeds) {
+        public CompletionStage<List<SeedResult>> run(List<Long> seeds, String probeText) {
             return CompletableFuture.completedStage(seeds.stream().map(this::copy).toList());
         }
 

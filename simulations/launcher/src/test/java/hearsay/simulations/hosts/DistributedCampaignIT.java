@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import akka.Done;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import com.typesafe.config.ConfigFactory;
+import hearsay.simulations.campaign.Exploration;
+import hearsay.simulations.campaign.LocalExplorer;
 import hearsay.simulations.campaign.RemoteCampaignOptions;
 import hearsay.simulations.campaign.SeedProgressBar;
 import hearsay.simulations.campaign.SeedRange;
@@ -15,6 +17,7 @@ import hearsay.simulations.campaign.SeedResult;
 import hearsay.simulations.campaign.ServerOption;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.scenario.RealServers;
+import hearsay.simulations.scenario.ScenarioFormatter;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.workers.CampaignJournal;
 import hearsay.simulations.workers.CampaignSpec;
@@ -81,6 +84,45 @@ class DistributedCampaignIT {
             for (Path file : files.toList())
                 assertThat(directory.resolve("there").resolve(file.getFileName()))
                         .hasSameBinaryContentAs(file);
+        }
+    }
+
+    @Test
+    void exploration_gets_each_probe_back_once_with_the_result_of_a_local_run() throws Exception {
+        group.found();
+        var local = new Probes();
+        var remote = new Probes();
+        var errors = new PrintWriter(messages);
+
+        new LocalExplorer().explore(local, TestGroup.SCENARIO, 1, errors);
+        group.explorer().explore(remote, TestGroup.SCENARIO, 1, errors);
+
+        assertThat(remote.results)
+                .hasSize(Probes.COUNT)
+                .containsExactlyInAnyOrderElementsOf(local.results);
+        assertThat(remote.results).extracting(SeedResult::hash).doesNotHaveDuplicates();
+        assertThat(remote.results).noneMatch(result -> result.features().isEmpty());
+        assertThat(simulated).hasSize(Probes.COUNT);
+    }
+
+    private static final class Probes implements Exploration {
+        static final int COUNT = 4;
+
+        final List<SeedResult> results = new CopyOnWriteArrayList<>();
+        private int count;
+
+        @Override
+        public synchronized Optional<Probe> next() {
+            if (count == COUNT) return Optional.empty();
+            count++;
+            return Optional.of(
+                    new Probe(
+                            count, ScenarioFormatter.of(TestGroup.SCENARIO.withSeed(100 + count))));
+        }
+
+        @Override
+        public void onComplete(SeedResult result) {
+            results.add(result);
         }
     }
 
@@ -194,7 +236,7 @@ class DistributedCampaignIT {
                             new SeedProgressBar("", 0, new PrintWriter(messages)));
             var results =
                     simulator
-                            .run(LongStream.of(seeds).boxed().toList())
+                            .run(LongStream.of(seeds).boxed().toList(), null)
                             .toCompletableFuture()
                             .join();
             var acknowledgements = testKit.createTestProbe(Done.class);
@@ -226,9 +268,9 @@ class DistributedCampaignIT {
         }
 
         @Override
-        public CompletionStage<List<SeedResult>> run(List<Long> seeds) {
+        public CompletionStage<List<SeedResult>> run(List<Long> seeds, String probeText) {
             simulated.addAll(seeds);
-            return simulator.run(seeds);
+            return simulator.run(seeds, probeText);
         }
 
         @Override

@@ -151,6 +151,10 @@ final class TestGroup implements AutoCloseable {
     }
 
     /// Returns the machines as a command on host a sees them.
+    HostExplorer explorer() {
+        return new HostExplorer(Optional.of(directory("a")), config);
+    }
+
     Machines machines() {
         return (scenario, threads, resume, bar) ->
                 new DistributedSeedRunner(

@@ -235,7 +235,7 @@ class CoordinatorTest implements Coordinator.Listener {
         }
 
         @Override
-        public CompletionStage<List<SeedResult>> run(List<Long> seeds) {
+        public CompletionStage<List<SeedResult>> run(List<Long> seeds, String probeText) {
             return results.apply(seeds);
         }
 

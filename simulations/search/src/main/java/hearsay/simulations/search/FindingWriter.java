@@ -49,10 +49,14 @@ final class FindingWriter {
         return directory.resolve("%s-%04x".formatted(name, symptom.toString().hashCode() & 0xffff));
     }
 
-    /// Writes an example, and returns its folder.
+    Path folderOf(Symptom symptom, int number) {
+        return folderOf(symptom).resolve(Integer.toString(number));
+    }
+
+    /// Writes an example, and returns its shrunk scenario.
     ///
     /// @param isOver tests whether the search has ended, which cuts the shrinking short
-    Path write(RunResult found, Symptom symptom, int number, BooleanSupplier isOver)
+    Scenario write(RunResult found, Symptom symptom, int number, BooleanSupplier isOver)
             throws IOException {
         long seed = found.seed();
         Scenario original = found.scenario();
@@ -66,16 +70,16 @@ final class FindingWriter {
         Scenario smallest = shrinker.shrink(shows(resolved, seed, symptom) ? resolved : original);
         RunResult result = ScenarioRun.runRecorded(smallest, seed);
 
-        Path folder = folderOf(symptom).resolve(Integer.toString(number));
+        Path folder = folderOf(symptom, number);
         new OutputDirectory(folder).write(result);
         String replay = commandFor("replay", folder);
         new SavedPage(folder.resolve("run.html")).write(new RunData(result, replay));
         Files.writeString(folder.resolve("finding.txt"), describe(result, replay));
-        return folder;
+        return smallest.withSeed(seed);
     }
 
     /// Writes a run that ended without a verdict, and returns its folder.
-    Path writeUnjudged(Scenario scenario, String reason, Throwable failure) throws IOException {
+    Path writeUnjudged(Scenario scenario, String reason, String failure) throws IOException {
         Path folder = Files.createDirectories(folderOf(new Symptom("", "not judged: " + reason)));
         Path file = Files.writeString(folder.resolve("story.conf"), ScenarioFormatter.of(scenario));
         Files.writeString(
@@ -93,14 +97,15 @@ final class FindingWriter {
 
     private static boolean shows(Scenario scenario, long seed, Symptom symptom) {
         try {
-            return Symptom.of(ScenarioRun.of(scenario, seed)).equals(Optional.of(symptom));
+            return Symptom.of(ScenarioRun.of(scenario, seed).verdicts())
+                    .equals(Optional.of(symptom));
         } catch (RuntimeException cannotRun) {
             return false;
         }
     }
 
     private static String describe(RunResult result, String replay) {
-        Verdict.Violated violation = Symptom.violationIn(result).orElseThrow();
+        Verdict.Violated violation = Symptom.violationIn(result.verdicts()).orElseThrow();
         return """
         Servers:  %s
         Expected: %s

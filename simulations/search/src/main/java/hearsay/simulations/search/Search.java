@@ -1,38 +1,41 @@
 package hearsay.simulations.search;
 
-import hearsay.simulations.campaign.WorldPool;
+import hearsay.simulations.binary.ServerPlan;
+import hearsay.simulations.campaign.Exploration;
+import hearsay.simulations.campaign.LocalExplorer;
+import hearsay.simulations.campaign.RunFeatures;
+import hearsay.simulations.campaign.SeedResult;
+import hearsay.simulations.check.Verdict;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
+import hearsay.simulations.scenario.ScenarioFormatter;
 import hearsay.simulations.scenario.ScenarioRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 
-/// Runs trials on several threads until its time or its runs are used up.
-final class Search {
+/// Chooses trials until its time or its runs are used up, and examines their results.
+final class Search implements Exploration {
 
     /// @param examples the number of runs that are shrunk and written for each symptom
     /// @param maxRuns ends the search before its time, which makes one on a single thread
     ///   repeatable
-    record Plan(
-            Strategy strategy,
-            long seed,
-            Duration duration,
-            long maxRuns,
-            int threadCount,
-            int examples) {}
+    record Plan(Strategy strategy, long seed, Duration duration, long maxRuns, int examples) {}
+
+    private record Started(Trial trial, Probe probe) {}
 
     private static final long REPORT_MILLIS = 10_000;
 
@@ -42,9 +45,10 @@ final class Search {
     private static final int MIN_CORPUS_SIZE = 20;
 
     private final Plan plan;
-    private final UnaryOperator<Scenario> onServers;
+    private final ServerPlan servers;
     private final Journal journal;
     private final FindingWriter findings;
+    private final Optional<RealTimeCheck> realTime;
     private final Consumer<String> progress;
     private final long startNanos = System.nanoTime();
 
@@ -53,24 +57,26 @@ final class Search {
     private final Tally tally = new Tally();
     private final Map<String, Integer> failures = new TreeMap<>();
     private final Set<Path> examplesInProgress = new HashSet<>(); // never iterated
+    private final Map<Long, Started> started = new HashMap<>(); // never iterated
     private final SplittableRandom random;
     private final long earlierMillis;
     private long startedCount;
     private long reportedMillis;
 
-    /// @param onServers puts a scenario on the servers to search
     /// @param earlier the lines of the journal from before an interruption
     Search(
             Plan plan,
-            UnaryOperator<Scenario> onServers,
+            ServerPlan servers,
             Journal journal,
             List<Journal.Line> earlier,
             FindingWriter findings,
+            Optional<RealTimeCheck> realTime,
             Consumer<String> progress) {
         this.plan = plan;
-        this.onServers = onServers;
+        this.servers = servers;
         this.journal = journal;
         this.findings = findings;
+        this.realTime = realTime;
         this.progress = progress;
         for (Journal.Line line : earlier) {
             tally.add(line);
@@ -83,16 +89,8 @@ final class Search {
         random = new SplittableRandom(plan.seed() + (tally.runCount() << Integer.SIZE));
     }
 
-    void run() throws InterruptedException {
-        try (var pool = new WorldPool(plan.threadCount())) {
-            pool.forEachSeed(
-                    0,
-                    plan.threadCount(),
-                    thread -> {
-                        for (Optional<Trial> trial = next(); trial.isPresent(); trial = next())
-                            run(trial.get());
-                    });
-        }
+    /// Records the time that the search has run.
+    synchronized void finish() {
         journal.append(
                 new Journal.Line(tally.runCount(), millis(), Optional.empty(), Optional.empty()));
     }
@@ -114,45 +112,63 @@ final class Search {
         return System.nanoTime() - startNanos > plan.duration().toNanos();
     }
 
-    private synchronized Optional<Trial> next() {
-        if (isOver() || startedCount++ >= plan.maxRuns()) return Optional.empty();
+    @Override
+    public synchronized Optional<Probe> next() {
+        if (isOver() || startedCount >= plan.maxRuns()) return Optional.empty();
         var generator = new TrialGenerator(random);
         boolean mutates =
                 plan.strategy() == Strategy.GUIDED
                         && corpus.size() >= MIN_CORPUS_SIZE
                         && random.nextDouble() < MUTATION_SHARE;
-        return Optional.of(mutates ? generator.mutate(corpus.pick(random)) : generator.draw());
+        Trial trial = mutates ? generator.mutate(corpus.pick(random)) : generator.draw();
+        Scenario scenario =
+                plan.strategy() == Strategy.RANDOM_FAULTS
+                        ? ScenarioCatalogue.scenario("random-faults").withSeed(trial.seed())
+                        : trial.toScenario();
+        var probe = new Probe(++startedCount, ScenarioFormatter.of(scenario));
+        started.put(probe.number(), new Started(trial, probe));
+        return Optional.of(probe);
     }
 
-    private void run(Trial trial) {
-        Scenario scenario =
-                onServers.apply(
-                        plan.strategy() == Strategy.RANDOM_FAULTS
-                                ? ScenarioCatalogue.scenario("random-faults")
-                                : trial.toScenario());
-        RunResult result;
-        try {
-            result =
-                    plan.strategy() == Strategy.GUIDED
-                            ? ScenarioRun.runRecorded(scenario, trial.seed())
-                            : ScenarioRun.of(scenario, trial.seed());
-        } catch (RuntimeException | AssertionError e) {
-            onFailure(scenario.withSeed(trial.seed()), e);
+    @Override
+    public void onComplete(SeedResult result) {
+        Started run = take(result.seed());
+        // Every run that has ended has features.
+        if (result.features().isEmpty()) {
+            onFailure(run.probe(), describeFailure(result));
             return;
         }
-        Optional<Symptom> symptom = Symptom.of(result);
-        record(trial, plan.strategy() == Strategy.GUIDED ? Coverage.of(result) : Set.of(), symptom);
-        symptom.ifPresent(found -> writeExample(result, found));
+        Optional<Symptom> symptom = Symptom.of(result.failedVerdicts());
+        record(
+                run.trial(),
+                plan.strategy() == Strategy.GUIDED ? result.features() : List.of(),
+                symptom);
+        symptom.ifPresent(found -> writeExample(run.probe(), found));
+    }
+
+    private synchronized Started take(long number) {
+        return Objects.requireNonNull(started.remove(number));
+    }
+
+    private static String describeFailure(SeedResult result) {
+        for (Verdict verdict : result.failedVerdicts())
+            if (verdict instanceof Verdict.Unknown unknown) return unknown.reason();
+        return "This machine's agent is of an older version. Start it again.";
     }
 
     /// Keeps the first run with each reason, because a server that hangs may be a finding too.
-    private synchronized void onFailure(Scenario scenario, Throwable failure) {
-        String reason = Symptom.withoutNames(failure.toString().lines().findFirst().orElse(""));
+    private synchronized void onFailure(Probe probe, String failure) {
+        String reason = RunFeatures.withoutNames(failure.lines().findFirst().orElse(""));
         if (failures.merge(reason, 1, Integer::sum) > 1) return;
         try {
             progress.accept(
                     "Not judged: %s%n  %s"
-                            .formatted(reason, findings.writeUnjudged(scenario, reason, failure)));
+                            .formatted(
+                                    reason,
+                                    findings.writeUnjudged(
+                                            LocalExplorer.scenarioOf(probe, servers),
+                                            reason,
+                                            failure)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -160,7 +176,7 @@ final class Search {
 
     /// A trial with a symptom is not varied, because its variations would mostly repeat that.
     private synchronized void record(
-            Trial trial, Set<Integer> features, Optional<Symptom> symptom) {
+            Trial trial, List<Integer> features, Optional<Symptom> symptom) {
         Optional<Corpus.Entry> entry =
                 symptom.isPresent() ? Optional.empty() : corpus.offer(trial, features);
         var line = new Journal.Line(tally.runCount() + 1, millis(), entry, symptom);
@@ -178,20 +194,30 @@ final class Search {
                                 tally.symptoms().size()));
     }
 
-    private void writeExample(RunResult result, Symptom symptom) {
+    private void writeExample(Probe probe, Symptom symptom) {
         for (int number = 1; number <= plan.examples(); number++) {
-            if (!claim(findings.folderOf(symptom).resolve(Integer.toString(number)))) continue;
+            Path folder = findings.folderOf(symptom, number);
+            if (!claim(folder)) continue;
+            Scenario scenario = LocalExplorer.scenarioOf(probe, servers);
+            RunResult result = ScenarioRun.of(scenario, scenario.seed().orElseThrow());
+            if (!Symptom.of(result.verdicts()).equals(Optional.of(symptom))) {
+                release(folder);
+                onFailure(probe, "The run does not repeat on this machine.\nIt had: " + symptom);
+                return;
+            }
             try {
-                progress.accept(
-                        "Found: %s%n  %s"
-                                .formatted(
-                                        symptom,
-                                        findings.write(result, symptom, number, this::isOver)));
+                Scenario smallest = findings.write(result, symptom, number, this::isOver);
+                progress.accept("Found: %s%n  %s".formatted(symptom, folder));
+                realTime.ifPresent(check -> check.submit(smallest, symptom, folder));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
             return;
         }
+    }
+
+    private synchronized void release(Path folder) {
+        examplesInProgress.remove(folder);
     }
 
     /// The text of a finding is written last, so a folder without it was interrupted.

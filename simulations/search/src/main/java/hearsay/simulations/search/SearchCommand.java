@@ -1,5 +1,8 @@
 package hearsay.simulations.search;
 
+import hearsay.simulations.binary.ServerPlan;
+import hearsay.simulations.campaign.Explorer;
+import hearsay.simulations.campaign.LocalExplorer;
 import hearsay.simulations.campaign.ServerOption;
 import hearsay.simulations.campaign.WorldPool;
 import hearsay.simulations.console.JsonObject;
@@ -8,6 +11,8 @@ import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.OutputPath;
 import hearsay.simulations.console.Table;
 import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.hosts.HostExplorer;
+import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -16,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -93,8 +99,20 @@ public final class SearchCommand implements Callable<Integer> {
     @Option(
             names = "--parallel",
             paramLabel = "N",
-            description = "Number of concurrent runs (default: one per core).")
-    private int threadCount = WorldPool.CORES;
+            description = "Number of concurrent runs per machine (default: one per core).")
+    private Optional<Integer> threadCount = Optional.empty();
+
+    @Option(
+            names = "--on",
+            paramLabel = "hosts",
+            description =
+                    "Searches on all machines that have an agent: see ${ROOT-COMMAND-NAME} host --help.")
+    private Optional<String> runOn = Optional.empty();
+
+    @Option(
+            names = "--no-real-time",
+            description = "Does not repeat the findings of a real server in real time.")
+    private boolean skipsRealTime;
 
     @Mixin JsonOption jsonOption = new JsonOption();
 
@@ -106,29 +124,42 @@ public final class SearchCommand implements Callable<Integer> {
                         seed,
                         parseDuration(),
                         atLeast("--runs", 1, maxRuns),
-                        (int) atLeast("--parallel", 1, threadCount),
                         (int) atLeast("--examples", 0, examples));
+        Explorer explorer = parseExplorer();
+        int threads =
+                (int)
+                        atLeast(
+                                "--parallel",
+                                1,
+                                threadCount.orElse(
+                                        runOn.isPresent() ? Integer.MAX_VALUE : WorldPool.CORES));
         Optional<String> problem = OutputPath.findWriteProblem(directory);
         if (problem.isPresent()) throw usageError("--out: " + problem.get() + ".");
-        String subject =
-                String.join(
-                        " and ",
-                        servers.applyTo(ScenarioCatalogue.scenario("calm"))
-                                .world()
-                                .servers()
-                                .describe());
+        Scenario example = servers.applyTo(ScenarioCatalogue.scenario("calm"));
+        ServerPlan serverPlan = example.world().servers();
+        String subject = String.join(" and ", serverPlan.describe());
         var journal = new Journal(Files.createDirectories(directory));
         var findings = new FindingWriter(directory, servers.toArguments());
         PrintWriter errors = spec.commandLine().getErr();
+        Consumer<String> progress = line -> errors.printf("%s%n", line).flush();
+        Optional<RealTimeCheck> realTime =
+                skipsRealTime || serverPlan.initial().size() > 1
+                        ? Optional.empty()
+                        : serverPlan
+                                .programOf(0)
+                                .map(server -> new RealTimeCheck(server.path(), progress));
         var search =
                 new Search(
                         plan,
-                        servers::applyTo,
+                        serverPlan,
                         journal,
                         journal.open("%s (%s)".formatted(subject, plan.strategy())),
                         findings,
-                        line -> errors.printf("%s%n", line).flush());
-        search.run();
+                        realTime,
+                        progress);
+        explorer.explore(search, example, threads, errors);
+        search.finish();
+        realTime.ifPresent(RealTimeCheck::close);
         print(search, subject, findings);
         return !search.tally().symptoms().isEmpty()
                 ? FOUND
@@ -174,6 +205,12 @@ public final class SearchCommand implements Callable<Integer> {
                 .forEach((reason, count) ->
                         out.printf("%s runs could not be judged: %s%n", count, reason));
         out.flush();
+    }
+
+    private Explorer parseExplorer() {
+        if (runOn.isEmpty()) return new LocalExplorer();
+        if (runOn.get().equals("hosts")) return new HostExplorer();
+        throw usageError("--on: '%s' is unknown; expected hosts.".formatted(runOn.get()));
     }
 
     private Strategy parseStrategy() {

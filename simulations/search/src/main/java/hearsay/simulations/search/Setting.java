@@ -1,5 +1,6 @@
 package hearsay.simulations.search;
 
+import hearsay.gossip.model.Slot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -65,6 +66,13 @@ record Setting(
 
     int nodeCount() {
         return Math.max(1, masters) * (1 + replicas) + (hasSpare ? 1 : 0);
+    }
+
+    /// Returns a slot of the shard in which a node starts; for the spare node, of the first shard.
+    int slotOf(int port) {
+        int shard = (port - FIRST_PORT) % masters;
+        if (masters > 1 && shard == masters - 1) return Slot.COUNT - 1;
+        return (2 * shard + 1) * Slot.COUNT / (2 * Math.max(1, masters - 1));
     }
 
     /// Returns the `world` and `workloads` of a scenario.

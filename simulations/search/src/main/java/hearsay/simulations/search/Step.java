@@ -19,6 +19,9 @@ record Step(
         String lasting = ", for = %sms".formatted(millis);
         return switch (kind) {
             case CRASH -> now("crash = " + target + lasting);
+            case CRASH_ALL -> now("crash = all" + lasting);
+            case RESTORE -> now("restart = %s, disk = initial".formatted(target));
+            case OPEN_SLOT -> openSlot(setting);
             case POWER_CUT -> now("power-cut = " + target + lasting);
             case STOP -> now("stop = " + target + lasting);
             case PAUSE -> now("pause = " + target + lasting);
@@ -83,6 +86,13 @@ record Step(
 
     private List<String> join(String first) {
         return variant % 2 == 0 ? inTurn(first, meet()) : inTurn(first, meet(), replicate());
+    }
+
+    private List<String> openSlot(Setting setting) {
+        int slot = setting.slotOf(node);
+        return inTurn(
+                send(other, "CLUSTER SETSLOT %s IMPORTING id-of:%s".formatted(slot, node)),
+                send(node, "CLUSTER SETSLOT %s MIGRATING id-of:%s".formatted(slot, other)));
     }
 
     private String meet() {

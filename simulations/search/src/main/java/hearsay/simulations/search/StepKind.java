@@ -13,12 +13,21 @@ enum StepKind {
     RESET_LINKS(Scope.ANY),
     FAILOVER(Scope.ANY),
 
+    /// All processes crash at once, so that each must start from the files that it has written.
+    CRASH_ALL(Scope.CLUSTER),
+
+    /// A restart with the files from the start of the run.
+    RESTORE(Scope.CLUSTER),
+
     FORCED_FAILOVER(Scope.CLUSTER),
     TAKEOVER(Scope.CLUSTER),
     REPLICATE(Scope.CLUSTER),
     MOVE_SOME_SLOTS(Scope.CLUSTER),
     MOVE_A_SHARD(Scope.CLUSTER),
     MEET(Scope.CLUSTER),
+
+    /// SETSLOT IMPORTING and MIGRATING by an operator who then gives up.
+    OPEN_SLOT(Scope.CLUSTER),
 
     /// FORGET on all nodes, then RESET, as `redis-cli --cluster del-node` does.
     REMOVE(Scope.CLUSTER),
@@ -57,9 +66,9 @@ enum StepKind {
         };
     }
 
-    /// Returns whether the node forgets the rest of the cluster.
+    /// Returns whether the node forgets the rest of the cluster, or its changes.
     boolean wipesNode() {
-        return this == REMOVE || this == REJOIN || this == REPLACE;
+        return this == REMOVE || this == REJOIN || this == REPLACE || this == RESTORE;
     }
 
     /// Returns whether the operator bypasses elections or discards state. The documentation then
@@ -75,6 +84,8 @@ enum StepKind {
                     REMOVE,
                     REJOIN,
                     REPLACE,
+                    RESTORE,
+                    OPEN_SLOT,
                     SENTINEL_RESET,
                     MISCONFIGURE_REPLICA ->
                     true;

@@ -21,7 +21,6 @@ record Trial(Setting setting, List<Step> steps, long seed) {
             List.of(
                     "whole-files",
                     "members-agree",
-                    "one-vote-per-epoch",
                     "one-sentinel-vote-per-epoch",
                     "priority-0-never-promoted",
                     "nothing-twice");
@@ -75,6 +74,9 @@ record Trial(Setting setting, List<Step> steps, long seed) {
         var promised = new ArrayList<>(ALWAYS);
         if (steps.stream().noneMatch(step -> step.kind().overridesProtocol(setting)))
             promised.addAll(UNLESS_OVERRIDDEN);
+        // Old files have forgotten the votes.
+        if (steps.stream().noneMatch(step -> step.kind() == StepKind.RESTORE))
+            promised.add("one-vote-per-epoch");
         // A Sentinel that is reset while a node is down forgets that node.
         if (steps.stream().noneMatch(step -> step.kind() == StepKind.SENTINEL_RESET))
             promised.add("one-master-in-the-end");

@@ -54,6 +54,15 @@ class ModelSearchIT {
         assertThat(symptomOf(new Step(StepKind.REPLACE, 1000, "", 7000, 7001, 500, 0))).isEmpty();
     }
 
+    @Test
+    void a_role_that_the_operator_has_put_back_is_no_finding() {
+        assertThat(
+                        symptomOf(
+                                new Step(StepKind.TAKEOVER, 1000, "", 7003, 7000, 500, 0),
+                                new Step(StepKind.RESTORE, 3000, "", 7003, 7000, 500, 0)))
+                .isEmpty();
+    }
+
     /// The model shares this defect with Redis 7.2: RESET SOFT keeps the ID of the shard.
     @Test
     void finds_shrinks_and_replays_a_defect_of_the_model() throws IOException {
@@ -81,8 +90,7 @@ class ModelSearchIT {
 
         Path folder =
                 new FindingWriter(directory, List.of("--server", "my server"))
-                        .writeUnjudged(
-                                scenario, "N hangs", new IllegalStateException("7000 hangs"));
+                        .writeUnjudged(scenario, "N hangs", "7000 hangs");
 
         assertThat(folder.getFileName().toString()).startsWith("not-judged-hangs-");
         assertThat(folder.resolve("error.txt"))
@@ -148,6 +156,6 @@ class ModelSearchIT {
 
     private static Optional<Symptom> symptomOf(Step... steps) {
         Scenario scenario = new Trial(THREE_SHARDS, Stream.of(steps).toList(), 1).toScenario();
-        return Symptom.of(ScenarioRun.of(scenario, 1));
+        return Symptom.of(ScenarioRun.of(scenario, 1).verdicts());
     }
 }

@@ -3,14 +3,59 @@ package hearsay.simulations.search;
 import static hearsay.simulations.search.Searches.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.tiers.ExternalTools;
 import hearsay.tiers.Soak;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Soak
 class SearchIT {
+
+    @Test
+    void a_finding_is_repeated_on_real_processes_whose_ports_differ(@TempDir Path directory)
+            throws IOException {
+        Path server = ExternalTools.requireServer("redis-7.2");
+        var expected = new Symptom("members-agree", "N lists the masters N and N in one shard");
+        String reset = "{ at = 1s, send = 7003, command = \"CLUSTER RESET SOFT\" }";
+        String meet = "{ at = 2s, send = 7003, command = \"CLUSTER MEET host-of:7006 7006\" }";
+
+        try (var check = new RealTimeCheck(server, line -> {})) {
+            check.submit(
+                    scenarioWith(reset + "," + meet),
+                    expected,
+                    Files.createDirectory(directory.resolve("a")));
+            check.submit(scenarioWith(""), expected, Files.createDirectory(directory.resolve("b")));
+            check.submit(
+                    scenarioWith("{ at = 1s, power-cut = 7000 }"),
+                    expected,
+                    Files.createDirectory(directory.resolve("c")));
+        }
+
+        assertThat(directory.resolve("a/real-time.txt")).content().contains("The same symptom");
+        assertThat(directory.resolve("b/real-time.txt")).content().contains("no violation");
+        assertThat(directory.resolve("c/real-time.txt")).content().contains("not run: power-cut");
+    }
+
+    private static Scenario scenarioWith(String faults) {
+        String text =
+                """
+                about = "A cluster with a spare master."
+                lasts = 3s, settles = 15s
+                world { node-timeout = 5s, nodes { 7006 {} } }
+                invariants { members-agree = on }
+                faults = [%s]
+                """
+                        .formatted(faults);
+        return ScenarioFile.read(text, "spare.conf", new TreeMap<>())
+                .with(List.of("members-agree"));
+    }
 
     @Test
     void finds_that_redis_keeps_its_shard_after_a_soft_reset(@TempDir Path directory) {

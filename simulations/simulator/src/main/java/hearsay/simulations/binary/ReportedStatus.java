@@ -5,6 +5,7 @@ import hearsay.gossip.model.NodeId;
 import hearsay.simulations.status.ClusterStatus;
 import hearsay.simulations.status.MonitoredMaster;
 import hearsay.simulations.status.ServerStatus;
+import hearsay.simulations.status.ShardList;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -86,20 +86,8 @@ public final class ReportedStatus implements ServerStatus {
 
     /// Returns the number of each node's shard; nothing before the final queries.
     public Map<NodeId, String> shards() {
-        var numbers = new TreeMap<NodeId, String>();
-        if (!(replies.get(SHARDS) instanceof Reply.Array shards)) return numbers;
-        for (int i = 0; i < shards.items().size(); i++)
-            for (Reply node : valueOf(shards.items().get(i), "nodes").items())
-                numbers.put(new NodeId(valueOf(node, "id").text()), Integer.toString(i));
-        return numbers;
-    }
-
-    /// Returns a value from an array in which names and values alternate.
-    private static Reply valueOf(Reply pairs, String name) {
-        List<Reply> items = pairs.items();
-        for (int i = 0; i + 1 < items.size(); i += 2)
-            if (items.get(i).text().equals(name)) return items.get(i + 1);
-        throw new ServerException("The server's reply to %s has no %s.".formatted(SHARDS, name));
+        Reply reply = replies.get(SHARDS);
+        return reply == null ? Map.of() : ShardList.parse(reply);
     }
 
     /// Returns whether the server suspects a node that has not been declared failed.

@@ -30,14 +30,18 @@ public record LocalSeedRunner(LongFunction<RunResult> run, int threadCount) impl
         try {
             return SeedResult.of(run.apply(seed));
         } catch (RuntimeException | StackOverflowError | AssertionError e) {
-            return new SeedResult(
-                    seed,
-                    List.of(new Verdict.Unknown(RUNS_TO_COMPLETION, describeFailure(e))),
-                    List.of(),
-                    0,
-                    0,
-                    Optional.empty());
+            return failed(seed, e);
         }
+    }
+
+    static SeedResult failed(long seed, Throwable cause) {
+        return new SeedResult(
+                seed,
+                List.of(new Verdict.Unknown(RUNS_TO_COMPLETION, describeFailure(cause))),
+                List.of(),
+                0,
+                0,
+                Optional.empty());
     }
 
     private static String describeFailure(Throwable e) {

@@ -18,6 +18,12 @@ public final class SeedProgressBar implements AutoCloseable {
     private final AtomicInteger violationCount = new AtomicInteger();
     private volatile String ratesText = "";
 
+    /// Creates one that prints only messages, for work without a known end.
+    public SeedProgressBar(PrintWriter errors) {
+        this.errors = errors;
+        bar = null;
+    }
+
     public SeedProgressBar(String scenario, int seedCount, PrintWriter errors) {
         this.errors = errors;
         if (!Boolean.getBoolean("hearsay.terminal")) {
@@ -57,6 +63,7 @@ public final class SeedProgressBar implements AutoCloseable {
     public void printMessage(String text) {
         // The bar is redrawn below this line.
         errors.println((bar == null ? "" : "\r") + text);
+        errors.flush();
     }
 
     private void updateMessage() {

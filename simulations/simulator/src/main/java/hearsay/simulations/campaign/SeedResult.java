@@ -6,6 +6,7 @@ import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.Verdict;
 import hearsay.simulations.scenario.RunResult;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /// The compact result of one seed in a campaign.
@@ -13,20 +14,52 @@ import java.util.Optional;
 /// @param failedVerdicts the verdicts of violated or undecided invariants
 /// @param durationNanos the run's duration in virtual time
 /// @param runSummary the input for the textual summary; empty if the simulator failed
+/// @param features the [RunFeatures], only in an [Exploration]
 public record SeedResult(
         long seed,
         List<Verdict> failedVerdicts,
         List<Metric> metrics,
         long hash,
         long durationNanos,
-        Optional<RunSummary> runSummary) {
+        Optional<RunSummary> runSummary,
+        List<Integer> features) {
+
+    public SeedResult {
+        // The journal of an older version lacks the field.
+        features = List.copyOf(Objects.requireNonNullElse(features, List.of()));
+    }
+
+    public SeedResult(
+            long seed,
+            List<Verdict> failedVerdicts,
+            List<Metric> metrics,
+            long hash,
+            long durationNanos,
+            Optional<RunSummary> runSummary) {
+        this(seed, failedVerdicts, metrics, hash, durationNanos, runSummary, List.of());
+    }
+
+    static SeedResult ofProbe(long number, RunResult result, List<Integer> features) {
+        return new SeedResult(
+                number,
+                failedVerdictsOf(result),
+                List.of(),
+                result.hash(),
+                result.nanos(),
+                Optional.empty(),
+                features);
+    }
+
+    private static List<Verdict> failedVerdictsOf(RunResult result) {
+        return result.verdicts().stream()
+                .filter(verdict -> !(verdict instanceof Verdict.Satisfied))
+                .toList();
+    }
 
     static SeedResult of(RunResult result) {
         return new SeedResult(
                 result.seed(),
-                result.verdicts().stream()
-                        .filter(verdict -> !(verdict instanceof Verdict.Satisfied))
-                        .toList(),
+                failedVerdictsOf(result),
                 result.metrics(),
                 result.hash(),
                 result.nanos(),

@@ -132,9 +132,11 @@ final class MembersAgree extends InvariantCheck {
                 (flags & NodeFlags.FAILING) != 0, "takes %s for failed".formatted(subject.name()));
     }
 
+    /// Returns empty for a replica whose master the protocol is not responsible for.
     private Optional<InspectedNode> masterOf(InspectedNode replica) {
         return members().stream()
                 .filter(member -> member.id().equals(replica.master()))
+                .filter(master -> !changes.wasRestored(replica) && !changes.wasRestored(master))
                 .findFirst();
     }
 

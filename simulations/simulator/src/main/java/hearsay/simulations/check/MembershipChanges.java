@@ -13,11 +13,12 @@ import java.util.regex.Pattern;
 /// node's files. The protocol does not undo these, so their consequences are no violations.
 final class MembershipChanges {
 
-    private static final Pattern FORGET = Pattern.compile("(?i)CLUSTER FORGET (\\w{40}): \\+OK");
-    private static final Pattern RESET = Pattern.compile("(?i)CLUSTER RESET.*: \\+OK");
+    private static final Pattern FORGET = Pattern.compile("(?i)CLUSTER FORGET (\\w{40}): \\+?OK");
+    private static final Pattern RESET = Pattern.compile("(?i)CLUSTER RESET.*: \\+?OK");
 
     private final Set<NodeId> forgottenIds = new HashSet<>(); // never iterated
     private final Set<String> resetNodes = new HashSet<>(); // never iterated
+    private final Set<String> restoredNodes = new HashSet<>(); // never iterated
 
     void onLogEntry(EventLogEntry entry) {
         if (!entry.is(WorldEvent.FAULT)) return;
@@ -26,6 +27,7 @@ final class MembershipChanges {
         if (forget.matches()) forgottenIds.add(new NodeId(forget.group(1)));
         if (RESET.matcher(text).matches() || text.endsWith(" is lost"))
             resetNodes.add(entry.source());
+        if (text.startsWith("the initial files are restored")) restoredNodes.add(entry.source());
     }
 
     /// Returns whether a node may have taken slots or a replica's master with it.
@@ -35,6 +37,12 @@ final class MembershipChanges {
 
     boolean wasReset(InspectedNode node) {
         return resetNodes.contains(node.name());
+    }
+
+    /// Returns whether a node has started from old files. It then has the role that the operator
+    /// has put back, which no other node can correct.
+    boolean wasRestored(InspectedNode node) {
+        return restoredNodes.contains(node.name());
     }
 
     /// Returns the nodes that are meant to be in the cluster. A node that was reset belongs to it

@@ -60,6 +60,11 @@ record SimulatedPlatform(World world, Testbed testbed) implements ScenarioTestbe
     }
 
     @Override
+    public void restoreInitialFiles(int port) {
+        world.host(port).restoreInitialFiles();
+    }
+
+    @Override
     public void requestOfKubernetes(Fault.OnPods request, List<Integer> ports) {
         Objects.requireNonNull(world.controlPlane())
                 .apply(request, ports.stream().map(world::host).toList());

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -79,7 +80,7 @@ public final class Host {
     private @Nullable Supervisor supervisor;
 
     /// The configuration files that the host was given, by path.
-    private final Map<String, String> initialConfig = new TreeMap<>();
+    private final Map<String, String> initialFiles = new TreeMap<>();
 
     private final SimulatedDisk disk;
     private final Set<String> improvementNotices = new TreeSet<>();
@@ -326,8 +327,20 @@ public final class Host {
     /// Replaces the disk with one that has only the initial configuration, as a ConfigMap provides
     /// it. Call only while the process is down.
     public void replaceDisk() {
+        replaceDiskWith(path -> !path.equals(NODES_CONF));
+    }
+
+    /// Replaces the disk with one that has the files of the first start. Call only while the
+    /// process is down.
+    public void restoreInitialFiles() {
+        replaceDiskWith(path -> true);
+    }
+
+    private void replaceDiskWith(Predicate<String> isKept) {
         disk.replace();
-        initialConfig.forEach((path, text) -> disk.putFile(path, text.getBytes(UTF_8)));
+        initialFiles.forEach((path, text) -> {
+            if (isKept.test(path)) disk.putFile(path, text.getBytes(UTF_8));
+        });
     }
 
     /// Returns the log for this host's process.
@@ -347,7 +360,7 @@ public final class Host {
 
     /// Writes a file before the process is started.
     void writeFile(String path, String text) {
-        if (!path.equals(NODES_CONF)) initialConfig.put(path, text);
+        initialFiles.put(path, text);
         try {
             new AtomicFile(disk, path).replace(text.getBytes(UTF_8));
         } catch (IOException e) {

@@ -60,7 +60,7 @@ public record ObservedNode(
     ///
     /// @param shard the ID of the master at the root of its replication chain
     /// @param isMyself whether the file belongs to this node
-    NodesConf.Entry toConfEntry(Address address, NodeId shard, boolean isMyself) {
+    public NodesConf.Entry toConfEntry(Address address, NodeId shard, boolean isMyself) {
         int role = isMaster() ? NodeFlags.MASTER : NodeFlags.REPLICA;
         return new NodesConf.Entry(
                 id,

@@ -181,6 +181,32 @@ class PersistenceScenariosTest {
         assertThat(violatedInvariants(result)).containsExactly("synced-writes");
     }
 
+    @Test
+    void initial_files_keep_the_identity_of_a_node_and_nothing_that_it_has_learned() {
+        var text =
+                """
+                about = "A promoted replica is restored from an old backup."
+                lasts = 5s
+                faults = [
+                  { at = 1s, failover = 7003 }
+                  { at = 3s, restart = 7003, disk = initial }
+                ]
+                """;
+        Scenario scenario = ScenarioFile.read(text, "old.conf", new TreeMap<>());
+
+        var entries = ScenarioRun.of(scenario, 1).eventLog().entries();
+
+        assertThat(ScenarioFormatter.of(scenario)).contains("restart = 7003, disk = initial");
+        assertThat(
+                        entries.stream()
+                                .filter(entry -> entry.isFrom("7003"))
+                                .map(entry -> entry.text()))
+                .containsSubsequence(
+                        "is a master",
+                        "the initial files are restored, and all else is lost",
+                        "starts as a replica");
+    }
+
     /// Returns the names of the violated invariants.
     private static List<String> violatedInvariants(RunResult result) {
         return result.verdicts().stream()

@@ -1,4 +1,4 @@
-package hearsay.simulations.search;
+package hearsay.simulations.campaign;
 
 import hearsay.simulations.belief.Belief;
 import hearsay.simulations.belief.BeliefLog;
@@ -12,18 +12,31 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /// The features of a run: the kinds of messages that its servers have logged, and the kinds of
 /// beliefs that they have held. A feature is the hash of a description without names and numbers.
-final class Coverage {
+public final class RunFeatures {
 
-    private Coverage() {}
+    private static final int MAX_LENGTH = 120;
+
+    /// Matches what differs between runs: a client's description, an ID, an address or a number.
+    private static final Pattern NAME =
+            Pattern.compile("'?id=\\d.*|\\b\\p{XDigit}{40}\\b|(?<![\\w.:])\\d[-\\d.:,]*(?<![.:,])");
+
+    private RunFeatures() {}
+
+    /// Returns the start of a text, with `N` in place of each name and number.
+    public static String withoutNames(String text) {
+        String general = NAME.matcher(text).replaceAll("N");
+        return general.substring(0, Math.min(general.length(), MAX_LENGTH));
+    }
 
     static SortedSet<Integer> of(RunResult result) {
         var features = new TreeSet<Integer>();
         for (EventLogEntry entry : result.eventLog().entries())
             if (entry.content() instanceof LogLine || entry.content() instanceof MemberEvent)
-                features.add(Symptom.withoutNames(entry.text()).hashCode());
+                features.add(withoutNames(entry.text()).hashCode());
         addBeliefs(result.beliefs(), features);
         return features;
     }
