@@ -67,6 +67,12 @@ public final class Election {
     private final StalledFailoverLog stallLog = new StalledFailoverLog();
     private ElectionState state = new Idle();
 
+    /// The epoch in which votes were last requested.
+    private long requestedEpoch;
+
+    /// The [late][#isLate] votes that count for the current attempt.
+    private int lateVoteCount;
+
     public Election(RandomGenerator random, Rules rules) {
         this.random = random;
         this.rules = rules;
@@ -84,7 +90,15 @@ public final class Election {
         };
     }
 
+    /// Returns whether a vote is for the last election, and has arrived while the next one is
+    /// scheduled. Redis and Valkey count it for the next one, because they reset the count when
+    /// they schedule an election, but its epoch only when they start it.
+    public boolean isLate(long voteEpoch) {
+        return state instanceof Delayed && voteEpoch >= requestedEpoch;
+    }
+
     private List<Effect> countVote(NodeId voter, long epoch) {
+        if (isLate(epoch) && !rules.has(Difference.LATE_VOTES_ARE_IGNORED)) lateVoteCount++;
         if (state instanceof AwaitingVotes votes && epoch >= votes.epoch()) {
             state = votes.withVoter(voter);
         }
@@ -136,6 +150,7 @@ public final class Election {
                         : delay.of(rank, inputs.offset(), random.nextInt(delay.random()))
                                 + inputs.priorityDelayMillis();
         long priorityDelayMillis = inputs.manualPending() ? 0 : inputs.priorityDelayMillis();
+        lateVoteCount = 0;
         state = new Delayed(nowMillis + delayMillis, rank, priorityDelayMillis);
         var effects = new ArrayList<Effect>();
         effects.add(
@@ -195,6 +210,7 @@ public final class Election {
         long epoch = rules.epochOfElection(inputs.currentEpoch());
         long expiresAt = startedAtMillis + timeoutMillis(inputs);
         long retryAt = startedAtMillis + 2 * timeoutMillis(inputs);
+        requestedEpoch = epoch;
         state = new AwaitingVotes(epoch, expiresAt, retryAt, List.of());
         return List.of(
                 new Effect.RecordEvent(new ClusterLogEvent.ElectionStarted(epoch)),
@@ -202,7 +218,7 @@ public final class Election {
     }
 
     private List<Effect> waitForVotes(AwaitingVotes votes, ElectionInputs inputs, long nowMillis) {
-        int received = votes.voters().size();
+        int received = votes.voters().size() + lateVoteCount;
         if (nowMillis > votes.expiresAtMillis()) {
             return expire(
                     new Expired(votes.retryAtMillis(), votes.epoch(), received), inputs, nowMillis);

@@ -196,6 +196,8 @@ final class PacketHandler {
     private void onVote(Node voter, Header header) {
         if (!voter.isVoter()) return;
         state.out.log(new ClusterLogEvent.VoteReceived(voter.name(), header.currentEpoch()));
+        if (state.election.isLate(header.currentEpoch()))
+            state.appliedImprovements.add(Difference.LATE_VOTES_ARE_IGNORED);
         state.election.on(
                 new Election.Event.VoteGranted(voter.id(), header.currentEpoch()), state.now);
         state.out.defer(DeferredTask.CHECK_FAILOVER);

@@ -135,6 +135,8 @@ public enum Difference {
             "CLUSTER SETSLOT is replicated if all replicas sent `REPLCONF capa setslot`."),
     SHARED_EPOCH_IS_BUMPED("-", "-",
             "A master that finishes an import takes a new config epoch if another master shares its own."),
+    LATE_VOTES_ARE_IGNORED("-", "-",
+            "A vote from an earlier election does not count if it arrives while the next one is scheduled."),
 
     // ---- Cluster: commands. ----
 
@@ -379,6 +381,7 @@ public enum Difference {
                             SETSLOT_REACHES_REPLICAS,
                             OPEN_SLOTS_FOLLOW_FAILOVER,
                             SHARED_EPOCH_IS_BUMPED,
+                            LATE_VOTES_ARE_IGNORED,
                             SHARDS_SKIPS_FAILED_MASTER));
 
     private final String redisReleases;

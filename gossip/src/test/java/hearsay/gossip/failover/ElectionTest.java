@@ -133,6 +133,29 @@ class ElectionTest {
     }
 
     @Test
+    void votes_that_arrive_while_the_next_election_is_scheduled_count_for_it_as_in_valkey() {
+        election = new Election(new SplittableRandom(1), VALKEY_9);
+
+        assertThat(checkAfterLateVotes()).containsExactly(new Promote(7));
+    }
+
+    @Test
+    void votes_that_arrive_while_the_next_election_is_scheduled_are_ignored_if_improved() {
+        election = new Election(new SplittableRandom(1), Rules.of(Difference.IMPROVEMENTS));
+
+        assertThat(checkAfterLateVotes()).isEmpty();
+    }
+
+    private List<Effect> checkAfterLateVotes() {
+        startElection();
+        assertThat(checkAt(5_001)).containsExactly(new AnnounceOffset());
+        receiveVote(A, 7);
+        receiveVote(B, 7);
+        assertThat(checkAt(6_001)).containsExactly(new RequestVotes(7));
+        return checkAt(6_100);
+    }
+
+    @Test
     @DisplayName("38: ignores late votes, and retries after twice the election timeout")
     void retries_election_after_timeout() {
         startElection();

@@ -3,17 +3,24 @@ package hearsay.simulations.search;
 import static hearsay.simulations.search.Searches.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.campaign.ServerOption;
+import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.tiers.ExternalTools;
 import hearsay.tiers.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Soak
 class SearchIT {
@@ -41,6 +48,28 @@ class SearchIT {
         assertThat(directory.resolve("a/real-time.txt")).content().contains("The same symptom");
         assertThat(directory.resolve("b/real-time.txt")).content().contains("no violation");
         assertThat(directory.resolve("c/real-time.txt")).content().contains("not run: power-cut");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"redis-7.2, redis-7.2.11", "valkey-9.1, valkey-9.1"})
+    void late_votes_promote_a_replica_on_the_binary_and_on_its_model(
+            String server, String version) {
+        var unused = ExternalTools.require("cc");
+        var onModel =
+                ScenarioCatalogue.find(
+                        "late-votes.conf", new TreeMap<>(Map.of("version", version)));
+        var onBinary =
+                RealServers.apply(
+                        onModel,
+                        List.of(ServerOption.find(ExternalTools.requireServer(server).toString())));
+
+        assertThat(List.of(onModel, onBinary))
+                .allSatisfy(scenario ->
+                        assertThat(
+                                        Symptom.of(ScenarioRun.of(scenario, 1).verdicts())
+                                                .orElseThrow()
+                                                .toString())
+                                .startsWith("votes-suffice: N was promoted with the votes []"));
     }
 
     private static Scenario scenarioWith(String faults) {
