@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class RdbSaver {
 
     /// Delay before a due snapshot is retried after a failure.
-    private static final long RETRY_MILLIS = 5_000;
+    private static final long RETRY_SECONDS = 5;
 
     private final Environment environment;
     private final Log log;
@@ -171,7 +171,8 @@ public final class RdbSaver {
 
     /// Starts a save if one is due. No other write may be in progress.
     void tick(long nowMillis) {
-        boolean canRetry = lastSucceeded || nowMillis - lastAttemptMillis > RETRY_MILLIS;
+        boolean canRetry =
+                lastSucceeded || secondsBetween(lastAttemptMillis, nowMillis) > RETRY_SECONDS;
         if (!canRetry) return;
         for (var point : settings.storage().savePoints()) {
             if (!isDue(point, nowMillis)) continue;
@@ -184,6 +185,11 @@ public final class RdbSaver {
 
     private boolean isDue(SavePoint point, long nowMillis) {
         return changes.changesSinceSave() >= point.changes()
-                && nowMillis - lastSaveMillis > point.seconds() * 1000;
+                && secondsBetween(lastSaveMillis, nowMillis) > point.seconds();
+    }
+
+    /// Redis subtracts whole seconds of its clock, so `save 1 1` saves every two seconds.
+    private static long secondsBetween(long fromMillis, long toMillis) {
+        return toMillis / 1000 - fromMillis / 1000;
     }
 }

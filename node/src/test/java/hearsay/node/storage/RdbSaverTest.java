@@ -155,6 +155,15 @@ class RdbSaverTest {
     }
 
     @Test
+    void save_point_counts_whole_seconds() {
+        var node = new TestNode(disk, "--save", "1", "1");
+
+        new TranscriptRunner(node).run("> SET a 1\nOK\n... 100 ms pass\n".repeat(105));
+
+        assertThat(node.log()).filteredOn("1 changes in 1 seconds. Saving..."::equals).hasSize(5);
+    }
+
+    @Test
     void rejects_writes_after_failed_bgsave() {
         new TranscriptRunner(new TestNode(disk, "--dir", "/readonly", "--save", "3600", "1"))
                 .run(

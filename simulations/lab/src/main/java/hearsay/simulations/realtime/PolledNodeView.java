@@ -19,6 +19,7 @@ import hearsay.simulations.process.ProcessDirectory;
 import hearsay.simulations.program.RespConnection;
 import hearsay.simulations.reshard.ClusterNodesLine;
 import hearsay.simulations.status.ShardList;
+import hearsay.simulations.status.ShardList.Shard;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -220,7 +221,7 @@ final class PolledNodeView implements hearsay.simulations.check.InspectedNode {
 
     /// Queries the node now, instead of using the latest poll.
     @Override
-    public Map<NodeId, String> knownShards() {
+    public Map<NodeId, Shard> knownShards() {
         try (var node = connect()) {
             return ShardList.parse(
                     node.exchange(List.of("CLUSTER".getBytes(UTF_8), "SHARDS".getBytes(UTF_8))));

@@ -70,6 +70,7 @@ public final class BinaryServer {
     private final ElectionObserver elections = new ElectionObserver();
     private @Nullable BusConnections bus;
     private @Nullable TurnRunner child;
+    private @Nullable ReportedStatus statusBeforeSync;
 
     private boolean isListening;
     private boolean isWaitingForDisk;
@@ -160,6 +161,12 @@ public final class BinaryServer {
     /// has not reported one yet.
     public @Nullable ReportedStatus status() {
         return poller.status();
+    }
+
+    /// Returns whether a replica has caught up with its master since its last [#status].
+    @SuppressWarnings("ReferenceEquality")
+    public boolean hasJustSynced() {
+        return statusBeforeSync != null && statusBeforeSync == status();
     }
 
     public ElectionObserver elections() {
@@ -371,6 +378,9 @@ public final class BinaryServer {
     private void onLogMessage(String message) {
         if (launch.isSentinel()) sentinelLog.parse(message).ifPresent(host::onMilestone);
         else elections.onLogMessage(message);
+        if (message.endsWith("sync: Finished with success")
+                || message.endsWith("accepted a Partial Resynchronization."))
+            statusBeforeSync = status();
     }
 
     private void onLogEvent(ClusterLogEvent event) {

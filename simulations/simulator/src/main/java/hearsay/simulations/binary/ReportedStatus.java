@@ -84,8 +84,8 @@ public final class ReportedStatus implements ServerStatus {
         return hasShards ? List.of(DIGEST, SHARDS) : List.of(DIGEST);
     }
 
-    /// Returns the number of each node's shard; nothing before the final queries.
-    public Map<NodeId, String> shards() {
+    /// Returns each node's shard; nothing before the final queries.
+    public Map<NodeId, ShardList.Shard> shards() {
         Reply reply = replies.get(SHARDS);
         return reply == null ? Map.of() : ShardList.parse(reply);
     }

@@ -7,6 +7,7 @@ import hearsay.gossip.version.Difference;
 import hearsay.simulations.binary.BinaryServer;
 import hearsay.simulations.binary.ReportedStatus;
 import hearsay.simulations.status.ClusterStatus;
+import hearsay.simulations.status.ShardList.Shard;
 import hearsay.simulations.world.Host;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +90,7 @@ record BinaryNodeView(Host host, Durability durability) implements InspectedNode
     }
 
     @Override
-    public Map<NodeId, String> knownShards() {
+    public Map<NodeId, Shard> knownShards() {
         return status().shards();
     }
 
@@ -169,7 +170,7 @@ record BinaryNodeView(Host host, Durability durability) implements InspectedNode
 
     @Override
     public long dataAgeNanos() {
-        return status().dataAgeSeconds() * NANOS_PER_SECOND;
+        return server().hasJustSynced() ? 0 : status().dataAgeSeconds() * NANOS_PER_SECOND;
     }
 
     @Override

@@ -105,8 +105,17 @@ final class FailNeedsQuorum extends InvariantCheck {
             if (error < tracker.clockErrorNanos - CLOCK_JUMP_THRESHOLD_NANOS)
                 tracker.clockJumped = true;
             tracker.clockErrorNanos = error;
-            if (tracker.node.isRunning()) tracker.wasMaster = tracker.node.isMaster();
+            if (!tracker.node.isRunning()) extendStartup(tracker, nanos);
+            else if (tracker.node.isMaster()) tracker.wasMaster = true;
+            else if (!tracker.node.isSaving()) tracker.wasMaster = false;
         }
+    }
+
+    /// A master that is paused during its startup counts the masters only after it has resumed.
+    private static void extendStartup(NodeTracker tracker, long nanos) {
+        if (nanos - tracker.startedNanos > WRITABLE_DELAY_NANOS) return;
+        tracker.startedNanos =
+                Math.max(tracker.startedNanos, nanos - WRITABLE_DELAY_NANOS + TOLERANCE_NANOS);
     }
 
     /// Postpones the reports that arrive while a node waits for its disk, because it processes them
@@ -127,6 +136,9 @@ final class FailNeedsQuorum extends InvariantCheck {
         if (tracker == null) return;
         if (entry.content() instanceof MemberEvent(ClusterLogEvent.IdentityLoaded loaded))
             tracker.startedNanos = entry.nanos();
+        // A real server reports its new role only after it has saved it.
+        if (entry.content() instanceof MemberEvent(ClusterLogEvent.ElectionWon won))
+            tracker.wasMaster = true;
         if (!(entry.content() instanceof MemberEvent(ClusterLogEvent.MarkedFailed(var failed))))
             return;
         if (!tracker.node.isRunning()) return;

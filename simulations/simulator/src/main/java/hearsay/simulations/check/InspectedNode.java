@@ -4,6 +4,7 @@ import hearsay.gossip.member.NodesConf;
 import hearsay.gossip.model.NodeId;
 import hearsay.gossip.model.SlotSet;
 import hearsay.gossip.version.Difference;
+import hearsay.simulations.status.ShardList.Shard;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -82,9 +83,9 @@ public interface InspectedNode {
         return List.of();
     }
 
-    /// Returns a name for the shard of each node that this one knows, as in CLUSTER SHARDS; nothing
-    /// if its version has no shards. A real server is asked only at the end of a run.
-    default Map<NodeId, String> knownShards() {
+    /// Returns the shard of each node that this one knows, as in CLUSTER SHARDS; nothing if its
+    /// version has no shards. A real server is asked only at the end of a run.
+    default Map<NodeId, Shard> knownShards() {
         return Map.of();
     }
 

@@ -5,6 +5,7 @@ import hearsay.gossip.model.NodeFlags;
 import hearsay.gossip.model.NodeId;
 import hearsay.gossip.model.Slot;
 import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.status.ShardList.Shard;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -192,10 +193,10 @@ final class MembersAgree extends InvariantCheck {
         return when(!node.isOk(), "reports cluster_state:fail");
     }
 
-    /// A shard is a master and its replicas, and nothing else.
+    /// A shard is a master, its slots and its replicas, and nothing else.
     private Optional<String> compareShards(InspectedNode observer, InspectedNode subject) {
-        Map<NodeId, String> shards = observer.knownShards();
-        String shard = shards.get(subject.id());
+        Map<NodeId, Shard> shards = observer.knownShards();
+        Shard shard = shards.get(subject.id());
         if (shards.isEmpty()) return Optional.empty();
         if (shard == null) return Optional.of("lists %s in no shard".formatted(subject.name()));
         Optional<String> apart =
@@ -214,7 +215,15 @@ final class MembersAgree extends InvariantCheck {
                         .map(other ->
                                 "lists the masters %s and %s in one shard"
                                         .formatted(subject.name(), other.name()));
-        return apart.or(together::findFirst);
+        var served = viewOf(observer, subject).orElseThrow().slots();
+        boolean omitsSlots =
+                shard.slots().filter(slots -> !served.minus(slots).isEmpty()).isPresent();
+        return apart.or(together::findFirst)
+                .or(() ->
+                        when(
+                                omitsSlots,
+                                "lists the shard of %s without its slots"
+                                        .formatted(subject.name())));
     }
 
     private static Optional<String> when(boolean condition, String predicate) {

@@ -10,6 +10,7 @@ import hearsay.gossip.version.Difference;
 import hearsay.node.command.server.DatasetDigest;
 import hearsay.node.dispatch.Dispatcher;
 import hearsay.node.parts.NodeComponents;
+import hearsay.simulations.status.ShardList.Shard;
 import hearsay.simulations.world.Host;
 import java.util.List;
 import java.util.Map;
@@ -78,10 +79,11 @@ record SimulatedNodeView(Host host, Durability durability) implements InspectedN
     }
 
     @Override
-    public Map<NodeId, String> knownShards() {
-        var shards = new TreeMap<NodeId, String>();
+    public Map<NodeId, Shard> knownShards() {
+        var shards = new TreeMap<NodeId, Shard>();
         for (var entry : knownNodes())
-            if (entry.shardId() != null) shards.put(entry.id(), entry.shardId().toString());
+            if (entry.shardId() != null)
+                shards.put(entry.id(), new Shard(entry.shardId().toString(), Optional.empty()));
         return shards;
     }
 

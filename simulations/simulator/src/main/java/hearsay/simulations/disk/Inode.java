@@ -28,6 +28,10 @@ final class Inode {
     private int size;
     private int syncedSize;
     private byte @Nullable [] onDisk;
+
+    /// While [#onDisk] is present, the synced bytes that no truncation has reached.
+    private int untouchedSize;
+
     private final List<PendingSync> pendingSyncs = new ArrayList<>(1);
     private final FileSizeHistory sizeHistory = new FileSizeHistory();
 
@@ -84,12 +88,18 @@ final class Inode {
 
     void truncate(int newSize) {
         if (newSize >= size) return;
+        untouchedSize = Math.min(durableSize(), newSize);
         if (newSize < syncedSize && onDisk == null) onDisk = Arrays.copyOf(bytes, syncedSize);
         size = newSize;
         sizeHistory.recordTruncation(newSize);
         for (var pending : pendingSyncs) pending.size = Math.min(pending.size, newSize);
         gaps.replaceAll(gap -> new Gap(gap.from, Math.min(gap.to, newSize)));
         gaps.removeIf(gap -> gap.from >= gap.to);
+    }
+
+    /// Returns the length of the prefix that survives any power cut.
+    private int durableSize() {
+        return onDisk == null ? syncedSize : untouchedSize;
     }
 
     PendingSync beginSync() {
@@ -109,7 +119,7 @@ final class Inode {
     /// Models a failed fsync: the data is not written, but the system treats it as written from now
     /// on.
     void failSync(PendingSync pending) {
-        int from = onDisk == null ? syncedSize : 0;
+        int from = durableSize();
         endSync(pending);
         if (from < pending.size) gaps.add(new Gap(from, pending.size));
     }
@@ -122,7 +132,7 @@ final class Inode {
             size = syncedSize;
             intactSize = size;
         } else {
-            int durableSize = onDisk == null ? syncedSize : 0;
+            int durableSize = durableSize();
             int survivingSize = survivingBytes(rng, durableSize, size);
             bytes = Arrays.copyOf(bytes, survivingSize);
             size = survivingSize;

@@ -2,7 +2,9 @@ package hearsay.simulations.status;
 
 import hearsay.client.connection.Reply;
 import hearsay.gossip.model.NodeId;
+import hearsay.gossip.model.SlotSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -11,16 +13,34 @@ public final class ShardList {
 
     private ShardList() {}
 
-    /// Returns the number of each node's shard; nothing if the server lacks the command.
+    /// @param name differs between the shards of one list
+    /// @param slots empty if the source does not state them
+    public record Shard(String name, Optional<SlotSet> slots) {}
+
+    /// Returns the shard of each node; nothing if the server lacks the command.
     ///
     /// @throws IllegalArgumentException if the reply is not understood
-    public static SortedMap<NodeId, String> parse(Reply reply) {
-        var numbers = new TreeMap<NodeId, String>();
-        if (!(reply instanceof Reply.Array shards)) return numbers;
-        for (int i = 0; i < shards.items().size(); i++)
-            for (Reply node : valueOf(shards.items().get(i), "nodes").items())
-                numbers.put(new NodeId(valueOf(node, "id").text()), Integer.toString(i));
-        return numbers;
+    public static SortedMap<NodeId, Shard> parse(Reply reply) {
+        var byNode = new TreeMap<NodeId, Shard>();
+        if (!(reply instanceof Reply.Array shards)) return byNode;
+        for (int i = 0; i < shards.items().size(); i++) {
+            Reply fields = shards.items().get(i);
+            var shard = new Shard(Integer.toString(i), Optional.of(slotsOf(fields)));
+            for (Reply node : valueOf(fields, "nodes").items())
+                byNode.put(new NodeId(valueOf(node, "id").text()), shard);
+        }
+        return byNode;
+    }
+
+    private static SlotSet slotsOf(Reply fields) {
+        List<Reply> bounds = valueOf(fields, "slots").items();
+        SlotSet slots = SlotSet.EMPTY;
+        for (int i = 0; i + 1 < bounds.size(); i += 2)
+            slots =
+                    slots.withRange(
+                            Integer.parseInt(bounds.get(i).text()),
+                            Integer.parseInt(bounds.get(i + 1).text()));
+        return slots;
     }
 
     /// Returns a value from an array in which names and values alternate.

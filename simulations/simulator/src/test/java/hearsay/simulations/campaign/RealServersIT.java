@@ -32,6 +32,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
@@ -163,6 +164,25 @@ class RealServersIT {
 
         assertThat(result.injectedFaults()).hasSize(2);
         assertAllHeld(result);
+    }
+
+    /// Each of these seeds was a false violation: a status that was older than a sync, a role that
+    /// had not been saved yet, a pause during the startup, and a truncation before a power cut.
+    @Soak
+    @ParameterizedTest
+    @CsvSource({
+        "random-faults, valkey-9.1, 82",
+        "random-faults, redis-7.2, 6",
+        "random-faults, valkey-9.1, 251",
+        "aof-always-crash, redis-7.2, 7"
+    })
+    void state_that_is_seen_late_is_no_violation(String name, String version, long seed) {
+        var program = ServerOption.find(ExternalTools.requireServer(version).toString());
+
+        assertAllHeld(
+                ScenarioRun.of(
+                        RealServers.apply(ScenarioCatalogue.scenario(name), List.of(program)),
+                        seed));
     }
 
     @Test

@@ -225,6 +225,18 @@ class SimulatedDiskTest {
     }
 
     @Test
+    void unsynced_truncation_does_not_endanger_the_synced_bytes_before_it() throws IOException {
+        for (int seed = 0; seed < SEED_COUNT; seed++) {
+            var disk = newDisk(seed);
+            createSynced(disk, "a.aof", "12345").truncate(4);
+
+            disk.powerCut();
+
+            assertThat(readText(disk, "a.aof")).isIn("1234", "12345");
+        }
+    }
+
+    @Test
     void data_is_durable_only_after_fsync_completes() throws IOException {
         int lostCount = 0;
         for (int seed = 0; seed < SEED_COUNT; seed++) {
