@@ -75,7 +75,7 @@ public final class RealScenarioRun {
 
     /// Returns whether an invariant can be checked on real processes.
     public static boolean canCheck(String invariant) {
-        return !BlackBoxInvariants.UNOBSERVABLE_INVARIANTS.contains(invariant);
+        return BlackBoxInvariants.filterObservable(Invariants.names()).contains(invariant);
     }
 
     /// Returns whether a scenario expects nodes to be removed or reset, so that its cluster cannot

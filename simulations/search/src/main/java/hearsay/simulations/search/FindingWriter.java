@@ -1,5 +1,6 @@
 package hearsay.simulations.search;
 
+import hearsay.simulations.campaign.LocalSeedRunner;
 import hearsay.simulations.campaign.OutputDirectory;
 import hearsay.simulations.campaign.Shrinker;
 import hearsay.simulations.campaign.ViolationFormatter;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// Shrinks a run that has a symptom, and writes it to a folder that a maintainer can use.
@@ -55,27 +57,61 @@ final class FindingWriter {
 
     /// Writes an example, and returns its shrunk scenario.
     ///
+    /// @param found a scenario that has the symptom with its seed
     /// @param isOver tests whether the search has ended, which cuts the shrinking short
-    Scenario write(RunResult found, Symptom symptom, int number, BooleanSupplier isOver)
+    Scenario write(Scenario found, Symptom symptom, int number, BooleanSupplier isOver)
             throws IOException {
-        long seed = found.seed();
-        Scenario original = found.scenario();
-        // Fixed times and ports are easier to read, and to shrink, than events and roles.
-        Scenario resolved = original.with(original.workloads(), found.injectedFaults());
+        long seed = found.seed().orElseThrow();
+        Predicate<Scenario> shows =
+                candidate -> Symptom.of(candidate.withSeed(seed)).equals(Optional.of(symptom));
         var shrinker =
                 new Shrinker(
-                        candidate -> !isOver.getAsBoolean() && shows(candidate, seed, symptom),
+                        candidate -> !isOver.getAsBoolean() && shows.test(candidate),
                         step -> {},
                         MAX_ATTEMPTS);
-        Scenario smallest = shrinker.shrink(shows(resolved, seed, symptom) ? resolved : original);
-        RunResult result = ScenarioRun.runRecorded(smallest, seed);
-
         Path folder = folderOf(symptom, number);
+        if (symptom.equals(Symptom.ENDLESS_LOOP)) {
+            Scenario smallest = shrinker.shrink(found).withSeed(seed);
+            writeEndlessLoop(smallest, folder);
+            return smallest;
+        }
+        // Fixed times and ports are easier to read, and to shrink, than events and roles.
+        Scenario resolved =
+                found.with(found.workloads(), ScenarioRun.of(found, seed).injectedFaults());
+        Scenario smallest = shrinker.shrink(shows.test(resolved) ? resolved : found);
+        RunResult result = ScenarioRun.runRecorded(smallest, seed);
         new OutputDirectory(folder).write(result);
         String replay = commandFor("replay", folder);
         new SavedPage(folder.resolve("run.html")).write(new RunData(result, replay));
         Files.writeString(folder.resolve("finding.txt"), describe(result, replay));
         return smallest.withSeed(seed);
+    }
+
+    /// Such a run has no result, and so no page.
+    private void writeEndlessLoop(Scenario scenario, Path folder) throws IOException {
+        var runner = new LocalSeedRunner(seed -> ScenarioRun.of(scenario, seed), 1);
+        String reason =
+                runner.runSeed(scenario.seed().orElseThrow()).failedVerdicts().stream()
+                        .map(verdict ->
+                                verdict instanceof Verdict.Unknown unknown ? unknown.reason() : "")
+                        .collect(Collectors.joining());
+        String text = ScenarioFormatter.of(scenario);
+        Path file = Files.writeString(Files.createDirectories(folder).resolve("story.conf"), text);
+        Files.writeString(
+                folder.resolve("finding.txt"),
+                """
+                Servers:  %s
+                Expected: A server returns to its event loop.
+                Happened: %s
+
+                %s
+                Run it again, which takes a minute: %s
+                """
+                        .formatted(
+                                String.join(" and ", scenario.world().servers().describe()),
+                                reason,
+                                text,
+                                commandFor("sim", file)));
     }
 
     /// Writes a run that ended without a verdict, and returns its folder.
@@ -93,15 +129,6 @@ final class FindingWriter {
                 + serverArguments.stream()
                         .map(argument -> " " + ShellQuoting.quote(argument))
                         .collect(Collectors.joining());
-    }
-
-    private static boolean shows(Scenario scenario, long seed, Symptom symptom) {
-        try {
-            return Symptom.of(ScenarioRun.of(scenario, seed).verdicts())
-                    .equals(Optional.of(symptom));
-        } catch (RuntimeException cannotRun) {
-            return false;
-        }
     }
 
     private static String describe(RunResult result, String replay) {

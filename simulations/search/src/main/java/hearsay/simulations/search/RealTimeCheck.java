@@ -2,6 +2,7 @@ package hearsay.simulations.search;
 
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.campaign.OutputDirectory;
+import hearsay.simulations.check.Invariants;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.experiment.compare.PortRangeAllocator;
 import hearsay.simulations.realtime.ProcessGroup;
@@ -75,7 +76,9 @@ final class RealTimeCheck implements AutoCloseable {
         List<String> obstacles = launcher.findObstacles(scenario);
         if (!obstacles.isEmpty())
             return "It was not run: %s.".formatted(String.join("; ", obstacles));
-        if (!RealScenarioRun.canCheck(symptom.invariant()))
+        // A server that crashes or hangs shows as a member that does not run.
+        if (Invariants.names().contains(symptom.invariant())
+                && !RealScenarioRun.canCheck(symptom.invariant()))
             return "It was not run: %s cannot be checked from outside."
                     .formatted(symptom.invariant());
         try (var group = new ProcessGroup(new PrintWriter(Writer.nullWriter()))) {

@@ -6,11 +6,10 @@ import hearsay.simulations.campaign.LocalExplorer;
 import hearsay.simulations.campaign.RunFeatures;
 import hearsay.simulations.campaign.SeedResult;
 import hearsay.simulations.check.Verdict;
-import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFormatter;
-import hearsay.simulations.scenario.ScenarioRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -26,6 +25,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// Chooses trials until its time or its runs are used up, and examines their results.
 final class Search implements Exploration {
@@ -133,17 +133,17 @@ final class Search implements Exploration {
     @Override
     public void onComplete(SeedResult result) {
         Started run = take(result.seed());
+        Optional<Symptom> symptom = Symptom.of(result.failedVerdicts());
         // Every run that has ended has features.
-        if (result.features().isEmpty()) {
+        if (result.features().isEmpty() && symptom.isEmpty()) {
             onFailure(run.probe(), describeFailure(result));
             return;
         }
-        Optional<Symptom> symptom = Symptom.of(result.failedVerdicts());
         record(
                 run.trial(),
                 plan.strategy() == Strategy.GUIDED ? result.features() : List.of(),
                 symptom);
-        symptom.ifPresent(found -> writeExample(run.probe(), found));
+        symptom.ifPresent(found -> writeExample(run, found));
     }
 
     private synchronized Started take(long number) {
@@ -194,19 +194,23 @@ final class Search implements Exploration {
                                 tally.symptoms().size()));
     }
 
-    private void writeExample(Probe probe, Symptom symptom) {
+    private void writeExample(Started run, Symptom symptom) {
         for (int number = 1; number <= plan.examples(); number++) {
             Path folder = findings.folderOf(symptom, number);
             if (!claim(folder)) continue;
-            Scenario scenario = LocalExplorer.scenarioOf(probe, servers);
-            RunResult result = ScenarioRun.of(scenario, scenario.seed().orElseThrow());
-            if (!Symptom.of(result.verdicts()).equals(Optional.of(symptom))) {
+            Optional<Scenario> scenario =
+                    variantsOf(run)
+                            .filter(each -> Symptom.of(each).equals(Optional.of(symptom)))
+                            .findFirst();
+            if (scenario.isEmpty()) {
                 release(folder);
-                onFailure(probe, "The run does not repeat on this machine.\nIt had: " + symptom);
+                onFailure(
+                        run.probe(),
+                        "The run does not repeat on this machine.\nIt had: " + symptom);
                 return;
             }
             try {
-                Scenario smallest = findings.write(result, symptom, number, this::isOver);
+                Scenario smallest = findings.write(scenario.get(), symptom, number, this::isOver);
                 progress.accept("Found: %s%n  %s".formatted(symptom, folder));
                 realTime.ifPresent(check -> check.submit(smallest, symptom, folder));
             } catch (IOException e) {
@@ -214,6 +218,16 @@ final class Search implements Exploration {
             }
             return;
         }
+    }
+
+    /// Returns the scenario of a run, preceded by one without Kubernetes, which shrinking does not
+    /// remove.
+    private Stream<Scenario> variantsOf(Started run) {
+        return Stream.concat(
+                run.trial().withoutPods().stream()
+                        .filter(trial -> plan.strategy() != Strategy.RANDOM_FAULTS)
+                        .map(trial -> RealServers.apply(trial.toScenario(), servers.initial())),
+                Stream.of(LocalExplorer.scenarioOf(run.probe(), servers)));
     }
 
     private synchronized void release(Path folder) {

@@ -19,6 +19,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
@@ -55,6 +56,10 @@ import picocli.CommandLine.Spec;
             "  ${ROOT-COMMAND-NAME} search --server valkey-server --for 1h --out findings"
         })
 public final class SearchCommand implements Callable<Integer> {
+
+    /// A trial has no scripts and little data, so no turn takes long. An endless one is a finding,
+    /// and each attempt to shrink it takes this long.
+    private static final Duration TURN_TIMEOUT = Duration.ofSeconds(5);
 
     private static final int FOUND = 1;
     private static final int INCONCLUSIVE = 4;
@@ -136,7 +141,13 @@ public final class SearchCommand implements Callable<Integer> {
         Optional<String> problem = OutputPath.findWriteProblem(directory);
         if (problem.isPresent()) throw usageError("--out: " + problem.get() + ".");
         Scenario example = servers.applyTo(ScenarioCatalogue.scenario("calm"));
-        ServerPlan serverPlan = example.world().servers();
+        ServerPlan serverPlan =
+                new ServerPlan(
+                        example.world().servers().initial().stream()
+                                .map(program ->
+                                        program.map(each -> each.withTurnTimeout(TURN_TIMEOUT)))
+                                .toList(),
+                        List.of());
         String subject = String.join(" and ", serverPlan.describe());
         var journal = new Journal(Files.createDirectories(directory));
         var findings = new FindingWriter(directory, servers.toArguments());
@@ -157,7 +168,11 @@ public final class SearchCommand implements Callable<Integer> {
                         findings,
                         realTime,
                         progress);
-        explorer.explore(search, example, threads, errors);
+        explorer.explore(
+                search,
+                example.withWorld(example.world().withServers(serverPlan)),
+                threads,
+                errors);
         search.finish();
         realTime.ifPresent(RealTimeCheck::close);
         print(search, subject, findings);

@@ -1,13 +1,20 @@
 package hearsay.simulations.search;
 
+import hearsay.simulations.binary.ServerException;
+import hearsay.simulations.campaign.LocalSeedRunner;
 import hearsay.simulations.campaign.RunFeatures;
 import hearsay.simulations.check.Verdict;
+import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.ScenarioRun;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// A violation without the names and numbers of its run, by which findings are grouped.
 record Symptom(String invariant, String text) {
+
+    static final Symptom ENDLESS_LOOP =
+            new Symptom("runs-to-its-end", "N is stuck in an endless loop");
 
     private static final Pattern QUOTED = Pattern.compile("\".*");
 
@@ -19,7 +26,17 @@ record Symptom(String invariant, String text) {
                 .min((first, second) -> Long.compare(first.nanos(), second.nanos()));
     }
 
+    /// Runs a scenario with its seed. One that the simulator cannot run has no symptom.
+    static Optional<Symptom> of(Scenario scenario) {
+        var runner = new LocalSeedRunner(seed -> ScenarioRun.of(scenario, seed), 1);
+        return of(runner.runSeed(scenario.seed().orElseThrow()).failedVerdicts());
+    }
+
     static Optional<Symptom> of(List<Verdict> verdicts) {
+        for (Verdict verdict : verdicts)
+            if (verdict instanceof Verdict.Unknown unknown
+                    && unknown.reason().startsWith(ServerException.ENDLESS_TURN))
+                return Optional.of(ENDLESS_LOOP);
         return violationIn(verdicts)
                 .map(violation -> {
                     String line = violation.text().lines().findFirst().orElse("");

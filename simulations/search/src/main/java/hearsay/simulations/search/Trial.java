@@ -4,6 +4,7 @@ import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -39,6 +40,23 @@ record Trial(Setting setting, List<Step> steps, long seed) {
 
     Trial {
         steps = List.copyOf(steps);
+    }
+
+    /// Returns this trial on plain machines; empty if it has no pods, or needs them.
+    Optional<Trial> withoutPods() {
+        if (!setting.hasPods()
+                || steps.stream().anyMatch(step -> step.kind() == StepKind.NEW_ADDRESS))
+            return Optional.empty();
+        var plain =
+                new Setting(
+                        setting.masters(),
+                        setting.replicas(),
+                        setting.hasSpare(),
+                        setting.timeoutMillis(),
+                        false,
+                        setting.hasClients(),
+                        setting.directives());
+        return Optional.of(new Trial(plain, steps, seed));
     }
 
     /// Returns the scenario, with the invariants that the documentation promises for it.

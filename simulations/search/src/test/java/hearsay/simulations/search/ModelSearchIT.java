@@ -5,6 +5,8 @@ import static hearsay.simulations.search.Searches.search;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.simulations.binary.ServerException;
+import hearsay.simulations.campaign.LocalSeedRunner;
 import hearsay.simulations.campaign.ReplayCommand;
 import hearsay.simulations.campaign.SimCommand;
 import hearsay.simulations.scenario.Scenario;
@@ -18,6 +20,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,6 +101,24 @@ class ModelSearchIT {
                 .contains("7000 hangs", "story.conf --server 'my server'");
         assertThat(execute(new SimCommand(), folder.resolve("story.conf").toString()).output())
                 .contains("seed 17");
+    }
+
+    @Test
+    void a_turn_that_never_ends_is_a_symptom_and_another_failure_is_not() {
+        Function<String, Optional<Symptom>> symptomOf =
+                message -> {
+                    var runner =
+                            new LocalSeedRunner(
+                                    seed -> {
+                                        throw new ServerException(message);
+                                    },
+                                    1);
+                    return Symptom.of(runner.runSeed(1).failedVerdicts());
+                };
+
+        assertThat(symptomOf.apply(ServerException.ENDLESS_TURN + " in 5 s"))
+                .contains(Symptom.ENDLESS_LOOP);
+        assertThat(symptomOf.apply("The machine is out of memory.")).isEmpty();
     }
 
     @Test

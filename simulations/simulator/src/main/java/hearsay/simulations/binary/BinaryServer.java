@@ -239,6 +239,11 @@ public final class BinaryServer {
         }
 
         @Override
+        public String describe() {
+            return "It was %s, after these lines:\n%s".formatted(launch.name(), log.tail());
+        }
+
+        @Override
         public void afterTurn(List<Message> effects, boolean hasExited) {
             TurnRunner runner = isChild ? Objects.requireNonNull(child) : server;
             try {

@@ -3,12 +3,18 @@ package hearsay.simulations.binary;
 import hearsay.gossip.version.Release;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /// The executable of a real Redis or Valkey server.
 public interface ServerProgram {
 
     Path path();
+
+    /// Returns the same program with another limit on the real time of one turn.
+    default ServerProgram withTurnTimeout(Duration timeout) {
+        return this;
+    }
 
     /// @throws ServerException if the program is not a server that can be simulated
     Release release();

@@ -21,6 +21,9 @@ final class TurnRunner {
         /// Called before each turn. Events that it posts are part of the turn.
         void beforeTurn();
 
+        /// Returns the name of the process and the end of its log, for the message of a failure.
+        String describe();
+
         /// @param effects the effects of the turn, without WAIT
         void afterTurn(List<Message> effects, boolean hasExited);
     }
@@ -69,12 +72,20 @@ final class TurnRunner {
                         monotonicNanos,
                         wallNanos.getAsLong(),
                         Message.NO_PAYLOAD));
-        List<Message> effects = channel.exchange(events);
+        List<Message> effects = exchange();
         events.clear();
         boolean hasExited = effects.isEmpty() || effects.getLast().kind() != MessageKind.WAIT;
         if (hasExited) close();
         else setDeadline(effects.removeLast().first());
         listener.afterTurn(effects, hasExited);
+    }
+
+    private List<Message> exchange() {
+        try {
+            return channel.exchange(events);
+        } catch (ServerException e) {
+            throw new ServerException(e.getMessage() + "\n" + listener.describe());
+        }
     }
 
     private void setDeadline(long monotonicNanos) {

@@ -172,9 +172,10 @@ final class MembersAgree extends InvariantCheck {
         return isMaster ? "master" : "replica";
     }
 
-    /// A master that is reset gives up its slots, and does not tell the others.
+    /// A master that is reset gives up its slots, and does not tell the others. A restored one has
+    /// forgotten the slots that it has received.
     private Optional<String> compareSlots(InspectedNode observer, InspectedNode subject) {
-        if (changes.wasReset(subject)) return Optional.empty();
+        if (changes.wasReset(subject) || changes.wasRestored(observer)) return Optional.empty();
         var seen = viewOf(observer, subject).orElseThrow().slots();
         var own = viewOf(subject, subject).orElseThrow().slots();
         if (!own.minus(seen).isEmpty())

@@ -64,6 +64,11 @@ public final class PreloadedProgram implements ServerProgram {
     }
 
     @Override
+    public ServerProgram withTurnTimeout(Duration timeout) {
+        return new PreloadedProgram(path, timeout);
+    }
+
+    @Override
     public Path path() {
         return path;
     }
