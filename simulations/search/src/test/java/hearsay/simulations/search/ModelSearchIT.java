@@ -66,6 +66,16 @@ class ModelSearchIT {
                 .isEmpty();
     }
 
+    @Test
+    void slots_that_have_vanished_with_a_restored_node_are_no_finding() {
+        assertThat(
+                        symptomOf(
+                                new Step(StepKind.ISOLATE, 900, "", 7005, 7000, 3000, 0),
+                                new Step(StepKind.MOVE_SOME_SLOTS, 1000, "", 7001, 7000, 500, 0),
+                                new Step(StepKind.RESTORE, 1500, "", 7001, 7000, 500, 0)))
+                .isEmpty();
+    }
+
     /// The model shares this defect with Redis 7.2: RESET SOFT keeps the ID of the shard.
     @Test
     void finds_shrinks_and_replays_a_defect_of_the_model() throws IOException {

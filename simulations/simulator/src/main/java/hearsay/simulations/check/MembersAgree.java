@@ -4,6 +4,7 @@ import hearsay.gossip.member.NodesConf;
 import hearsay.gossip.model.NodeFlags;
 import hearsay.gossip.model.NodeId;
 import hearsay.gossip.model.Slot;
+import hearsay.gossip.model.SlotSet;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.status.ShardList.Shard;
 import java.util.List;
@@ -180,9 +181,19 @@ final class MembersAgree extends InvariantCheck {
         var own = viewOf(subject, subject).orElseThrow().slots();
         if (!own.minus(seen).isEmpty())
             return Optional.of("does not know of slots that %s serves".formatted(subject.name()));
+        var others = seen.minus(own);
+        // Nobody corrects the view of a slot that has vanished with its last owner.
+        if (changes.hasDiscardedNodes() && !others.isEmpty())
+            others = others.intersection(claimedSlots());
         return when(
-                !seen.equals(own),
+                !others.isEmpty(),
                 "assigns slots to %s, which it does not serve".formatted(subject.name()));
+    }
+
+    private SlotSet claimedSlots() {
+        return members().stream()
+                .map(member -> viewOf(member, member).orElseThrow().slots())
+                .reduce(SlotSet.EMPTY, SlotSet::union);
     }
 
     private Optional<String> checkService(InspectedNode node) {
