@@ -9,6 +9,7 @@ import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.campaign.LocalSeedRunner;
 import hearsay.simulations.campaign.ReplayCommand;
 import hearsay.simulations.campaign.SimCommand;
+import hearsay.simulations.check.Verdict;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.tiers.Soak;
@@ -68,12 +69,17 @@ class ModelSearchIT {
 
     @Test
     void slots_that_have_vanished_with_a_restored_node_are_no_finding() {
-        assertThat(
-                        symptomOf(
-                                new Step(StepKind.ISOLATE, 900, "", 7005, 7000, 3000, 0),
-                                new Step(StepKind.MOVE_SOME_SLOTS, 1000, "", 7001, 7000, 500, 0),
-                                new Step(StepKind.RESTORE, 1500, "", 7001, 7000, 500, 0)))
-                .isEmpty();
+        var exact =
+                new Setting(
+                        3, 1, false, 3000, false, false, List.of("hearsay-version = redis-7.2.11"));
+        var steps =
+                List.of(
+                        new Step(StepKind.ISOLATE, 900, "", 7004, 7000, 5500, 0),
+                        new Step(StepKind.MOVE_SOME_SLOTS, 1400, "", 7001, 7000, 500, 2),
+                        new Step(StepKind.RESTORE, 3000, "", 7001, 7000, 500, 0));
+
+        assertThat(ScenarioRun.of(new Trial(exact, steps, 1).toScenario(), 1).verdicts())
+                .allMatch(Verdict.Satisfied.class::isInstance);
     }
 
     /// The model shares this defect with Redis 7.2: RESET SOFT keeps the ID of the shard.
