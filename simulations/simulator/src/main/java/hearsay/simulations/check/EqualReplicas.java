@@ -20,10 +20,30 @@ final class EqualReplicas extends InvariantCheck {
     private static final long PING_BYTES = 64;
 
     private final InvariantContext context;
+    private final Map<NodeId, Long> offsetsWhenHealed = new HashMap<>(); // never iterated
 
     EqualReplicas(InvariantContext context) {
         super(INVARIANT);
         this.context = context;
+    }
+
+    @Override
+    void onHealed(long nanos) {
+        offsetsWhenHealed.clear();
+        for (var node : context.nodes())
+            if (node.isRunning() && node.isMaster())
+                offsetsWhenHealed.put(node.id(), node.offset());
+    }
+
+    /// After a partition, TCP may retransmit the replication stream long after the views agree.
+    @Override
+    long settledSinceNanos() {
+        for (var node : context.nodes()) {
+            if (!node.isRunning() || node.isMaster() || !node.isLinkUp()) continue;
+            long expected = offsetsWhenHealed.getOrDefault(node.master(), 0L);
+            if (expected - node.offset() > PING_BYTES) return Long.MAX_VALUE;
+        }
+        return 0;
     }
 
     @Override

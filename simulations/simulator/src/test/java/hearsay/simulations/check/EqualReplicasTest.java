@@ -1,0 +1,34 @@
+package hearsay.simulations.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.scenario.ScenarioRun;
+import java.util.List;
+import java.util.TreeMap;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class EqualReplicasTest {
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void a_run_waits_until_tcp_has_retransmitted_the_replication_stream(long seed) {
+        var text =
+                """
+                about = "A replica is cut off until its master's retransmissions are seconds apart."
+                lasts = 10700ms, settles = 30s
+                world { node-timeout = 1s, redis-conf { cluster-require-full-coverage = no } }
+                workloads = [{ kind = counters, rate = 20, keys = 20 }]
+                invariants { members-agree = on }
+                faults = [{ at = 4s, isolate = 7004, for = 6700ms }]
+                """;
+        var scenario =
+                ScenarioFile.read(text, "lag.conf", new TreeMap<>())
+                        .with(List.of("members-agree", "replicas-equal-master"));
+
+        assertThat(ScenarioRun.of(scenario, seed).verdicts())
+                .hasSize(2)
+                .allMatch(Verdict.Satisfied.class::isInstance);
+    }
+}
