@@ -40,7 +40,8 @@ final class Journal {
     List<Line> open(String subject) throws IOException {
         String text = Files.exists(file) ? Files.readString(file) : "";
         List<String> texts = text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
-        if (texts.isEmpty()) {
+        // A search that has not run anything does not claim the directory.
+        if (texts.isEmpty() || (texts.size() == 1 && text.startsWith("{\"subject\""))) {
             Files.writeString(file, new JsonObject().put("subject", subject) + "\n");
             return List.of();
         }

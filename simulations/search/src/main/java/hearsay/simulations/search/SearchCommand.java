@@ -47,6 +47,7 @@ import picocli.CommandLine.Spec;
         exitCodeList = {
             "0:nothing was found, which proves nothing",
             "1:an invariant was violated",
+            "2:--out belongs to another search, or its journal is damaged",
             "4:nothing was found, but some runs could not be judged",
             "64:the command line is invalid"
         },

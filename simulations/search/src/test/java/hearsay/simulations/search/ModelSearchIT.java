@@ -152,6 +152,7 @@ class ModelSearchIT {
     @Test
     void the_journal_returns_the_trials_and_symptoms_that_it_was_given() throws IOException {
         var journal = new Journal(directory);
+        assertThat(journal.open("a search that could not start")).isEmpty();
         assertThat(journal.open("the model")).isEmpty();
         var entry =
                 new Corpus.Entry(
