@@ -34,10 +34,10 @@
     <module>simulations/testkit/jar</module>
     <module>simulations/simulator</module>
     <module>simulations/explain</module>
-    <module>simulations/search</module>
     <module>simulations/launcher</module>
     <module>simulations/review</module>
     <module>simulations/lab</module>
+    <module>simulations/search</module>
     <module>simulations/serve</module>
     <module>simulations/clients</module>
     <module>simulations/cli</module>

@@ -64,10 +64,10 @@ class ArchitectureIT {
                     "testkit",
                     "simulator",
                     "explain",
-                    "search",
                     "launcher",
                     "review",
                     "lab",
+                    "search",
                     "serve",
                     "clients",
                     "cli");
