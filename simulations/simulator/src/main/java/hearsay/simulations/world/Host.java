@@ -239,8 +239,7 @@ public final class Host {
         killProcess(true);
         disk.powerCut();
         for (var file : disk.partiallyReplacedFiles()) {
-            // A real replica renames its incremental AOF while it appends to it. Its end may be
-            // cut.
+            // A real replica renames its incremental AOF while it still appends to it.
             if (file.endsWith(".incr.aof")) continue;
             logEvent(WorldEvent.of(WorldEvent.HALF_REPLACED, file + " is there in part"));
         }

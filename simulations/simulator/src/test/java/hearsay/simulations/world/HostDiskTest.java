@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.gossip.member.Member;
 import hearsay.gossip.model.NodeId;
+import hearsay.simulations.eventlog.WorldEvent;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
+import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -38,6 +41,27 @@ class HostDiskTest {
         for (var peer : world.hosts()) {
             assertThat(member(peer).nodes(false)).doesNotContain("fail");
         }
+    }
+
+    @Test
+    void cut_end_of_a_renamed_incremental_aof_is_not_a_half_replaced_file() throws IOException {
+        var host = world.host(7001);
+        var partialFiles = new TreeSet<String>();
+        for (int cut = 0; cut < 10; cut++) {
+            for (String name : List.of(cut + ".incr.aof", cut + ".base.rdb")) {
+                host.disk().create("temp").append(new byte[100]);
+                host.disk().rename("temp", name);
+            }
+            host.disk().syncDirectory(".");
+            host.powerCut();
+            partialFiles.addAll(host.disk().partiallyReplacedFiles());
+        }
+
+        assertThat(partialFiles).anyMatch(name -> name.endsWith(".incr.aof"));
+        assertThat(world.eventLog().entries())
+                .filteredOn(entry -> entry.is(WorldEvent.HALF_REPLACED))
+                .isNotEmpty()
+                .allMatch(entry -> entry.text().contains(".base.rdb"));
     }
 
     @Test
