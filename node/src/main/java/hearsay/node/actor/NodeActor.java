@@ -152,6 +152,11 @@ public final class NodeActor {
 
     private static final Duration CRON_PERIOD = Duration.ofMillis(100);
 
+    /// The delay of a real server's first cron. It decides when heartbeats fall, and so how soon a
+    /// fault at a fixed time is detected. Only exact versions use it, so that the saved seeds of
+    /// the others keep their histories.
+    private static final Duration FIRST_CRON_DELAY = Duration.ofMillis(1);
+
     /// Runs tasks on the timer's thread, since they only send a message.
     private static final ExecutionContext SAME_THREAD =
             ExecutionContexts.fromExecutor(Runnable::run);
@@ -235,10 +240,14 @@ public final class NodeActor {
     /// Starts the cron timer directly on the scheduler. Akka's timers check the actor's log level
     /// on every tick, which costs a simulated node a tenth of its time.
     private Cancellable startCronTimer(ActorContext<Message> context) {
+        boolean isExact = server.settings().server().version().isExact();
         return context.getSystem()
                 .scheduler()
                 .scheduleWithFixedDelay(
-                        CRON_PERIOD, CRON_PERIOD, () -> self.accept(Signal.CRON), SAME_THREAD);
+                        isExact ? FIRST_CRON_DELAY : CRON_PERIOD,
+                        CRON_PERIOD,
+                        () -> self.accept(Signal.CRON),
+                        SAME_THREAD);
     }
 
     private Behavior<Message> onStop(Cancellable cron) {

@@ -3,6 +3,7 @@ package hearsay.simulations.campaign;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 
 import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.binary.ServerProgram;
@@ -266,6 +267,21 @@ class RealServersIT {
         assertThat(out.resolve("7000.log"))
                 .content(ISO_8859_1)
                 .contains("01 Jan 2026", "BUG REPORT START");
+    }
+
+    /// A restarted master accepts writes at the first cron after a delay of 2 s.
+    @Test
+    void exact_model_runs_its_first_cron_as_early_as_the_binary() {
+        String text =
+                ONE_NODE.formatted(
+                        "hearsay-version = redis-7.2.11, appendonly = yes",
+                        "{ at = 1s, crash = 7000, for = 100ms }");
+
+        RunResult real = ScenarioRun.of(on(text, redis()), 1);
+        RunResult model = ScenarioRun.of(ScenarioFile.read(text, "test.conf", new TreeMap<>()), 1);
+
+        assertThat(MetricId.OUTAGE.require(model.metrics()))
+                .isCloseTo(MetricId.OUTAGE.require(real.metrics()), within(40.0));
     }
 
     @Test
