@@ -68,6 +68,16 @@ class ManifestReviewTest {
     }
 
     @Test
+    void declared_directive_with_an_image_default_is_written_to_the_scenario_once()
+            throws IOException {
+        String yaml = change("dir /data", "dir /data~    repl-diskless-sync no~    save 900 1");
+
+        assertThat(reviewWithServers(yaml, "--data=1mb", "--writes=1kb").text())
+                .contains("In a simulation, the update took")
+                .doesNotContain("cannot be simulated");
+    }
+
+    @Test
     void manifests_alone_are_never_safe() throws IOException {
         CommandResult result = review(read("redis.yaml"), "--data=1gb", "--writes=1mb");
 

@@ -184,7 +184,10 @@ record RolloutSimulation(
                 List.of(server.startup(), server.liveness(), server.readiness()))
             probe.map(RolloutSimulation::formatProbe).ifPresent(text::append);
         text.append("  }\n");
-        for (List<String> directive : DIRECTIVES)
+        for (List<String> directive : DIRECTIVES) {
+            // The scenario's writer copies the directives that the manifest declares.
+            if (server.config().configuration().values().containsKey(directive.getFirst()))
+                continue;
             server.config()
                     .get(directive.getFirst(), directive.getLast())
                     .ifPresent(value ->
@@ -192,6 +195,7 @@ record RolloutSimulation(
                                     formatDirective(
                                             directive.getFirst(),
                                             value.isEmpty() ? "\"\"" : value)));
+        }
         return text.toString();
     }
 
