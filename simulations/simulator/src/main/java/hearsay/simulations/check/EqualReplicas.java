@@ -3,6 +3,7 @@ package hearsay.simulations.check;
 import hearsay.gossip.model.NodeId;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// Checks that every replica has exactly its master's data and offset once the cluster is
 /// quiescent. Replicas without a link to their master are reported by [Convergence].
@@ -19,8 +20,12 @@ final class EqualReplicas extends InvariantCheck {
     /// may be in flight.
     private static final long PING_BYTES = 64;
 
+    /// The length of one PING in the replication stream.
+    private static final long ONE_PING_BYTES = "*1\r\n$4\r\nPING\r\n".length();
+
     private final InvariantContext context;
     private final Map<NodeId, Long> offsetsWhenHealed = new HashMap<>(); // never iterated
+    private Verdict.@Nullable Unknown undecided;
 
     EqualReplicas(InvariantContext context) {
         super(INVARIANT);
@@ -71,11 +76,29 @@ final class EqualReplicas extends InvariantCheck {
                     "%s has read up to offset %s, but its master %s is at %s"
                             .formatted(node.name(), node.offset(), master.name(), master.offset()));
         } else if (!node.digest().equals(digest)) {
+            onDifferentData(node, master, lag);
+        }
+    }
+
+    /// Workers run until the end, so a short write of theirs may be in flight.
+    private void onDifferentData(InspectedNode node, InspectedNode master, long lag) {
+        if (lag % ONE_PING_BYTES == 0) {
             reportViolation(
                     context.nanos(),
                     node.name(),
                     "%s has different data from its master %s, at offset %s"
                             .formatted(node.name(), master.name(), node.offset()));
+        } else {
+            undecided =
+                    new Verdict.Unknown(
+                            INVARIANT,
+                            "A write was still on its way to %s when the run ended. Raise settles."
+                                    .formatted(node.name()));
         }
+    }
+
+    @Override
+    Verdict verdict() {
+        return undecided == null || isViolated() ? super.verdict() : undecided;
     }
 }

@@ -6,6 +6,7 @@ import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import java.util.List;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -30,5 +31,26 @@ class EqualReplicasTest {
         assertThat(ScenarioRun.of(scenario, seed).verdicts())
                 .hasSize(2)
                 .allMatch(Verdict.Satisfied.class::isInstance);
+    }
+
+    @Test
+    void write_in_flight_at_the_end_is_undecided_and_not_a_violation() {
+        var text =
+                """
+                about = "Workers are still queuing for a lock when the run ends."
+                lasts = 40s, settles = 1s
+                world { network { latency = 10ms } }
+                workloads = [{ kind = naive-lock, clients = 5, with { by = incr } }]
+                faults = [{ on = worker-begins, after = 15ms, pause-worker = it }]
+                """;
+        var scenario =
+                ScenarioFile.read(text, "busy.conf", new TreeMap<>())
+                        .with(List.of("replicas-equal-master"));
+
+        assertThat(ScenarioRun.of(scenario, 2).verdicts())
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        Verdict.Unknown.class,
+                        verdict -> assertThat(verdict.reason()).contains("still on its way"));
     }
 }
