@@ -92,7 +92,7 @@ final class EqualReplicas extends InvariantCheck {
             undecided =
                     new Verdict.Unknown(
                             INVARIANT,
-                            "A write was still on its way to %s when the run ended. Raise settles."
+                            "%s differs from its master, but a write was still on its way when the run ended. Raise settles."
                                     .formatted(node.name()));
         }
     }
