@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /// The trials that were the first to reach a feature. Those whose features stay rare are varied
@@ -12,21 +11,21 @@ import java.util.random.RandomGenerator;
 final class Corpus {
 
     /// @param features those that no earlier trial had
-    record Entry(Trial trial, List<Integer> features) {}
+    private record Entry(Trial trial, List<Integer> features) {}
 
     private static final int TOURNAMENT_SIZE = 4;
 
     private final List<Entry> entries = new ArrayList<>();
     private final Map<Integer, Integer> runCounts = new HashMap<>(); // never iterated
 
-    /// Counts the features of a run, and keeps its trial if any is new.
-    Optional<Entry> offer(Trial trial, Iterable<Integer> features) {
+    /// Counts the features of a run, and returns those that are new. Keeps the trial if there are
+    /// any.
+    List<Integer> offer(Trial trial, Iterable<Integer> features) {
         var unseen = new ArrayList<Integer>();
         for (int feature : features)
             if (runCounts.merge(feature, 1, Integer::sum) == 1) unseen.add(feature);
-        if (unseen.isEmpty()) return Optional.empty();
-        entries.add(new Entry(trial, List.copyOf(unseen)));
-        return Optional.of(entries.getLast());
+        if (!unseen.isEmpty()) entries.add(new Entry(trial, List.copyOf(unseen)));
+        return unseen;
     }
 
     int size() {

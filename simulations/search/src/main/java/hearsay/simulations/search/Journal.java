@@ -24,8 +24,14 @@ final class Journal {
     ///
     /// @param runCount the runs since the search began, this one included
     /// @param millis the time that the search has run, over all its interruptions
+    /// @param trial of a run that had a new feature or a symptom
+    /// @param features those that no earlier run had
     record Line(
-            long runCount, long millis, Optional<Corpus.Entry> entry, Optional<Symptom> symptom) {}
+            long runCount,
+            long millis,
+            Optional<Trial> trial,
+            List<Integer> features,
+            Optional<Symptom> symptom) {}
 
     private final Path file;
 
@@ -65,9 +71,9 @@ final class Journal {
 
     void append(Line line) {
         var json = new JsonObject().put("runs", line.runCount()).put("millis", line.millis());
-        line.entry()
-                .ifPresent(entry ->
-                        json.put("trial", toJson(entry.trial())).put("features", entry.features()));
+        line.trial()
+                .ifPresent(
+                        trial -> json.put("trial", toJson(trial)).put("features", line.features()));
         line.symptom()
                 .ifPresent(symptom ->
                         json.put("invariant", symptom.invariant()).put("symptom", symptom.text()));
@@ -83,11 +89,9 @@ final class Journal {
                 json.getLong("runs"),
                 json.getLong("millis"),
                 json.hasPath("trial")
-                        ? Optional.of(
-                                new Corpus.Entry(
-                                        parseTrial(json.getConfig("trial")),
-                                        json.getIntList("features")))
+                        ? Optional.of(parseTrial(json.getConfig("trial")))
                         : Optional.empty(),
+                json.hasPath("trial") ? json.getIntList("features") : List.of(),
                 json.hasPath("symptom")
                         ? Optional.of(
                                 new Symptom(json.getString("invariant"), json.getString("symptom")))

@@ -15,12 +15,14 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -35,7 +37,8 @@ final class Search implements Exploration {
     ///   repeatable
     record Plan(Strategy strategy, long seed, Duration duration, long maxRuns, int examples) {}
 
-    private record Started(Trial trial, Probe probe) {}
+    /// @param isRepeat whether the journal has counted this run, which only lacks its example
+    private record Started(Trial trial, Probe probe, boolean isRepeat) {}
 
     private static final long REPORT_MILLIS = 10_000;
 
@@ -58,9 +61,11 @@ final class Search implements Exploration {
     private final Map<String, Integer> failures = new TreeMap<>();
     private final Set<Path> examplesInProgress = new HashSet<>(); // never iterated
     private final Map<Long, Started> started = new HashMap<>(); // never iterated
+    private final Queue<Trial> repeats = new ArrayDeque<>();
     private final SplittableRandom random;
     private final long earlierMillis;
-    private long startedCount;
+    private long probeCount;
+    private long trialCount;
     private long reportedMillis;
 
     /// @param earlier the lines of the journal from before an interruption
@@ -80,8 +85,7 @@ final class Search implements Exploration {
         this.progress = progress;
         for (Journal.Line line : earlier) {
             tally.add(line);
-            var unused =
-                    line.entry().flatMap(entry -> corpus.offer(entry.trial(), entry.features()));
+            line.trial().ifPresent(trial -> resume(trial, line));
         }
         earlierMillis = tally.millis();
         reportedMillis = earlierMillis;
@@ -89,10 +93,21 @@ final class Search implements Exploration {
         random = new SplittableRandom(plan.seed() + (tally.runCount() << Integer.SIZE));
     }
 
+    /// An example is missing if its shrinking was interrupted, or if fewer were asked for.
+    private void resume(Trial trial, Journal.Line line) {
+        var unused = corpus.offer(trial, line.features());
+        if (line.symptom().isEmpty()) return;
+        Symptom symptom = line.symptom().get();
+        long number = Objects.requireNonNull(tally.symptoms().get(symptom)).runCount();
+        if (number <= plan.examples() && !isWritten(findings.folderOf(symptom, (int) number)))
+            repeats.add(trial);
+    }
+
     /// Records the time that the search has run.
     synchronized void finish() {
         journal.append(
-                new Journal.Line(tally.runCount(), millis(), Optional.empty(), Optional.empty()));
+                new Journal.Line(
+                        tally.runCount(), millis(), Optional.empty(), List.of(), Optional.empty()));
     }
 
     Tally tally() {
@@ -114,20 +129,27 @@ final class Search implements Exploration {
 
     @Override
     public synchronized Optional<Probe> next() {
-        if (isOver() || startedCount >= plan.maxRuns()) return Optional.empty();
+        if (isOver()) return Optional.empty();
+        if (!repeats.isEmpty()) return Optional.of(start(repeats.remove(), true));
+        if (trialCount >= plan.maxRuns()) return Optional.empty();
+        trialCount++;
         var generator = new TrialGenerator(random);
         boolean mutates =
                 plan.strategy() == Strategy.GUIDED
                         && corpus.size() >= MIN_CORPUS_SIZE
                         && random.nextDouble() < MUTATION_SHARE;
         Trial trial = mutates ? generator.mutate(corpus.pick(random)) : generator.draw();
+        return Optional.of(start(trial, false));
+    }
+
+    private Probe start(Trial trial, boolean isRepeat) {
         Scenario scenario =
                 plan.strategy() == Strategy.RANDOM_FAULTS
                         ? ScenarioCatalogue.scenario("random-faults").withSeed(trial.seed())
                         : trial.toScenario();
-        var probe = new Probe(++startedCount, ScenarioFormatter.of(scenario));
-        started.put(probe.number(), new Started(trial, probe));
-        return Optional.of(probe);
+        var probe = new Probe(++probeCount, ScenarioFormatter.of(scenario));
+        started.put(probe.number(), new Started(trial, probe, isRepeat));
+        return probe;
     }
 
     @Override
@@ -139,10 +161,11 @@ final class Search implements Exploration {
             onFailure(run.probe(), describeFailure(result));
             return;
         }
-        record(
-                run.trial(),
-                plan.strategy() == Strategy.GUIDED ? result.features() : List.of(),
-                symptom);
+        if (!run.isRepeat())
+            record(
+                    run.trial(),
+                    plan.strategy() == Strategy.GUIDED ? result.features() : List.of(),
+                    symptom);
         symptom.ifPresent(found -> writeExample(run, found));
     }
 
@@ -177,12 +200,18 @@ final class Search implements Exploration {
     /// A trial with a symptom is not varied, because its variations would mostly repeat that.
     private synchronized void record(
             Trial trial, List<Integer> features, Optional<Symptom> symptom) {
-        Optional<Corpus.Entry> entry =
-                symptom.isPresent() ? Optional.empty() : corpus.offer(trial, features);
-        var line = new Journal.Line(tally.runCount() + 1, millis(), entry, symptom);
+        List<Integer> unseen = symptom.isPresent() ? List.of() : corpus.offer(trial, features);
+        boolean isKept = symptom.isPresent() || !unseen.isEmpty();
+        var line =
+                new Journal.Line(
+                        tally.runCount() + 1,
+                        millis(),
+                        isKept ? Optional.of(trial) : Optional.empty(),
+                        unseen,
+                        symptom);
         tally.add(line);
         boolean isReportDue = line.millis() - reportedMillis >= REPORT_MILLIS;
-        if (isReportDue || entry.isPresent() || symptom.isPresent()) journal.append(line);
+        if (isReportDue || isKept) journal.append(line);
         if (!isReportDue) return;
         reportedMillis = line.millis();
         progress.accept(
@@ -234,8 +263,12 @@ final class Search implements Exploration {
         examplesInProgress.remove(folder);
     }
 
-    /// The text of a finding is written last, so a folder without it was interrupted.
     private synchronized boolean claim(Path folder) {
-        return !Files.exists(folder.resolve("finding.txt")) && examplesInProgress.add(folder);
+        return !isWritten(folder) && examplesInProgress.add(folder);
+    }
+
+    /// The text of a finding is written last, so a folder without it was interrupted.
+    private static boolean isWritten(Path folder) {
+        return Files.exists(folder.resolve("finding.txt"));
     }
 }

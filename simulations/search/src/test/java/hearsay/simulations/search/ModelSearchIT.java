@@ -150,18 +150,41 @@ class ModelSearchIT {
     }
 
     @Test
+    void a_finding_whose_shrinking_was_interrupted_is_written_when_the_search_resumes()
+            throws IOException {
+        var trial =
+                new Trial(
+                        THREE_SHARDS,
+                        List.of(new Step(StepKind.REJOIN, 1000, "", 7003, 7001, 500, 0)),
+                        1);
+        Symptom symptom = Symptom.of(trial.toScenario()).orElseThrow();
+        var unused = search(directory, "--runs", "1", "--examples", "0");
+        new Journal(directory)
+                .append(
+                        new Journal.Line(
+                                2, 900, Optional.of(trial), List.of(), Optional.of(symptom)));
+
+        assertThat(search(directory, "--runs", "1").output()).contains("3 runs");
+
+        var findings = new FindingWriter(directory, List.of());
+        assertThat(findings.folderOf(symptom, 1).resolve("finding.txt"))
+                .content()
+                .contains("CLUSTER RESET SOFT");
+        assertThat(search(directory, "--runs", "1").output()).contains("4 runs");
+        assertThat(findings.folderOf(symptom, 2)).doesNotExist();
+    }
+
+    @Test
     void the_journal_returns_the_trials_and_symptoms_that_it_was_given() throws IOException {
         var journal = new Journal(directory);
         assertThat(journal.open("a search that could not start")).isEmpty();
         assertThat(journal.open("the model")).isEmpty();
-        var entry =
-                new Corpus.Entry(
-                        new TrialGenerator(new SplittableRandom(2)).draw(), List.of(-7, 8));
         var line =
                 new Journal.Line(
                         5,
                         1200,
-                        Optional.of(entry),
+                        Optional.of(new TrialGenerator(new SplittableRandom(2)).draw()),
+                        List.of(-7, 8),
                         Optional.of(new Symptom("whole-files", "N \"cannot\" start")));
 
         journal.append(line);
