@@ -14,6 +14,7 @@ import hearsay.tiers.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,17 +26,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Soak
 class SearchIT {
 
+    private static final String RESET =
+            "{ at = 1s, send = 7003, command = \"CLUSTER RESET SOFT\" }";
+    private static final String MEET =
+            "{ at = 2s, send = 7003, command = \"CLUSTER MEET host-of:7006 7006\" }";
+
     @Test
     void a_finding_is_repeated_on_real_processes_whose_ports_differ(@TempDir Path directory)
             throws IOException {
         Path server = ExternalTools.requireServer("redis-7.2");
         var expected = new Symptom("members-agree", "N lists the masters N and N in one shard");
-        String reset = "{ at = 1s, send = 7003, command = \"CLUSTER RESET SOFT\" }";
-        String meet = "{ at = 2s, send = 7003, command = \"CLUSTER MEET host-of:7006 7006\" }";
 
         try (var check = new RealTimeCheck(server, line -> {})) {
             check.submit(
-                    scenarioWith(reset + "," + meet),
+                    scenarioWith(RESET + "," + MEET),
                     expected,
                     Files.createDirectory(directory.resolve("a")));
             check.submit(scenarioWith(""), expected, Files.createDirectory(directory.resolve("b")));
@@ -54,22 +58,53 @@ class SearchIT {
     @CsvSource({"redis-7.2, redis-7.2.11", "valkey-9.1, valkey-9.1"})
     void late_votes_promote_a_replica_on_the_binary_and_on_its_model(
             String server, String version) {
-        var unused = ExternalTools.require("cc");
         var onModel =
                 ScenarioCatalogue.find(
                         "late-votes.conf", new TreeMap<>(Map.of("version", version)));
-        var onBinary =
-                RealServers.apply(
-                        onModel,
-                        List.of(ServerOption.find(ExternalTools.requireServer(server).toString())));
 
-        assertThat(List.of(onModel, onBinary))
+        assertThat(List.of(onModel, onBinary(onModel, server)))
                 .allSatisfy(scenario ->
                         assertThat(
                                         Symptom.of(ScenarioRun.of(scenario, 1).verdicts())
                                                 .orElseThrow()
                                                 .toString())
                                 .startsWith("votes-suffice: N was promoted with the votes []"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"redis-7.2", "redis-8.8", "valkey-9.1"})
+    void an_overtaken_failover_leaves_a_sentinel_with_the_wrong_master(String server) {
+        Scenario onModel = ScenarioCatalogue.find("overtaken-failover.conf", new TreeMap<>());
+
+        assertThat(List.of(onModel, onBinary(onModel, server)))
+                .allSatisfy(scenario ->
+                        assertThat(Symptom.of(scenario.withSeed(1)))
+                                .contains(
+                                        new Symptom(
+                                                "one-master-in-the-end",
+                                                "N names N as the master, others N")));
+    }
+
+    @Test
+    void shards_that_differ_are_given_the_whole_settling_time() {
+        Scenario onModel = scenarioWith(RESET + "," + MEET);
+
+        assertThat(List.of(onModel, onBinary(onModel, "redis-7.2")))
+                .allSatisfy(scenario -> {
+                    var violation =
+                            Symptom.violationIn(ScenarioRun.of(scenario, 1).verdicts())
+                                    .orElseThrow();
+                    assertThat(violation.text()).endsWith("in one shard");
+                    assertThat(Duration.ofNanos(violation.nanos()))
+                            .isGreaterThan(scenario.duration().plus(scenario.settleTime()));
+                });
+    }
+
+    private static Scenario onBinary(Scenario scenario, String server) {
+        var unused = ExternalTools.require("cc");
+        return RealServers.apply(
+                scenario,
+                List.of(ServerOption.find(ExternalTools.requireServer(server).toString())));
     }
 
     private static Scenario scenarioWith(String faults) {

@@ -178,6 +178,11 @@ public final class BinaryServer {
         return isWaitingForDisk;
     }
 
+    /// Makes the shards a part of each further status.
+    public void watchShards() {
+        poller.add(ReportedStatus.shardQueriesOf(launch));
+    }
+
     /// Asks a node for its final status, with the digest of its data, and returns whether that has
     /// arrived.
     public boolean collectFinalStatus() {

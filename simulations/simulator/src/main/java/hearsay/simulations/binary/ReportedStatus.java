@@ -79,12 +79,16 @@ public final class ReportedStatus implements ServerStatus {
 
     /// Returns the queries that are too slow for every round, and are sent at the end of a run.
     static List<String> finalQueriesOf(ServerLaunch launch) {
-        boolean hasShards =
-                launch.directives().isPresent() && launch.program().release().isIn("7.0", "7.2");
-        return hasShards ? List.of(DIGEST, SHARDS) : List.of(DIGEST);
+        return Stream.concat(Stream.of(DIGEST), shardQueriesOf(launch).stream()).toList();
     }
 
-    /// Returns each node's shard; nothing before the final queries.
+    static List<String> shardQueriesOf(ServerLaunch launch) {
+        boolean hasShards =
+                launch.directives().isPresent() && launch.program().release().isIn("7.0", "7.2");
+        return hasShards ? List.of(SHARDS) : List.of();
+    }
+
+    /// Returns each node's shard; nothing until the server has been asked for them.
     public Map<NodeId, ShardList.Shard> shards() {
         Reply reply = replies.get(SHARDS);
         return reply == null ? Map.of() : ShardList.parse(reply);

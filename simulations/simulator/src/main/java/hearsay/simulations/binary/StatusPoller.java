@@ -120,7 +120,14 @@ final class StatusPoller implements Connection {
         if (isFinishing) return;
         isFinishing = true;
         dueNanos = 0;
-        queries = Stream.concat(queries.stream(), finalQueries.stream()).toList();
+        add(finalQueries);
+    }
+
+    /// Adds queries to all further rounds.
+    void add(List<String> more) {
+        if (queries.containsAll(more)) return;
+        queries = Stream.concat(queries.stream(), more.stream()).distinct().toList();
+        invalidateCluster();
     }
 
     boolean isFinished() {

@@ -14,6 +14,7 @@ public final class Invariants {
 
     public static final Invariant ACKNOWLEDGED_WRITES = AcknowledgedWrites.INVARIANT;
     public static final Invariant LINEARIZABLE = LinearizableKeys.INVARIANT;
+    public static final Invariant MEMBERS_AGREE = MembersAgree.INVARIANT;
     public static final Invariant MONOTONIC_COUNTERS = MonotonicCounters.INVARIANT;
     public static final Invariant ONE_OWNER_PER_SLOT = OneOwnerPerSlot.INVARIANT;
     public static final Invariant NOTHING_TWICE = AtMostOnceExecution.INVARIANT;

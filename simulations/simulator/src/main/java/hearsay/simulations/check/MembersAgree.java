@@ -70,7 +70,6 @@ final class MembersAgree extends InvariantCheck {
     @Override
     void onEnd(History history, Incidents incidents) {
         findDisagreement()
-                .or(() -> findInPairs(this::compareShards))
                 .ifPresent(found ->
                         reportViolation(
                                 context.nanos(),
@@ -97,7 +96,8 @@ final class MembersAgree extends InvariantCheck {
                 .or(() -> findInMembers(this::checkMaster))
                 .or(() -> findInPairs(this::compareRoles))
                 .or(() -> findInPairs(this::compareSlots))
-                .or(() -> findInMembers(this::checkService));
+                .or(() -> findInMembers(this::checkService))
+                .or(() -> findInPairs(this::compareShards));
     }
 
     private interface Comparison {

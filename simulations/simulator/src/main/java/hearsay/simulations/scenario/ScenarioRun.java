@@ -6,6 +6,7 @@ import hearsay.simulations.belief.BeliefLog;
 import hearsay.simulations.belief.BeliefRecorder;
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.InvariantMonitor;
+import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.RecordedCommands;
 import hearsay.simulations.eventlog.BusRecorder;
 import hearsay.simulations.eventlog.RecordedMessage;
@@ -301,11 +302,20 @@ public final class ScenarioRun {
                 world.plan().isCluster()
                         ? 2 * world.plan().nodeTimeout().toNanos()
                         : 2 * world.plan().sentinelPlan().failoverTimeout().toNanos();
+        boolean needsShards = scenario.invariants().contains(Invariants.MEMBERS_AGREE.name());
         while (world.nanos() < settleDeadlineNanos) {
+            if (needsShards) watchShards();
             long settledSince = monitor.settledSinceNanos();
             if (settledSince > 0 && world.nanos() - settledSince >= stableNanos) return;
             long step = settledSince == 0 ? Long.MAX_VALUE : SETTLE_POLL_NANOS;
             world.runFor(Math.min(step, settleDeadlineNanos - world.nanos()));
+        }
+    }
+
+    private void watchShards() {
+        for (var host : world.hosts()) {
+            var server = host.binary();
+            if (server != null) server.watchShards();
         }
     }
 
