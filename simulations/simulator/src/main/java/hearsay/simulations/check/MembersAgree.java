@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Checks that, after the last fault, each member of a cluster has the view of every other that
 /// this one has of itself. Unlike [Convergence], it allows an operator to remove and add members.
@@ -36,7 +37,9 @@ final class MembersAgree extends InvariantCheck {
 
     private final InvariantContext context;
     private final MembershipChanges changes = new MembershipChanges();
-    private boolean isHealed;
+    private long deadlineNanos = NEVER;
+    private boolean hasAgreed;
+    private Verdict.@Nullable Unknown undecided;
     private long agreedNanos = NEVER;
     private int tickCount;
 
@@ -52,14 +55,16 @@ final class MembersAgree extends InvariantCheck {
 
     @Override
     void onHealed(long nanos) {
-        isHealed = true;
+        deadlineNanos = nanos + context.convergenceTimeoutNanos();
+        hasAgreed = false;
         agreedNanos = NEVER;
     }
 
     @Override
     void onTick(long nanos) {
-        if (!isHealed || ++tickCount % TICKS_PER_COMPARISON != 0) return;
+        if (deadlineNanos == NEVER || ++tickCount % TICKS_PER_COMPARISON != 0) return;
         agreedNanos = findDisagreement().isPresent() ? NEVER : Math.min(agreedNanos, nanos);
+        hasAgreed |= agreedNanos != NEVER;
     }
 
     @Override
@@ -69,12 +74,25 @@ final class MembersAgree extends InvariantCheck {
 
     @Override
     void onEnd(History history, Incidents incidents) {
-        findDisagreement()
-                .ifPresent(found ->
-                        reportViolation(
-                                context.nanos(),
-                                found.node().name(),
-                                found.node().name() + " " + found.predicate()));
+        findDisagreement().ifPresent(this::report);
+    }
+
+    /// A run ends early once the members agree. TCP may then still deliver an old packet, which
+    /// changes a view until the next heartbeat.
+    private void report(Disagreement found) {
+        String text = found.node().name() + " " + found.predicate();
+        if (hasAgreed && context.nanos() < deadlineNanos)
+            undecided =
+                    new Verdict.Unknown(
+                            INVARIANT,
+                            "The members had agreed, but as the run ended, %s. Raise lasts."
+                                    .formatted(text));
+        else reportViolation(context.nanos(), found.node().name(), text);
+    }
+
+    @Override
+    Verdict verdict() {
+        return undecided == null ? super.verdict() : undecided;
     }
 
     private List<InspectedNode> members() {

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("In a simulated world")
 class WorldInvariantsTest {
@@ -74,6 +76,23 @@ class WorldInvariantsTest {
                                 world.runFor(20 * SECOND);
                                 cut.end();
                             }));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, Unknown", "30, Violated"})
+    void members_that_have_agreed_are_judged_only_when_their_time_is_up(
+            int seconds, String verdict) {
+        try (var world = new World(WorldPlan.DEFAULT, 1)) {
+            var monitor = InvariantMonitor.of(world, List.of("members-agree"), SETTLE_NANOS);
+            monitor.onHealed();
+            world.runFor(10 * SECOND);
+            world.host(7003).crash();
+            world.runFor(seconds * SECOND);
+
+            assertEquals(
+                    verdict,
+                    monitor.finish(new History()).verdicts().getFirst().getClass().getSimpleName());
         }
     }
 
