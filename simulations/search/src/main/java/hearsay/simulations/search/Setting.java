@@ -4,6 +4,7 @@ import hearsay.gossip.model.Slot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /// The world of a trial.
 ///
@@ -28,11 +29,16 @@ record Setting(
     /// The slots of the last of several masters. They are few, so that moving them all is quick.
     static final String SMALL_SHARD = "16381-16383";
 
+    /// The first of these has the key that clients write most.
+    static final String BUSY_SLOTS = "14356-14357";
+
+    /// Only with this directive must a replica replace its master, however long faults delay that.
+    static final String ALWAYS_ELIGIBLE = "cluster-replica-validity-factor = 0";
+
     private static final List<String> CLUSTER_DIRECTIVES =
             List.of(
                     "cluster-allow-replica-migration = no",
                     "cluster-require-full-coverage = no",
-                    "cluster-replica-validity-factor = 0",
                     "cluster-migration-barrier = 0",
                     "appendonly = yes");
 
@@ -57,7 +63,12 @@ record Setting(
                 timeoutMillis,
                 hasPods,
                 hasClients,
-                CLUSTER_DIRECTIVES.stream().filter(directive -> random.nextInt(4) == 0).toList());
+                Stream.concat(
+                                CLUSTER_DIRECTIVES.stream()
+                                        .filter(directive -> random.nextInt(4) == 0),
+                                Stream.of(ALWAYS_ELIGIBLE)
+                                        .filter(directive -> random.nextBoolean()))
+                        .toList());
     }
 
     boolean isCluster() {
@@ -104,6 +115,8 @@ record Setting(
                                 ? "kubernetes { pod-management = parallel, start-delay = 1s, grace-period = 5s, address = new }"
                                 : "",
                         String.join(", ", directives),
-                        hasClients ? "{ kind = counters, rate = 10, clients = 2, keys = 20 }" : "");
+                        hasClients
+                                ? "{ kind = counters, rate = 10, clients = 2, keys = 20, distribution = zipf 1.1 }"
+                                : "");
     }
 }

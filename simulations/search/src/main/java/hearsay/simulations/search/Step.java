@@ -42,7 +42,7 @@ record Step(
             case TAKEOVER -> now(send(node, "CLUSTER FAILOVER TAKEOVER"));
             case REPLICATE -> now(replicate());
             case MEET -> now(meet());
-            case MOVE_SOME_SLOTS -> now(moveSlots("0-1"));
+            case MOVE_SOME_SLOTS -> now(moveSlots(Setting.BUSY_SLOTS));
             case MOVE_A_SHARD -> now(moveSlots(Setting.SMALL_SHARD));
             case REMOVE ->
                     inTurn(
@@ -51,6 +51,7 @@ record Step(
             case REJOIN ->
                     join(send(node, variant < 2 ? "CLUSTER RESET SOFT" : "CLUSTER RESET HARD"));
             case REPLACE -> join("restart = %s, disk = lost".formatted(node));
+            case LOSE -> inTurn("crash = " + node, "restart = %s, disk = lost".formatted(node));
             case NEW_ADDRESS -> now("delete-pod = " + target);
             case SENTINEL_RESET ->
                     now(

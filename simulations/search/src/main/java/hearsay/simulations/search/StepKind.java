@@ -37,6 +37,10 @@ enum StepKind {
 
     /// A restart without files, then MEET, and perhaps REPLICATE.
     REPLACE(Scope.CLUSTER),
+
+    /// A crash, and later a restart without files that nobody introduces to the cluster.
+    LOSE(Scope.CLUSTER),
+
     NEW_ADDRESS(Scope.PODS),
 
     SENTINEL_RESET(Scope.SENTINEL),
@@ -68,7 +72,15 @@ enum StepKind {
 
     /// Returns whether the node forgets the rest of the cluster, or its changes.
     boolean wipesNode() {
-        return this == REMOVE || this == REJOIN || this == REPLACE || this == RESTORE;
+        return this == REMOVE
+                || this == REJOIN
+                || this == REPLACE
+                || this == LOSE
+                || this == RESTORE;
+    }
+
+    boolean movesSlots() {
+        return this == MOVE_SOME_SLOTS || this == MOVE_A_SHARD;
     }
 
     /// Returns whether the operator bypasses elections or discards state. The documentation then
@@ -79,11 +91,10 @@ enum StepKind {
             case FAILOVER -> !setting.isCluster();
             case TAKEOVER,
                     REPLICATE,
-                    MOVE_SOME_SLOTS,
-                    MOVE_A_SHARD,
                     REMOVE,
                     REJOIN,
                     REPLACE,
+                    LOSE,
                     RESTORE,
                     OPEN_SLOT,
                     SENTINEL_RESET,

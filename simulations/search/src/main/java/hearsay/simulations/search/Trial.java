@@ -26,7 +26,7 @@ record Trial(Setting setting, List<Step> steps, long seed) {
                     "priority-0-never-promoted",
                     "nothing-twice");
 
-    private static final List<String> UNLESS_OVERRIDDEN =
+    private static final List<String> EPOCHS =
             List.of(
                     "one-owner-per-slot",
                     "votes-suffice",
@@ -34,9 +34,10 @@ record Trial(Setting setting, List<Step> steps, long seed) {
                     "elections-raise-the-epoch",
                     "epochs-differ",
                     "one-leader-per-epoch",
-                    "tilt-does-nothing",
-                    "acknowledged-writes",
-                    "replicas-equal-master");
+                    "tilt-does-nothing");
+
+    private static final List<String> DATA =
+            List.of("acknowledged-writes", "replicas-equal-master");
 
     Trial {
         steps = List.copyOf(steps);
@@ -90,8 +91,13 @@ record Trial(Setting setting, List<Step> steps, long seed) {
                                         .collect(Collectors.joining("\n")));
         Scenario scenario = ScenarioFile.read(text, "trial.conf", new TreeMap<>());
         var promised = new ArrayList<>(ALWAYS);
-        if (steps.stream().noneMatch(step -> step.kind().overridesProtocol(setting)))
-            promised.addAll(UNLESS_OVERRIDDEN);
+        if (steps.stream().noneMatch(step -> step.kind().overridesProtocol(setting))) {
+            long moveCount = steps.stream().filter(step -> step.kind().movesSlots()).count();
+            // The target of a migration takes a new epoch without a vote.
+            if (moveCount == 0) promised.addAll(EPOCHS);
+            // Operators who move a slot at the same time undo each other's SETSLOT.
+            if (moveCount <= 1) promised.addAll(DATA);
+        }
         // Old files have forgotten the votes.
         if (steps.stream().noneMatch(step -> step.kind() == StepKind.RESTORE))
             promised.add("one-vote-per-epoch");

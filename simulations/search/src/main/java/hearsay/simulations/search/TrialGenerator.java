@@ -44,8 +44,11 @@ final class TrialGenerator {
     Trial draw() {
         Setting setting = Setting.draw(random);
         List<StepKind> possible = kindsOf(setting);
-        List<StepKind> kinds =
-                Stream.generate(() -> pick(possible)).limit(random.nextInt(2, 7)).toList();
+        var kinds =
+                new ArrayList<>(
+                        Stream.generate(() -> pick(possible)).limit(random.nextInt(2, 7)).toList());
+        // Few worlds have pods, and only they can change their addresses.
+        if (setting.hasPods()) kinds.add(StepKind.NEW_ADDRESS);
         var steps = new ArrayList<Step>();
         for (int count = random.nextInt(2, 9); count > 0; count--)
             steps.add(drawStep(pick(kinds), setting, steps));

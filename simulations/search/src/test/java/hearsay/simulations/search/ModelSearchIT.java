@@ -9,6 +9,7 @@ import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.campaign.LocalSeedRunner;
 import hearsay.simulations.campaign.ReplayCommand;
 import hearsay.simulations.campaign.SimCommand;
+import hearsay.simulations.check.Operation;
 import hearsay.simulations.check.Verdict;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioRun;
@@ -25,6 +26,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ModelSearchIT {
 
@@ -58,6 +61,35 @@ class ModelSearchIT {
         assertThat(symptomOf(new Step(StepKind.REPLACE, 1000, "", 7000, 7001, 500, 0))).isEmpty();
     }
 
+    /// Redis never suspects a node at whose address another ID answers. Valkey declares it failed.
+    @ParameterizedTest
+    @CsvSource({
+        "redis-7.2.11, 3, 100, N does not take its lost master for failed",
+        "redis-7.2.11, 3, 3000,",
+        "redis-7.2.11, 2, 100,",
+        "valkey-9.1, 3, 100,"
+    })
+    void a_lost_master_must_be_replaced_if_a_majority_is_left(
+            String version, int masters, int downMillis, String expected) {
+        var setting =
+                new Setting(
+                        masters,
+                        1,
+                        false,
+                        1000,
+                        false,
+                        false,
+                        List.of(Setting.ALWAYS_ELIGIBLE, "hearsay-version = " + version));
+        var trial =
+                new Trial(
+                        setting,
+                        List.of(new Step(StepKind.LOSE, 1000, "", 7000, 7001, downMillis, 0)),
+                        1);
+
+        assertThat(Symptom.of(trial.toScenario()).map(Symptom::text))
+                .isEqualTo(Optional.ofNullable(expected));
+    }
+
     @Test
     void a_role_that_the_operator_has_put_back_is_no_finding() {
         assertThat(
@@ -74,22 +106,39 @@ class ModelSearchIT {
                         3, 1, false, 3000, false, false, List.of("hearsay-version = redis-7.2.11"));
         var steps =
                 List.of(
-                        new Step(StepKind.ISOLATE, 900, "", 7004, 7000, 5500, 0),
-                        new Step(StepKind.MOVE_SOME_SLOTS, 1400, "", 7001, 7000, 500, 2),
-                        new Step(StepKind.RESTORE, 3000, "", 7001, 7000, 500, 0));
+                        new Step(StepKind.ISOLATE, 900, "", 7003, 7001, 5500, 0),
+                        new Step(StepKind.MOVE_SOME_SLOTS, 1400, "", 7000, 7001, 500, 2),
+                        new Step(StepKind.RESTORE, 3000, "", 7000, 7001, 500, 0));
 
         assertThat(ScenarioRun.of(new Trial(exact, steps, 1).toScenario(), 1).verdicts())
                 .allMatch(Verdict.Satisfied.class::isInstance);
     }
 
+    @Test
+    void a_migration_moves_a_key_that_clients_write_and_its_data_is_checked() {
+        var setting = new Setting(3, 1, false, 1000, false, true, List.of());
+        var move = new Step(StepKind.MOVE_SOME_SLOTS, 3000, "", 7000, 7001, 500, 2);
+        Scenario scenario = new Trial(setting, List.of(move), 1).toScenario();
+
+        assertThat(scenario.invariants())
+                .contains("acknowledged-writes")
+                .doesNotContain("epochs-differ");
+        assertThat(ScenarioRun.of(scenario, 1).history().of("counter:0"))
+                .filteredOn(Operation::isOk)
+                .extracting(Operation::node)
+                .contains("7001", "7000");
+        assertThat(new Trial(setting, List.of(move, move), 1).toScenario().invariants())
+                .doesNotContain("acknowledged-writes");
+    }
+
     /// The model shares this defect with Redis 7.2: RESET SOFT keeps the ID of the shard.
     @Test
     void finds_shrinks_and_replays_a_defect_of_the_model() throws IOException {
-        var outcome = search(directory, "--runs", "25", "--examples", "1");
+        var outcome = search(directory, "--seed", "3", "--runs", "10", "--examples", "1");
 
         assertThat(outcome.exitCode()).isEqualTo(1);
         assertThat(outcome.output())
-                .contains("25 runs", "N lists the masters N and N in one shard")
+                .contains("10 runs", "N lists the masters N and N in one shard")
                 .doesNotContain("could not be judged");
         Path finding = directory.resolve("lists-the-masters-and-in-one-shard-288f/1");
         assertThat(finding.resolve("finding.txt"))

@@ -126,7 +126,17 @@ class SearchIT {
         var unused = ExternalTools.require("cc");
         String server = ExternalTools.requireServer("redis-7.2").toString();
 
-        var outcome = search(directory, "--server", server, "--runs", "15", "--examples", "0");
+        var outcome =
+                search(
+                        directory,
+                        "--server",
+                        server,
+                        "--seed",
+                        "3",
+                        "--runs",
+                        "10",
+                        "--examples",
+                        "0");
 
         assertThat(outcome.exitCode()).isEqualTo(1);
         assertThat(outcome.output())

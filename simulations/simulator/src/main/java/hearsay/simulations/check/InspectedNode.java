@@ -83,8 +83,12 @@ public interface InspectedNode {
         return List.of();
     }
 
+    default Optional<NodesConf.Entry> viewOf(NodeId id) {
+        return knownNodes().stream().filter(entry -> entry.id().equals(id)).findFirst();
+    }
+
     /// Returns the shard of each node that this one knows, as in CLUSTER SHARDS; nothing if its
-    /// version has no shards. A real server is asked only at the end of a run.
+    /// version has no shards. A real server is asked only after the last fault.
     default Map<NodeId, Shard> knownShards() {
         return Map.of();
     }

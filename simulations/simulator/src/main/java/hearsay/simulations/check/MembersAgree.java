@@ -115,7 +115,8 @@ final class MembersAgree extends InvariantCheck {
                 .or(() -> findInPairs(this::compareRoles))
                 .or(() -> findInPairs(this::compareSlots))
                 .or(() -> findInMembers(this::checkService))
-                .or(() -> findInPairs(this::compareShards));
+                .or(() -> findInPairs(this::compareShards))
+                .or(() -> findInMembers(this::checkSuccession));
     }
 
     private interface Comparison {
@@ -138,8 +139,7 @@ final class MembersAgree extends InvariantCheck {
     }
 
     private static Optional<NodesConf.Entry> viewOf(InspectedNode observer, InspectedNode subject) {
-        NodeId id = subject.id();
-        return observer.knownNodes().stream().filter(entry -> entry.id().equals(id)).findFirst();
+        return observer.viewOf(subject.id());
     }
 
     private Optional<String> compareMembership(InspectedNode observer, InspectedNode subject) {
@@ -170,6 +170,23 @@ final class MembersAgree extends InvariantCheck {
         return Optional.of(
                 (isCycle ? "and %s follow each other" : "follows a replica, %s")
                         .formatted(master.get().name()));
+    }
+
+    private Optional<String> checkSuccession(InspectedNode node) {
+        if (node.isMaster() || changes.wasRestored(node)) return Optional.empty();
+        List<InspectedNode> members = members();
+        NodeId master = node.master();
+        if (master == null
+                || members.stream().anyMatch(member -> member.id().equals(master))
+                || !LostMaster.mustBeReplacedBy(node, members, context)) return Optional.empty();
+        boolean isFlagged =
+                node.viewOf(master)
+                        .filter(view -> (view.flags() & NodeFlags.FAIL) != 0)
+                        .isPresent();
+        return Optional.of(
+                isFlagged
+                        ? "does not replace its failed master"
+                        : "does not take its lost master for failed");
     }
 
     private Optional<String> compareRoles(InspectedNode observer, InspectedNode subject) {
