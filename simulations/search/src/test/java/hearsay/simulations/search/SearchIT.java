@@ -86,6 +86,17 @@ class SearchIT {
     }
 
     @Test
+    void valkey_forgets_imported_slots_in_a_power_cut() {
+        Scenario scenario =
+                onBinary(
+                        ScenarioCatalogue.find("unsynced-setslot.conf", new TreeMap<>()),
+                        "valkey-9.1");
+
+        assertThat(Symptom.of(scenario.withSeed(1)).orElseThrow().text())
+                .endsWith("about slot ownership");
+    }
+
+    @Test
     void shards_that_differ_are_given_the_whole_settling_time() {
         Scenario onModel = scenarioWith(RESET + "," + MEET);
 

@@ -321,7 +321,7 @@ public final class BinaryServer {
 
     private void onPacketSent(BusMessage message) {
         elections.onSent(message);
-        log.onPacketSent();
+        log.onPacketSent(message instanceof BusMessage.Vote);
     }
 
     private void connect(int id, String ip, int port) {
@@ -331,7 +331,10 @@ public final class BinaryServer {
 
     private void callDisk(Message call, TurnRunner runner) {
         boolean blocksEventLoop = runner == server && call.id() == MAIN_THREAD;
-        if (blocksEventLoop) isWaitingForDisk = true;
+        if (blocksEventLoop) {
+            isWaitingForDisk = true;
+            log.onDiskCall();
+        }
         // Some changes of the cluster are saved to nodes.conf without a line in the log.
         if (call.kind() == MessageKind.OPEN_FILE) poller.invalidateCluster();
         disk.call(

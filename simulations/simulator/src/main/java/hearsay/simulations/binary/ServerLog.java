@@ -33,6 +33,7 @@ final class ServerLog {
     private final List<ClusterLogEvent> unsentVotes = new ArrayList<>();
     private final int startOffset;
     private String partialLine = "";
+    private boolean isVoteSaved;
     private boolean hasCrashed;
 
     /// @param file receives the lines that are kept
@@ -99,17 +100,25 @@ final class ServerLog {
         var event = ClusterLogParser.parse(line.text());
         if (event.isPresent()) {
             onEvent.accept(event.get());
-            if (event.get() instanceof ClusterLogEvent.VoteGranted) unsentVotes.add(event.get());
-            else log.logEvent(event.get());
+            if (event.get() instanceof ClusterLogEvent.VoteGranted) {
+                unsentVotes.add(event.get());
+                isVoteSaved = false;
+            } else log.logEvent(event.get());
         } else {
             log.log(line.level(), line.text());
             onMessage.accept(line.text());
         }
     }
 
-    /// A server logs a vote, syncs it to its disk, and only then sends any packet. If it dies in
-    /// between, it has not voted, so the event waits for that packet.
-    void onPacketSent() {
+    /// Reports that the server's event loop has waited for the disk.
+    void onDiskCall() {
+        isVoteSaved = true;
+    }
+
+    /// A server logs a vote, syncs it to its disk, and only then sends it. If it dies in between,
+    /// it has not voted, so the event waits for a packet. Others may leave before the sync.
+    void onPacketSent(boolean isVote) {
+        if (!isVote && !isVoteSaved) return;
         while (!unsentVotes.isEmpty()) log.logEvent(unsentVotes.removeFirst());
     }
 

@@ -187,6 +187,32 @@ class RealServersIT {
     }
 
     @Test
+    void heartbeat_that_leaves_before_the_sync_does_not_count_as_the_vote() {
+        String scenario =
+                """
+                about = "A voter that resumes sends an old heartbeat, and crashes before it syncs its vote."
+                world {
+                  masters = 3, replicas = 2, node-timeout = 1s
+                  nodes { 7002 { slots = 16381-16383 } }
+                  redis-conf { repl-diskless-sync-delay = 0 }
+                }
+                workloads = []
+                faults = [
+                  { at = 2711ms, pause = 7002, for = 2191ms }
+                  { at = 3395ms, power-cut = 7003, for = 10ms }
+                  { at = 4002ms, send = 7006, command = "CLUSTER FAILOVER" }
+                  { on = votes, from = 4112ms, times = 1, crash = 7002, for = 19ms }
+                ]
+                lasts = 6s
+                """;
+
+        RunResult result = ScenarioRun.of(on(scenario, redis()), 1);
+
+        assertThat(result.injectedFaults()).hasSize(4);
+        assertAllHeld(result);
+    }
+
+    @Test
     void power_cut_loses_only_writes_that_were_not_synced() {
         String cut = "{ at = 2s, power-cut = 7000, for = 1s }";
 
