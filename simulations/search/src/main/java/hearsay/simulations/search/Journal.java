@@ -3,6 +3,7 @@ package hearsay.simulations.search;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
+import hearsay.simulations.campaign.Feature;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.JsonObject;
 import java.io.IOException;
@@ -25,12 +26,12 @@ final class Journal {
     /// @param runCount the runs since the search began, this one included
     /// @param millis the time that the search has run, over all its interruptions
     /// @param trial of a run that had a new feature or a symptom
-    /// @param features those that no earlier run had
+    /// @param features those that no earlier run with its topology had
     record Line(
             long runCount,
             long millis,
             Optional<Trial> trial,
-            List<Integer> features,
+            List<Feature> features,
             Optional<Symptom> symptom) {}
 
     private final Path file;
@@ -72,8 +73,11 @@ final class Journal {
     void append(Line line) {
         var json = new JsonObject().put("runs", line.runCount()).put("millis", line.millis());
         line.trial()
-                .ifPresent(
-                        trial -> json.put("trial", toJson(trial)).put("features", line.features()));
+                .ifPresent(trial ->
+                        json.put("trial", toJson(trial))
+                                .put(
+                                        "reached",
+                                        line.features().stream().map(Journal::toJson).toList()));
         line.symptom()
                 .ifPresent(symptom ->
                         json.put("invariant", symptom.invariant()).put("symptom", symptom.text()));
@@ -91,7 +95,9 @@ final class Journal {
                 json.hasPath("trial")
                         ? Optional.of(parseTrial(json.getConfig("trial")))
                         : Optional.empty(),
-                json.hasPath("trial") ? json.getIntList("features") : List.of(),
+                json.hasPath("reached")
+                        ? json.getConfigList("reached").stream().map(Journal::parseFeature).toList()
+                        : List.of(),
                 json.hasPath("symptom")
                         ? Optional.of(
                                 new Symptom(json.getString("invariant"), json.getString("symptom")))
@@ -121,6 +127,22 @@ final class Journal {
                 .put("other", step.other())
                 .put("millis", step.millis())
                 .put("variant", step.variant());
+    }
+
+    private static JsonObject toJson(Feature feature) {
+        return new JsonObject()
+                .put("id", feature.id())
+                .put("at", feature.millis())
+                .put("node", feature.node())
+                .put("subject", feature.subject());
+    }
+
+    private static Feature parseFeature(Config json) {
+        return new Feature(
+                json.getInt("id"),
+                json.getLong("at"),
+                json.getString("node"),
+                json.getString("subject"));
     }
 
     private static Trial parseTrial(Config json) {

@@ -2,6 +2,7 @@ package hearsay.simulations.search;
 
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.campaign.Exploration;
+import hearsay.simulations.campaign.Feature;
 import hearsay.simulations.campaign.LocalExplorer;
 import hearsay.simulations.campaign.RunFeatures;
 import hearsay.simulations.campaign.SeedResult;
@@ -42,10 +43,11 @@ final class Search implements Exploration {
 
     private static final long REPORT_MILLIS = 10_000;
 
-    /// The share of runs in which a guided search varies a trial, once it has enough of them.
-    private static final double MUTATION_SHARE = 0.7;
+    /// The share of runs in which a guided search branches from its corpus.
+    private static final double BRANCH_SHARE = 0.6;
 
-    private static final int MIN_CORPUS_SIZE = 20;
+    /// Until so many runs have ended, every feature looks rare.
+    private static final int FIRST_DRAWS = 20;
 
     private final Plan plan;
     private final ServerPlan servers;
@@ -95,6 +97,7 @@ final class Search implements Exploration {
 
     /// An example is missing if its shrinking was interrupted, or if fewer were asked for.
     private void resume(Trial trial, Journal.Line line) {
+        corpus.count(line.features());
         var unused = corpus.offer(trial, line.features());
         if (line.symptom().isEmpty()) return;
         Symptom symptom = line.symptom().get();
@@ -133,13 +136,17 @@ final class Search implements Exploration {
         if (!repeats.isEmpty()) return Optional.of(start(repeats.remove(), true));
         if (trialCount >= plan.maxRuns()) return Optional.empty();
         trialCount++;
+        return Optional.of(start(chooseTrial(), false));
+    }
+
+    private Trial chooseTrial() {
         var generator = new TrialGenerator(random);
-        boolean mutates =
-                plan.strategy() == Strategy.GUIDED
-                        && corpus.size() >= MIN_CORPUS_SIZE
-                        && random.nextDouble() < MUTATION_SHARE;
-        Trial trial = mutates ? generator.mutate(corpus.pick(random)) : generator.draw();
-        return Optional.of(start(trial, false));
+        if (plan.strategy() != Strategy.GUIDED
+                || tally.runCount() < FIRST_DRAWS
+                || random.nextDouble() >= BRANCH_SHARE) return generator.draw();
+        return corpus.pick(Setting.draw(random), random)
+                .map(entry -> generator.branch(entry.prefix(), entry.feature()))
+                .orElseGet(generator::draw);
     }
 
     private Probe start(Trial trial, boolean isRepeat) {
@@ -197,10 +204,11 @@ final class Search implements Exploration {
         }
     }
 
-    /// A trial with a symptom is not varied, because its variations would mostly repeat that.
+    /// A trial with a symptom is not kept for branches, which would mostly repeat that.
     private synchronized void record(
-            Trial trial, List<Integer> features, Optional<Symptom> symptom) {
-        List<Integer> unseen = symptom.isPresent() ? List.of() : corpus.offer(trial, features);
+            Trial trial, List<Feature> features, Optional<Symptom> symptom) {
+        corpus.count(features);
+        List<Feature> unseen = symptom.isPresent() ? List.of() : corpus.offer(trial, features);
         boolean isKept = symptom.isPresent() || !unseen.isEmpty();
         var line =
                 new Journal.Line(

@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /// How a search chooses its next run.
 enum Strategy {
-    /// Varies the trials that have reached something new, and draws new ones.
+    /// Branches from the trials that have reached something rare, and draws new ones.
     GUIDED,
 
     /// Draws each trial from scratch.

@@ -1,11 +1,13 @@
 package hearsay.simulations.search;
 
+import hearsay.simulations.campaign.Feature;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/// Draws new trials, and varies existing ones.
+/// Draws new trials, and branches from existing ones.
 ///
 /// Each trial uses only some kinds of steps, and aims them at a few nodes and moments, so that they
 /// interfere with each other.
@@ -15,7 +17,7 @@ final class TrialGenerator {
 
     private static final int MAX_STEPS = 12;
     private static final int FIRST_MILLIS = 500;
-    private static final int LAST_MILLIS = 20_000;
+    static final int LAST_MILLIS = 20_000;
 
     private static final List<String> CLUSTER_EVENTS =
             List.of(
@@ -35,6 +37,18 @@ final class TrialGenerator {
                     "becomes-replica",
                     "start");
 
+    /// The steps that keep news from a node, and so make a stale belief last.
+    private static final List<StepKind> DELAYS =
+            List.of(
+                    StepKind.HOLD_LINK,
+                    StepKind.HOLD_NODE,
+                    StepKind.ISOLATE,
+                    StepKind.PAUSE,
+                    StepKind.CRASH,
+                    StepKind.POWER_CUT);
+
+    private static final int RACE_MILLIS = 200;
+
     private final RandomGenerator random;
 
     TrialGenerator(RandomGenerator random) {
@@ -43,34 +57,49 @@ final class TrialGenerator {
 
     Trial draw() {
         Setting setting = Setting.draw(random);
-        List<StepKind> possible = kindsOf(setting);
-        var kinds =
-                new ArrayList<>(
-                        Stream.generate(() -> pick(possible)).limit(random.nextInt(2, 7)).toList());
-        // Few worlds have pods, and only they can change their addresses.
-        if (setting.hasPods()) kinds.add(StepKind.NEW_ADDRESS);
+        List<StepKind> kinds = drawKinds(setting);
         var steps = new ArrayList<Step>();
         for (int count = random.nextInt(2, 9); count > 0; count--)
             steps.add(drawStep(pick(kinds), setting, steps));
         return finish(setting, steps, random.nextInt(1, 1_000_000));
     }
 
-    /// Returns a trial with one to three changes, and mostly with the same seed.
-    Trial mutate(Trial parent) {
-        Setting setting = parent.setting();
-        var steps = new ArrayList<>(parent.steps());
-        for (int count = random.nextInt(1, 4); count > 0; count--) {
-            int index = random.nextInt(steps.size());
-            int choice = random.nextInt(10);
-            if (choice < 5 && steps.size() < MAX_STEPS)
-                steps.add(drawStep(pick(kindsOf(setting)), setting, steps));
-            else if (choice < 7 && steps.size() > 1) steps.remove(index);
-            else steps.set(index, vary(steps.get(index), setting, steps));
-        }
-        return finish(
-                setting,
-                steps,
-                random.nextInt(4) == 0 ? random.nextInt(1, 1_000_000) : parent.seed());
+    /// Returns a trial that repeats a run until it has a feature, and continues with new steps. The
+    /// first of them hits the feature's nodes just before or after that moment.
+    Trial branch(Trial prefix, Feature feature) {
+        Setting setting = prefix.setting();
+        List<StepKind> kinds = drawKinds(setting);
+        var added =
+                new ArrayList<>(
+                        List.of(
+                                drawStepAt(
+                                        feature,
+                                        pick(random.nextInt(3) == 0 ? kinds : DELAYS),
+                                        setting)));
+        for (int count = random.nextInt(1, 4); count > 0; count--)
+            added.add(drawStep(pick(kinds), setting, added));
+        var kept = new ArrayList<>(prefix.steps());
+        // If the feature does not need a step, the search learns a shorter way to it.
+        if (kept.size() > 1 && random.nextBoolean()) kept.remove(random.nextInt(kept.size()));
+        List<Step> steps =
+                Stream.concat(
+                                kept.stream(),
+                                added.stream()
+                                        .map(step -> step.notBefore(added.getFirst().atMillis())))
+                        .limit(MAX_STEPS)
+                        .toList();
+        return finish(setting, steps, prefix.seed());
+    }
+
+    private List<StepKind> drawKinds(Setting setting) {
+        List<StepKind> possible =
+                Stream.of(StepKind.values()).filter(kind -> kind.appliesTo(setting)).toList();
+        var kinds =
+                new ArrayList<>(
+                        Stream.generate(() -> pick(possible)).limit(random.nextInt(2, 7)).toList());
+        // Few worlds have pods, and only they can change their addresses.
+        if (setting.hasPods()) kinds.add(StepKind.NEW_ADDRESS);
+        return kinds;
     }
 
     private static Trial finish(Setting setting, List<Step> steps, long seed) {
@@ -82,33 +111,41 @@ final class TrialGenerator {
     }
 
     /// Tests for two steps after which no protocol could bring the nodes together. Nodes that all
-    /// change their addresses cannot find each other, and a node that is wiped cannot introduce the
-    /// one that has just met it.
+    /// change their addresses cannot find each other, and a node that is wiped or moves cannot
+    /// introduce the one that has just met it.
     private static boolean conflict(Step first, Step second) {
         if (first.kind() == StepKind.NEW_ADDRESS && second.kind() == StepKind.NEW_ADDRESS)
             return true;
-        return first.kind().wipesNode()
+        return (first.kind().wipesNode() || first.kind() == StepKind.NEW_ADDRESS)
                 && second.kind().wipesNode()
                 && first.node() == second.other();
     }
 
-    private static List<StepKind> kindsOf(Setting setting) {
-        return Stream.of(StepKind.values()).filter(kind -> kind.appliesTo(setting)).toList();
+    private Step drawStepAt(Feature feature, StepKind kind, Setting setting) {
+        var names = new ArrayList<>(List.of(feature.node(), feature.subject()));
+        Collections.shuffle(names, random);
+        int node = portOf(names.getFirst(), kind, setting);
+        int other = portOf(names.getLast(), kind, setting);
+        while (other == node) other = anyNode(kind, setting);
+        return new Step(
+                kind,
+                Math.max(
+                        FIRST_MILLIS,
+                        (int) feature.millis()
+                                + (random.nextBoolean() ? -1 : 1) * drawMillis(1, RACE_MILLIS)),
+                "",
+                node,
+                other,
+                drawMillis(100, 5 * setting.timeoutMillis()),
+                random.nextInt(4));
     }
 
-    private Step vary(Step old, Setting setting, List<Step> steps) {
-        Step fresh = drawStep(old.kind(), setting, steps);
-        boolean keepsTime = random.nextBoolean();
-        Step timing = keepsTime ? old : fresh;
-        Step aim = keepsTime ? fresh : old;
-        return new Step(
-                old.kind(),
-                timing.atMillis(),
-                timing.event(),
-                aim.node(),
-                aim.other(),
-                timing.millis(),
-                aim.variant());
+    /// Returns any node for a name that is not among the ports of the setting.
+    private int portOf(String name, StepKind kind, Setting setting) {
+        return setting.ports()
+                .filter(port -> name.equals(Integer.toString(port)))
+                .findFirst()
+                .orElseGet(() -> anyNode(kind, setting));
     }
 
     private Step drawStep(StepKind kind, Setting setting, List<Step> others) {

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.simulations.binary.ServerException;
+import hearsay.simulations.campaign.Feature;
 import hearsay.simulations.campaign.LocalSeedRunner;
 import hearsay.simulations.campaign.ReplayCommand;
 import hearsay.simulations.campaign.SimCommand;
 import hearsay.simulations.check.Operation;
 import hearsay.simulations.check.Verdict;
 import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.tiers.Soak;
 import java.io.IOException;
@@ -22,6 +24,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -42,7 +45,12 @@ class ModelSearchIT {
         var kinds = EnumSet.noneOf(StepKind.class);
 
         for (int i = 0; i < 150; i++) {
-            Trial trial = generator.mutate(generator.draw());
+            Trial drawn = generator.draw();
+            Trial trial =
+                    i % 2 == 0
+                            ? drawn
+                            : generator.branch(
+                                    drawn.until(3000), new Feature(0, 3000, "26379", "7001"));
             assertThat(trial.toScenario().faults())
                     .hasSizeGreaterThanOrEqualTo(trial.steps().size());
             trial.steps().forEach(step -> kinds.add(step.kind()));
@@ -88,6 +96,55 @@ class ModelSearchIT {
 
         assertThat(Symptom.of(trial.toScenario()).map(Symptom::text))
                 .isEqualTo(Optional.ofNullable(expected));
+    }
+
+    @Test
+    void a_forgotten_master_that_still_runs_need_not_be_replaced() {
+        String text =
+                """
+                about = "All but its replica forget a master, and learn of it again after a restart."
+                lasts = 4s, settles = 10s, workloads = []
+                world { node-timeout = 1s, redis-conf { %s } }
+                invariants { members-agree = on }
+                faults = [
+                  { at = 700ms, send = all, command = "CLUSTER FORGET id-of:7002" }
+                  { at = 2500ms, crash = all, for = 20ms }
+                ]
+                """
+                        .formatted(Setting.ALWAYS_ELIGIBLE);
+        Scenario scenario =
+                ScenarioFile.read(text, "forgotten.conf", new TreeMap<>())
+                        .with(List.of("members-agree"));
+
+        assertThat(ScenarioRun.of(scenario, 1).verdicts())
+                .isNotEmpty()
+                .allMatch(Verdict.Satisfied.class::isInstance);
+    }
+
+    @Test
+    void a_replica_that_has_not_noticed_its_masters_power_cut_has_not_settled() {
+        String text =
+                """
+                about = "No RST tells 7002 that its master has restarted, until TCP retransmits."
+                lasts = 11915ms, settles = 75s, workloads = []
+                world {
+                  masters = 2, replicas = 3, node-timeout = 1s, nodes { 7001 { slots = 16381-16383 } }
+                  redis-conf { repl-diskless-sync-delay = 0, repl-timeout = 15 }
+                }
+                invariants { members-agree = on }
+                faults = [
+                  { at = 3136ms, send = 7006, command = "CLUSTER FAILOVER" }
+                  { at = 3915ms, isolate = "7006, 7000", for = 1888ms }
+                  { at = 6064ms, power-cut = 7006, for = 4770ms }
+                ]
+                """;
+        Scenario scenario =
+                ScenarioFile.read(text, "silent.conf", new TreeMap<>())
+                        .with(List.of("members-agree", "replicas-equal-master"));
+
+        assertThat(ScenarioRun.of(scenario, 889905).verdicts())
+                .hasSize(2)
+                .allMatch(Verdict.Satisfied.class::isInstance);
     }
 
     @Test
@@ -233,7 +290,7 @@ class ModelSearchIT {
                         5,
                         1200,
                         Optional.of(new TrialGenerator(new SplittableRandom(2)).draw()),
-                        List.of(-7, 8),
+                        List.of(new Feature(-7, 1500, "7000", "7003")),
                         Optional.of(new Symptom("whole-files", "N \"cannot\" start")));
 
         journal.append(line);

@@ -97,6 +97,17 @@ class SearchIT {
     }
 
     @Test
+    void valkey_refuses_the_reset_that_it_has_written_to_its_aof() {
+        Scenario scenario =
+                onBinary(
+                        ScenarioCatalogue.find("unflushed-aof.conf", new TreeMap<>()),
+                        "valkey-9.1");
+
+        assertThat(Symptom.of(scenario.withSeed(1)))
+                .contains(new Symptom("whole-files", "N refuses a command in its own AOF:"));
+    }
+
+    @Test
     void shards_that_differ_are_given_the_whole_settling_time() {
         Scenario onModel = scenarioWith(RESET + "," + MEET);
 

@@ -7,7 +7,6 @@ import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import java.io.PrintWriter;
-import java.util.List;
 import java.util.TreeMap;
 
 /// Runs probes on the local CPU cores. On one thread, an exploration is repeatable.
@@ -42,7 +41,7 @@ public final class LocalExplorer implements Explorer {
         try {
             Scenario scenario = scenarioOf(probe, servers);
             RunResult run = ScenarioRun.runRecorded(scenario, scenario.seed().orElseThrow());
-            return SeedResult.ofProbe(probe.number(), run, List.copyOf(RunFeatures.of(run)));
+            return SeedResult.ofProbe(probe.number(), run, RunFeatures.of(run));
         } catch (RuntimeException | StackOverflowError | AssertionError e) {
             return LocalSeedRunner.failed(probe.number(), e);
         }

@@ -22,7 +22,7 @@ public record SeedResult(
         long hash,
         long durationNanos,
         Optional<RunSummary> runSummary,
-        List<Integer> features) {
+        List<Feature> features) {
 
     public SeedResult {
         // The journal of an older version lacks the field.
@@ -39,7 +39,7 @@ public record SeedResult(
         this(seed, failedVerdicts, metrics, hash, durationNanos, runSummary, List.of());
     }
 
-    static SeedResult ofProbe(long number, RunResult result, List<Integer> features) {
+    static SeedResult ofProbe(long number, RunResult result, List<Feature> features) {
         return new SeedResult(
                 number,
                 failedVerdictsOf(result),

@@ -25,6 +25,9 @@ final class AtomicFileReplacement extends InvariantCheck {
                     "Bad file format reading the append only file",
                     "The AOF file appendonly.aof");
 
+    /// A real server logs this if a command in its AOF fails, and then starts with other data.
+    private static final String REPLAY_ERROR = "sending an error to its AOF-loading-client: ";
+
     /// Nodes on which a fault deleted a file or made it unreadable.
     private final Set<String> damagedNodes = new HashSet<>(); // never iterated
 
@@ -41,6 +44,7 @@ final class AtomicFileReplacement extends InvariantCheck {
             case LogLine(String text) -> {
                 if (LOAD_ERROR_PREFIXES.stream().anyMatch(text::startsWith))
                     onLoadError(entry, text);
+                if (text.contains(REPLAY_ERROR)) onReplayError(entry, text);
             }
             case WorldEvent action -> {
                 switch (action.type()) {
@@ -60,6 +64,14 @@ final class AtomicFileReplacement extends InvariantCheck {
             }
             default -> {}
         }
+    }
+
+    private void onReplayError(EventLogEntry entry, String line) {
+        if (damagedNodes.contains(entry.source()) || upgradedNodes.contains(entry.source())) return;
+        String error = line.substring(line.indexOf(REPLAY_ERROR) + REPLAY_ERROR.length());
+        reportViolation(
+                entry,
+                "%s refuses a command in its own AOF: \"%s\"".formatted(entry.source(), error));
     }
 
     private void onLoadError(EventLogEntry entry, String reason) {

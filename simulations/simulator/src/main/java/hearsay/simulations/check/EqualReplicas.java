@@ -40,15 +40,24 @@ final class EqualReplicas extends InvariantCheck {
                 offsetsWhenHealed.put(node.id(), node.offset());
     }
 
-    /// After a partition, TCP may retransmit the replication stream long after the views agree.
+    /// After a partition, TCP may retransmit the replication stream long after the views agree. For
+    /// as long, a replica may believe in its link to a master that has lost power and restarted.
     @Override
     long settledSinceNanos() {
         for (var node : context.nodes()) {
             if (!node.isRunning() || node.isMaster() || !node.isLinkUp()) continue;
             long expected = offsetsWhenHealed.getOrDefault(node.master(), 0L);
-            if (expected - node.offset() > PING_BYTES) return Long.MAX_VALUE;
+            if (expected - node.offset() > PING_BYTES || isAheadOfItsMaster(node))
+                return Long.MAX_VALUE;
         }
         return 0;
+    }
+
+    private boolean isAheadOfItsMaster(InspectedNode replica) {
+        return context.nodes().stream()
+                .filter(node -> node.isRunning() && node.isMaster())
+                .anyMatch(node ->
+                        node.id().equals(replica.master()) && node.offset() < replica.offset());
     }
 
     @Override

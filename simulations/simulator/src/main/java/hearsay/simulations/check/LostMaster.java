@@ -19,6 +19,9 @@ final class LostMaster {
             InspectedNode replica, List<InspectedNode> members, InvariantContext context) {
         NodeId master = replica.master();
         if (master == null || context.maxDataAgeNanos() != Long.MAX_VALUE) return false;
+        // A master that was only forgotten still answers its replica.
+        if (context.nodes().stream().anyMatch(node -> node.isRunning() && node.id().equals(master)))
+            return false;
         boolean abstains =
                 replica.viewOf(replica.id())
                         .filter(own -> (own.flags() & NodeFlags.NOFAILOVER) != 0)
