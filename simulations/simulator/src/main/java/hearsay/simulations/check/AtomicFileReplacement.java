@@ -66,8 +66,9 @@ final class AtomicFileReplacement extends InvariantCheck {
         }
     }
 
+    /// A lost file is no excuse, because the node wrote whatever AOF it has now.
     private void onReplayError(EventLogEntry entry, String line) {
-        if (damagedNodes.contains(entry.source()) || upgradedNodes.contains(entry.source())) return;
+        if (upgradedNodes.contains(entry.source())) return;
         String error = line.substring(line.indexOf(REPLAY_ERROR) + REPLAY_ERROR.length());
         reportViolation(
                 entry,

@@ -19,7 +19,7 @@ final class LostMaster {
             InspectedNode replica, List<InspectedNode> members, InvariantContext context) {
         NodeId master = replica.master();
         if (master == null || context.maxDataAgeNanos() != Long.MAX_VALUE) return false;
-        // A master that was only forgotten still answers its replica.
+        // A master that was forgotten, or reset with SOFT, keeps its ID and answers its replica.
         if (context.nodes().stream().anyMatch(node -> node.isRunning() && node.id().equals(master)))
             return false;
         boolean abstains =

@@ -1,0 +1,30 @@
+package hearsay.simulations.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.node.port.Log;
+import hearsay.simulations.eventlog.EntryContent;
+import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.eventlog.LogLine;
+import hearsay.simulations.eventlog.WorldEvent;
+import org.junit.jupiter.api.Test;
+
+class AtomicFileReplacementTest {
+
+    private static EventLogEntry entry(EntryContent content) {
+        return new EventLogEntry(1, "7003", Log.Level.WARNING, content);
+    }
+
+    @Test
+    void an_earlier_loss_of_the_disk_does_not_excuse_a_refused_command_in_the_aof() {
+        var check = new AtomicFileReplacement();
+
+        check.onLogEntry(entry(WorldEvent.of(WorldEvent.FAULT, "the disk is lost")));
+        check.onLogEntry(
+                entry(
+                        new LogLine(
+                                "== CRITICAL == This server is sending an error to its AOF-loading-client: 'no'")));
+
+        assertThat(check.verdict()).isInstanceOf(Verdict.Violated.class);
+    }
+}
