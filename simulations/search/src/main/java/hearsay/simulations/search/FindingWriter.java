@@ -1,6 +1,6 @@
 package hearsay.simulations.search;
 
-import hearsay.simulations.campaign.LocalSeedRunner;
+import hearsay.simulations.check.Invariant;
 import hearsay.simulations.campaign.OutputDirectory;
 import hearsay.simulations.campaign.Shrinker;
 import hearsay.simulations.campaign.ViolationFormatter;
@@ -29,6 +29,9 @@ final class FindingWriter {
     private static final int MAX_ATTEMPTS = 40;
     private static final int MAX_NAME_LENGTH = 60;
 
+    private static final Invariant RESPONSIVENESS =
+            new Invariant(Symptom.ENDLESS_LOOP.invariant(), "A server returns to its event loop.");
+
     private final Path directory;
     private final List<String> serverArguments;
 
@@ -55,11 +58,11 @@ final class FindingWriter {
         return folderOf(symptom).resolve(Integer.toString(number));
     }
 
-    /// Writes an example, and returns its shrunk scenario.
+    /// Writes an example, and returns its shrunk scenario; empty if that does not repeat.
     ///
     /// @param found a scenario that has the symptom with its seed
     /// @param isOver tests whether the search has ended, which cuts the shrinking short
-    Scenario write(Scenario found, Symptom symptom, int number, BooleanSupplier isOver)
+    Optional<Scenario> write(Scenario found, Symptom symptom, int number, BooleanSupplier isOver)
             throws IOException {
         long seed = found.seed().orElseThrow();
         Predicate<Scenario> shows =
@@ -69,49 +72,26 @@ final class FindingWriter {
                         candidate -> !isOver.getAsBoolean() && shows.test(candidate),
                         step -> {},
                         MAX_ATTEMPTS);
-        Path folder = folderOf(symptom, number);
-        if (symptom.equals(Symptom.ENDLESS_LOOP)) {
-            Scenario smallest = shrinker.shrink(found).withSeed(seed);
-            writeEndlessLoop(smallest, folder);
-            return smallest;
-        }
         // Fixed times and ports are easier to read, and to shrink, than events and roles.
-        Scenario resolved =
-                found.with(found.workloads(), ScenarioRun.of(found, seed).injectedFaults());
-        Scenario smallest = shrinker.shrink(shows.test(resolved) ? resolved : found);
-        RunResult result = ScenarioRun.runRecorded(smallest, seed);
+        Scenario resolved = found.with(found.workloads(), record(found, seed).injectedFaults());
+        Scenario smallest = shrinker.shrink(shows.test(resolved) ? resolved : found).withSeed(seed);
+        RunResult result = record(smallest, seed);
+        Optional<Verdict.Violated> violation = Symptom.violationIn(result.verdicts());
+        // A machine that stalls makes a turn look endless.
+        if (violation.isEmpty()) return Optional.empty();
+        Path folder = folderOf(symptom, number);
         new OutputDirectory(folder).write(result);
-        String replay = commandFor("replay", folder);
+        String replay =
+                symptom.equals(Symptom.ENDLESS_LOOP)
+                        ? commandFor("sim", folder.resolve("story.conf"))
+                        : commandFor("replay", folder);
         new SavedPage(folder.resolve("run.html")).write(new RunData(result, replay));
-        Files.writeString(folder.resolve("finding.txt"), describe(result, replay));
-        return smallest.withSeed(seed);
+        Files.writeString(folder.resolve("finding.txt"), describe(result, violation.get(), replay));
+        return Optional.of(smallest);
     }
 
-    /// Such a run has no result, and so no page.
-    private void writeEndlessLoop(Scenario scenario, Path folder) throws IOException {
-        var runner = new LocalSeedRunner(seed -> ScenarioRun.of(scenario, seed), 1);
-        String reason =
-                runner.runSeed(scenario.seed().orElseThrow()).failedVerdicts().stream()
-                        .map(verdict ->
-                                verdict instanceof Verdict.Unknown unknown ? unknown.reason() : "")
-                        .collect(Collectors.joining());
-        String text = ScenarioFormatter.of(scenario);
-        Path file = Files.writeString(Files.createDirectories(folder).resolve("story.conf"), text);
-        Files.writeString(
-                folder.resolve("finding.txt"),
-                """
-                Servers:  %s
-                Expected: A server returns to its event loop.
-                Happened: %s
-
-                %s
-                Run it again, which takes a minute: %s
-                """
-                        .formatted(
-                                String.join(" and ", scenario.world().servers().describe()),
-                                reason,
-                                text,
-                                commandFor("sim", file)));
+    private static RunResult record(Scenario scenario, long seed) {
+        return ScenarioRun.runRecordedUntilEndlessTurn(scenario, seed, RESPONSIVENESS);
     }
 
     /// Writes a run that ended without a verdict, and returns its folder.
@@ -131,8 +111,7 @@ final class FindingWriter {
                         .collect(Collectors.joining());
     }
 
-    private static String describe(RunResult result, String replay) {
-        Verdict.Violated violation = Symptom.violationIn(result.verdicts()).orElseThrow();
+    private static String describe(RunResult result, Verdict.Violated violation, String replay) {
         return """
         Servers:  %s
         Expected: %s

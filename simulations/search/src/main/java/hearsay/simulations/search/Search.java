@@ -235,25 +235,30 @@ final class Search implements Exploration {
         for (int number = 1; number <= plan.examples(); number++) {
             Path folder = findings.folderOf(symptom, number);
             if (!claim(folder)) continue;
-            Optional<Scenario> scenario =
-                    variantsOf(run)
-                            .filter(each -> Symptom.of(each).equals(Optional.of(symptom)))
-                            .findFirst();
-            if (scenario.isEmpty()) {
+            Optional<Scenario> smallest = shrinkAndWrite(run, symptom, number);
+            if (smallest.isPresent()) {
+                progress.accept("Found: %s%n  %s".formatted(symptom, folder));
+                realTime.ifPresent(check -> check.submit(smallest.get(), symptom, folder));
+            } else {
                 release(folder);
                 onFailure(
                         run.probe(),
                         "The run does not repeat on this machine.\nIt had: " + symptom);
-                return;
-            }
-            try {
-                Scenario smallest = findings.write(scenario.get(), symptom, number, this::isOver);
-                progress.accept("Found: %s%n  %s".formatted(symptom, folder));
-                realTime.ifPresent(check -> check.submit(smallest, symptom, folder));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
             }
             return;
+        }
+    }
+
+    private Optional<Scenario> shrinkAndWrite(Started run, Symptom symptom, int number) {
+        Optional<Scenario> scenario =
+                variantsOf(run)
+                        .filter(each -> Symptom.of(each).equals(Optional.of(symptom)))
+                        .findFirst();
+        if (scenario.isEmpty()) return Optional.empty();
+        try {
+            return findings.write(scenario.get(), symptom, number, this::isOver);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -210,6 +210,15 @@ class ModelSearchIT {
     }
 
     @Test
+    void a_turn_that_only_looked_endless_leaves_no_finding() throws IOException {
+        Scenario scenario = new Trial(THREE_SHARDS, List.of(), 17).toScenario();
+        var findings = new FindingWriter(directory, List.of());
+
+        assertThat(findings.write(scenario, Symptom.ENDLESS_LOOP, 1, () -> true)).isEmpty();
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
     void a_run_without_a_verdict_is_kept_with_its_seed() throws IOException {
         Scenario scenario = new Trial(THREE_SHARDS, List.of(), 17).toScenario();
 

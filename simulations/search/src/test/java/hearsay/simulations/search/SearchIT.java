@@ -122,6 +122,44 @@ class SearchIT {
                 });
     }
 
+    @Test
+    void the_folder_of_an_endless_loop_has_the_logs_and_the_page(@TempDir Path directory)
+            throws IOException {
+        var setting =
+                new Setting(
+                        3,
+                        1,
+                        true,
+                        1000,
+                        false,
+                        false,
+                        List.of("cluster-allow-replica-migration = no"));
+        var steps =
+                List.of(
+                        new Step(StepKind.ISOLATE, 1987, "", 7000, 7001, 1427, 0),
+                        new Step(StepKind.RESTORE, 6452, "", 7003, 7001, 500, 0));
+        Scenario scenario = new Trial(setting, steps, 790839).toScenario();
+        var server =
+                ServerOption.find(ExternalTools.requireServer("redis-7.2").toString())
+                        .map(program -> program.withTurnTimeout(Duration.ofSeconds(5)));
+        var findings = new FindingWriter(directory, List.of());
+
+        var written =
+                findings.write(
+                        RealServers.apply(scenario, List.of(server)),
+                        Symptom.ENDLESS_LOOP,
+                        1,
+                        () -> true);
+
+        assertThat(written).isPresent();
+        Path folder = findings.folderOf(Symptom.ENDLESS_LOOP, 1);
+        assertThat(folder.resolve("finding.txt"))
+                .content()
+                .contains("Expected: A server returns to its event loop.", "did not finish a turn");
+        assertThat(folder.resolve("7003.log")).content().contains("Failover election won");
+        assertThat(folder.resolve("run.html")).content().contains("did not finish a turn");
+    }
+
     private static Scenario onBinary(Scenario scenario, String server) {
         var unused = ExternalTools.require("cc");
         return RealServers.apply(

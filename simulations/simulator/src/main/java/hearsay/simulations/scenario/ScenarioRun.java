@@ -1,5 +1,9 @@
 package hearsay.simulations.scenario;
 
+import hearsay.simulations.check.Verdict;
+import hearsay.simulations.check.Invariant;
+import hearsay.simulations.check.CheckResults;
+import hearsay.simulations.binary.ServerException;
 import hearsay.client.demonstration.OneAtATime;
 import hearsay.client.demonstration.Promise;
 import hearsay.simulations.belief.BeliefLog;
@@ -114,6 +118,30 @@ public final class ScenarioRun {
         return run(scenario, seed, ProcessBehavior.DEFAULT, true);
     }
 
+    /// Records a run like [#runRecorded]. If a real server computes without end, the run stops there,
+    /// and its only verdict is a violation of `responsiveness`.
+    public static RunResult runRecordedUntilEndlessTurn(
+            Scenario scenario, long seed, Invariant responsiveness) {
+        return withRun(
+                scenario,
+                seed,
+                ProcessBehavior.DEFAULT,
+                run -> {
+                    run.startRecording();
+                    try {
+                        run.execute();
+                        return run.result();
+                    } catch (ServerException e) {
+                        String text = String.valueOf(e.getMessage());
+                        if (!text.startsWith(ServerException.ENDLESS_TURN)) throw e;
+                        var violation =
+                                new Verdict.Violated(
+                                        responsiveness, text, run.world.nanos(), "a real server");
+                        return run.result(new CheckResults(List.of(violation), List.of()));
+                    }
+                });
+    }
+
     /// Starts the scenario and hands its world to `observer`, which advances the time itself. The
     /// history is the same as in a full run, up to the point where the observer returns.
     public static <T> T observe(Scenario scenario, long seed, Function<World, T> observer) {
@@ -210,7 +238,10 @@ public final class ScenarioRun {
     }
 
     private RunResult result() {
-        var findings = monitor.finish(history);
+        return result(monitor.finish(history));
+    }
+
+    private RunResult result(CheckResults findings) {
         List<String> workerGaps = workerGroup == null ? List.of() : workerGroup.findGaps();
         return RunResult.of(
                 scenario,
