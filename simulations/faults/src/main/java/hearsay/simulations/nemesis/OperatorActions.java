@@ -106,6 +106,8 @@ final class OperatorActions {
                 port,
                 command,
                 outcome -> {
+                    if (outcome.equals(Operator.Outcome.NO_REPLY)
+                            && SHUTDOWN.matcher(command).lookingAt()) return;
                     testbed.log(
                             FaultEvent.of(
                                     port, FaultEvent.Type.FAULT, command + ": " + outcome.text()));

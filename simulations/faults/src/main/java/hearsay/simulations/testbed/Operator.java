@@ -29,7 +29,11 @@ public interface Operator {
     }
 
     /// The first line of a reply, or the reason why there is none.
-    record Outcome(boolean isSuccess, String text) {}
+    record Outcome(boolean isSuccess, String text) {
+
+        /// The node may have executed the command.
+        public static final Outcome NO_REPLY = new Outcome(false, "closed without a reply");
+    }
 
     Session open();
 

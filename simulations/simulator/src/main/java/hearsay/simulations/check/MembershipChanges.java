@@ -3,6 +3,7 @@ package hearsay.simulations.check;
 import hearsay.gossip.model.NodeId;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.testbed.Operator.Outcome;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -14,7 +15,10 @@ import java.util.regex.Pattern;
 final class MembershipChanges {
 
     private static final Pattern FORGET = Pattern.compile("(?i)CLUSTER FORGET (\\w{40}): \\+?OK");
-    private static final Pattern RESET = Pattern.compile("(?i)CLUSTER RESET.*: \\+?OK");
+
+    /// A node may crash after it has saved the reset, and before it replies.
+    private static final Pattern RESET =
+            Pattern.compile("(?i)CLUSTER RESET.*: (\\+?OK|" + Outcome.NO_REPLY.text() + ")");
 
     private final Set<NodeId> forgottenIds = new HashSet<>(); // never iterated
     private final Set<String> resetNodes = new HashSet<>(); // never iterated

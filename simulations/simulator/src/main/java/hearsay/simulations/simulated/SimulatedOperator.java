@@ -56,6 +56,8 @@ final class SimulatedOperator implements Operator {
                         port,
                         LINE_TIMEOUT_MILLIS,
                         new LinkListener() {
+                            private boolean hasReplied;
+
                             @Override
                             public void opened(Link link) {
                                 var bytes = (line + "\r\n").getBytes(StandardCharsets.US_ASCII);
@@ -76,12 +78,15 @@ final class SimulatedOperator implements Operator {
                                         new String(reply, StandardCharsets.UTF_8)
                                                 .strip()
                                                 .split("\\R", 2)[0];
+                                hasReplied = true;
                                 onOutcome.accept(new Outcome(!first.startsWith("-"), first));
                                 link.close(true);
                             }
 
                             @Override
-                            public void closed(Link link) {}
+                            public void closed(Link link) {
+                                if (!hasReplied) onOutcome.accept(Outcome.NO_REPLY);
+                            }
                         });
     }
 
