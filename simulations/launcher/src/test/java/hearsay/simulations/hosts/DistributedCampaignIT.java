@@ -101,7 +101,7 @@ class DistributedCampaignIT {
                 .hasSize(Probes.COUNT)
                 .containsExactlyInAnyOrderElementsOf(local.results);
         assertThat(remote.results).extracting(SeedResult::hash).doesNotHaveDuplicates();
-        assertThat(remote.results).noneMatch(result -> result.features().isEmpty());
+        assertThat(remote.results).allMatch(SeedResult::isOfCompletedProbe);
         assertThat(simulated).hasSize(Probes.COUNT);
     }
 

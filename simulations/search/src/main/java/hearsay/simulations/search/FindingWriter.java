@@ -1,9 +1,9 @@
 package hearsay.simulations.search;
 
-import hearsay.simulations.check.Invariant;
 import hearsay.simulations.campaign.OutputDirectory;
 import hearsay.simulations.campaign.Shrinker;
 import hearsay.simulations.campaign.ViolationFormatter;
+import hearsay.simulations.check.Invariant;
 import hearsay.simulations.check.Verdict;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.console.ShellQuoting;

@@ -3,7 +3,6 @@ package hearsay.simulations.search;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
-import hearsay.simulations.campaign.Feature;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.JsonObject;
 import java.io.IOException;
@@ -21,18 +20,12 @@ final class Journal {
 
     static final String FILE_NAME = "search.jsonl";
 
-    /// A run that had a new feature or a symptom, or that marks the passing of time.
+    /// A run that had a symptom, or that marks the passing of time.
     ///
     /// @param runCount the runs since the search began, this one included
     /// @param millis the time that the search has run, over all its interruptions
-    /// @param trial of a run that had a new feature or a symptom
-    /// @param features those that no earlier run with its topology had
-    record Line(
-            long runCount,
-            long millis,
-            Optional<Trial> trial,
-            List<Feature> features,
-            Optional<Symptom> symptom) {}
+    /// @param trial of a run that had a symptom
+    record Line(long runCount, long millis, Optional<Trial> trial, Optional<Symptom> symptom) {}
 
     private final Path file;
 
@@ -42,7 +35,7 @@ final class Journal {
 
     /// Returns the lines of an earlier search, or starts the file.
     ///
-    /// @param subject describes the servers and the strategy
+    /// @param subject describes the servers
     /// @throws CommandFailedException if the earlier search had another subject, or is damaged
     List<Line> open(String subject) throws IOException {
         String text = Files.exists(file) ? Files.readString(file) : "";
@@ -72,12 +65,7 @@ final class Journal {
 
     void append(Line line) {
         var json = new JsonObject().put("runs", line.runCount()).put("millis", line.millis());
-        line.trial()
-                .ifPresent(trial ->
-                        json.put("trial", toJson(trial))
-                                .put(
-                                        "reached",
-                                        line.features().stream().map(Journal::toJson).toList()));
+        line.trial().ifPresent(trial -> json.put("trial", toJson(trial)));
         line.symptom()
                 .ifPresent(symptom ->
                         json.put("invariant", symptom.invariant()).put("symptom", symptom.text()));
@@ -95,9 +83,6 @@ final class Journal {
                 json.hasPath("trial")
                         ? Optional.of(parseTrial(json.getConfig("trial")))
                         : Optional.empty(),
-                json.hasPath("reached")
-                        ? json.getConfigList("reached").stream().map(Journal::parseFeature).toList()
-                        : List.of(),
                 json.hasPath("symptom")
                         ? Optional.of(
                                 new Symptom(json.getString("invariant"), json.getString("symptom")))
@@ -127,22 +112,6 @@ final class Journal {
                 .put("other", step.other())
                 .put("millis", step.millis())
                 .put("variant", step.variant());
-    }
-
-    private static JsonObject toJson(Feature feature) {
-        return new JsonObject()
-                .put("id", feature.id())
-                .put("at", feature.millis())
-                .put("node", feature.node())
-                .put("subject", feature.subject());
-    }
-
-    private static Feature parseFeature(Config json) {
-        return new Feature(
-                json.getInt("id"),
-                json.getLong("at"),
-                json.getString("node"),
-                json.getString("subject"));
     }
 
     private static Trial parseTrial(Config json) {

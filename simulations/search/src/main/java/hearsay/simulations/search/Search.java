@@ -2,14 +2,11 @@ package hearsay.simulations.search;
 
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.campaign.Exploration;
-import hearsay.simulations.campaign.Feature;
 import hearsay.simulations.campaign.LocalExplorer;
-import hearsay.simulations.campaign.RunFeatures;
 import hearsay.simulations.campaign.SeedResult;
 import hearsay.simulations.check.Verdict;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFormatter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,24 +27,18 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// Chooses trials until its time or its runs are used up, and examines their results.
+/// Draws trials until its time or its runs are used up, and examines their results.
 final class Search implements Exploration {
 
     /// @param examples the number of runs that are shrunk and written for each symptom
     /// @param maxRuns ends the search before its time, which makes one on a single thread
     ///   repeatable
-    record Plan(Strategy strategy, long seed, Duration duration, long maxRuns, int examples) {}
+    record Plan(long seed, Duration duration, long maxRuns, int examples) {}
 
     /// @param isRepeat whether the journal has counted this run, which only lacks its example
     private record Started(Trial trial, Probe probe, boolean isRepeat) {}
 
     private static final long REPORT_MILLIS = 10_000;
-
-    /// The share of runs in which a guided search branches from its corpus.
-    private static final double BRANCH_SHARE = 0.6;
-
-    /// Until so many runs have ended, every feature looks rare.
-    private static final int FIRST_DRAWS = 20;
 
     private final Plan plan;
     private final ServerPlan servers;
@@ -58,13 +49,12 @@ final class Search implements Exploration {
     private final long startNanos = System.nanoTime();
 
     // Guarded by this.
-    private final Corpus corpus = new Corpus();
     private final Tally tally = new Tally();
     private final Map<String, Integer> failures = new TreeMap<>();
     private final Set<Path> examplesInProgress = new HashSet<>(); // never iterated
     private final Map<Long, Started> started = new HashMap<>(); // never iterated
     private final Queue<Trial> repeats = new ArrayDeque<>();
-    private final SplittableRandom random;
+    private final TrialGenerator generator;
     private final long earlierMillis;
     private long probeCount;
     private long trialCount;
@@ -92,13 +82,13 @@ final class Search implements Exploration {
         earlierMillis = tally.millis();
         reportedMillis = earlierMillis;
         // A search that resumes must not repeat its trials.
-        random = new SplittableRandom(plan.seed() + (tally.runCount() << Integer.SIZE));
+        generator =
+                new TrialGenerator(
+                        new SplittableRandom(plan.seed() + (tally.runCount() << Integer.SIZE)));
     }
 
     /// An example is missing if its shrinking was interrupted, or if fewer were asked for.
     private void resume(Trial trial, Journal.Line line) {
-        corpus.count(line.features());
-        var unused = corpus.offer(trial, line.features());
         if (line.symptom().isEmpty()) return;
         Symptom symptom = line.symptom().get();
         long number = Objects.requireNonNull(tally.symptoms().get(symptom)).runCount();
@@ -109,8 +99,7 @@ final class Search implements Exploration {
     /// Records the time that the search has run.
     synchronized void finish() {
         journal.append(
-                new Journal.Line(
-                        tally.runCount(), millis(), Optional.empty(), List.of(), Optional.empty()));
+                new Journal.Line(tally.runCount(), millis(), Optional.empty(), Optional.empty()));
     }
 
     Tally tally() {
@@ -136,25 +125,11 @@ final class Search implements Exploration {
         if (!repeats.isEmpty()) return Optional.of(start(repeats.remove(), true));
         if (trialCount >= plan.maxRuns()) return Optional.empty();
         trialCount++;
-        return Optional.of(start(chooseTrial(), false));
-    }
-
-    private Trial chooseTrial() {
-        var generator = new TrialGenerator(random);
-        if (plan.strategy() != Strategy.GUIDED
-                || tally.runCount() < FIRST_DRAWS
-                || random.nextDouble() >= BRANCH_SHARE) return generator.draw();
-        return corpus.pick(Setting.draw(random), random)
-                .map(entry -> generator.branch(entry.prefix(), entry.feature()))
-                .orElseGet(generator::draw);
+        return Optional.of(start(generator.draw(), false));
     }
 
     private Probe start(Trial trial, boolean isRepeat) {
-        Scenario scenario =
-                plan.strategy() == Strategy.RANDOM_FAULTS
-                        ? ScenarioCatalogue.scenario("random-faults").withSeed(trial.seed())
-                        : trial.toScenario();
-        var probe = new Probe(++probeCount, ScenarioFormatter.of(scenario));
+        var probe = new Probe(++probeCount, ScenarioFormatter.of(trial.toScenario()));
         started.put(probe.number(), new Started(trial, probe, isRepeat));
         return probe;
     }
@@ -163,16 +138,11 @@ final class Search implements Exploration {
     public void onComplete(SeedResult result) {
         Started run = take(result.seed());
         Optional<Symptom> symptom = Symptom.of(result.failedVerdicts());
-        // Every run that has ended has features.
-        if (result.features().isEmpty() && symptom.isEmpty()) {
+        if (!result.isOfCompletedProbe() && symptom.isEmpty()) {
             onFailure(run.probe(), describeFailure(result));
             return;
         }
-        if (!run.isRepeat())
-            record(
-                    run.trial(),
-                    plan.strategy() == Strategy.GUIDED ? result.features() : List.of(),
-                    symptom);
+        if (!run.isRepeat()) record(run.trial(), symptom);
         symptom.ifPresent(found -> writeExample(run, found));
     }
 
@@ -188,7 +158,7 @@ final class Search implements Exploration {
 
     /// Keeps the first run with each reason, because a server that hangs may be a finding too.
     private synchronized void onFailure(Probe probe, String failure) {
-        String reason = RunFeatures.withoutNames(failure.lines().findFirst().orElse(""));
+        String reason = Symptom.withoutNames(failure.lines().findFirst().orElse(""));
         if (failures.merge(reason, 1, Integer::sum) > 1) return;
         try {
             progress.accept(
@@ -204,31 +174,18 @@ final class Search implements Exploration {
         }
     }
 
-    /// A trial with a symptom is not kept for branches, which would mostly repeat that.
-    private synchronized void record(
-            Trial trial, List<Feature> features, Optional<Symptom> symptom) {
-        corpus.count(features);
-        List<Feature> unseen = symptom.isPresent() ? List.of() : corpus.offer(trial, features);
-        boolean isKept = symptom.isPresent() || !unseen.isEmpty();
+    private synchronized void record(Trial trial, Optional<Symptom> symptom) {
         var line =
                 new Journal.Line(
-                        tally.runCount() + 1,
-                        millis(),
-                        isKept ? Optional.of(trial) : Optional.empty(),
-                        unseen,
-                        symptom);
+                        tally.runCount() + 1, millis(), symptom.map(found -> trial), symptom);
         tally.add(line);
         boolean isReportDue = line.millis() - reportedMillis >= REPORT_MILLIS;
-        if (isReportDue || isKept) journal.append(line);
+        if (isReportDue || symptom.isPresent()) journal.append(line);
         if (!isReportDue) return;
         reportedMillis = line.millis();
         progress.accept(
-                "%s s: %s runs, %s features, %s symptoms"
-                        .formatted(
-                                line.millis() / 1000,
-                                line.runCount(),
-                                corpus.featureCount(),
-                                tally.symptoms().size()));
+                "%s s: %s runs, %s symptoms"
+                        .formatted(line.millis() / 1000, line.runCount(), tally.symptoms().size()));
     }
 
     private void writeExample(Started run, Symptom symptom) {
@@ -267,7 +224,6 @@ final class Search implements Exploration {
     private Stream<Scenario> variantsOf(Started run) {
         return Stream.concat(
                 run.trial().withoutPods().stream()
-                        .filter(trial -> plan.strategy() != Strategy.RANDOM_FAULTS)
                         .map(trial -> RealServers.apply(trial.toScenario(), servers.initial())),
                 Stream.of(LocalExplorer.scenarioOf(run.probe(), servers)));
     }

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -91,12 +90,6 @@ public final class SearchCommand implements Callable<Integer> {
     private int examples = 2;
 
     @Option(
-            names = "--strategy",
-            paramLabel = "NAME",
-            description = "guided (the default), unguided or random-faults.")
-    private String strategyName = Strategy.GUIDED.toString();
-
-    @Option(
             names = "--seed",
             paramLabel = "N",
             description = "The seed of the generator (default: 1).")
@@ -126,7 +119,6 @@ public final class SearchCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         var plan =
                 new Search.Plan(
-                        parseStrategy(),
                         seed,
                         parseDuration(),
                         atLeast("--runs", 1, maxRuns),
@@ -165,7 +157,7 @@ public final class SearchCommand implements Callable<Integer> {
                         plan,
                         serverPlan,
                         journal,
-                        journal.open("%s (%s)".formatted(subject, plan.strategy())),
+                        journal.open(subject),
                         findings,
                         realTime,
                         progress);
@@ -227,16 +219,6 @@ public final class SearchCommand implements Callable<Integer> {
         if (runOn.isEmpty()) return new LocalExplorer();
         if (runOn.get().equals("hosts")) return new HostExplorer();
         throw usageError("--on: '%s' is unknown; expected hosts.".formatted(runOn.get()));
-    }
-
-    private Strategy parseStrategy() {
-        return Stream.of(Strategy.values())
-                .filter(strategy -> strategy.toString().equals(strategyName))
-                .findFirst()
-                .orElseThrow(() ->
-                        usageError(
-                                "--strategy: '%s' is unknown; expected guided, unguided or random-faults."
-                                        .formatted(strategyName)));
     }
 
     private Duration parseDuration() {

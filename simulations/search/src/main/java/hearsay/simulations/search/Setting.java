@@ -4,7 +4,6 @@ import hearsay.gossip.model.Slot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The world of a trial.
@@ -78,14 +77,6 @@ record Setting(
 
     int nodeCount() {
         return Math.max(1, masters) * (1 + replicas) + (hasSpare ? 1 : 0);
-    }
-
-    /// Returns the ports of the nodes and the Sentinels.
-    IntStream ports() {
-        return IntStream.concat(
-                IntStream.range(FIRST_PORT, FIRST_PORT + nodeCount()),
-                IntStream.range(
-                        FIRST_SENTINEL_PORT, FIRST_SENTINEL_PORT + (isCluster() ? 0 : SENTINELS)));
     }
 
     /// Returns a slot of the shard in which a node starts; for the spare node, of the first shard.

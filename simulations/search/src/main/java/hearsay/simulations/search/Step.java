@@ -13,11 +13,6 @@ import java.util.List;
 record Step(
         StepKind kind, int atMillis, String event, int node, int other, int millis, int variant) {
 
-    Step notBefore(int earliestMillis) {
-        return new Step(
-                kind, Math.max(atMillis, earliestMillis), event, node, other, millis, variant);
-    }
-
     /// Returns the faults in scenario syntax.
     List<String> toFaults(Setting setting) {
         String target = event.isEmpty() || variant % 2 == 0 ? Integer.toString(node) : "it";

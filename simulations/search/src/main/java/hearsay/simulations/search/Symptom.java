@@ -2,7 +2,6 @@ package hearsay.simulations.search;
 
 import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.campaign.LocalSeedRunner;
-import hearsay.simulations.campaign.RunFeatures;
 import hearsay.simulations.check.Verdict;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioRun;
@@ -17,6 +16,18 @@ record Symptom(String invariant, String text) {
             new Symptom("runs-to-its-end", "N is stuck in an endless loop");
 
     private static final Pattern QUOTED = Pattern.compile("\".*");
+
+    /// Matches what differs between runs: a client's description, an ID, an address or a number.
+    private static final Pattern NAME =
+            Pattern.compile("'?id=\\d.*|\\b\\p{XDigit}{40}\\b|(?<![\\w.:])\\d[-\\d.:,]*(?<![.:,])");
+
+    private static final int MAX_LENGTH = 120;
+
+    /// Returns the start of a text, with `N` in place of each name and number.
+    static String withoutNames(String text) {
+        String general = NAME.matcher(text).replaceAll("N");
+        return general.substring(0, Math.min(general.length(), MAX_LENGTH));
+    }
 
     /// Returns the first violation, which the order of the invariants makes the most basic one.
     static Optional<Verdict.Violated> violationIn(List<Verdict> verdicts) {
@@ -42,8 +53,7 @@ record Symptom(String invariant, String text) {
                     String line = violation.text().lines().findFirst().orElse("");
                     return new Symptom(
                             violation.invariant().name(),
-                            RunFeatures.withoutNames(QUOTED.matcher(line).replaceFirst(""))
-                                    .strip());
+                            withoutNames(QUOTED.matcher(line).replaceFirst("")).strip());
                 });
     }
 

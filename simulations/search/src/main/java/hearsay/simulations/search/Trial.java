@@ -43,12 +43,6 @@ record Trial(Setting setting, List<Step> steps, long seed) {
         steps = List.copyOf(steps);
     }
 
-    /// Returns this trial without the steps that begin after a time.
-    Trial until(long millis) {
-        return new Trial(
-                setting, steps.stream().filter(step -> step.atMillis() <= millis).toList(), seed);
-    }
-
     /// Returns this trial on plain machines; empty if it has no pods, or needs them.
     Optional<Trial> withoutPods() {
         if (!setting.hasPods()

@@ -1,13 +1,11 @@
 package hearsay.simulations.search;
 
-import hearsay.simulations.campaign.Feature;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/// Draws new trials, and branches from existing ones.
+/// Draws trials.
 ///
 /// Each trial uses only some kinds of steps, and aims them at a few nodes and moments, so that they
 /// interfere with each other.
@@ -15,9 +13,8 @@ import java.util.stream.Stream;
 /// Source: A. Groce and others, "Swarm Testing", 2012.
 final class TrialGenerator {
 
-    private static final int MAX_STEPS = 12;
     private static final int FIRST_MILLIS = 500;
-    static final int LAST_MILLIS = 20_000;
+    private static final int LAST_MILLIS = 20_000;
 
     private static final List<String> CLUSTER_EVENTS =
             List.of(
@@ -37,18 +34,6 @@ final class TrialGenerator {
                     "becomes-replica",
                     "start");
 
-    /// The steps that keep news from a node, and so make a stale belief last.
-    private static final List<StepKind> DELAYS =
-            List.of(
-                    StepKind.HOLD_LINK,
-                    StepKind.HOLD_NODE,
-                    StepKind.ISOLATE,
-                    StepKind.PAUSE,
-                    StepKind.CRASH,
-                    StepKind.POWER_CUT);
-
-    private static final int RACE_MILLIS = 200;
-
     private final RandomGenerator random;
 
     TrialGenerator(RandomGenerator random) {
@@ -62,33 +47,6 @@ final class TrialGenerator {
         for (int count = random.nextInt(2, 9); count > 0; count--)
             steps.add(drawStep(pick(kinds), setting, steps));
         return finish(setting, steps, random.nextInt(1, 1_000_000));
-    }
-
-    /// Returns a trial that repeats a run until it has a feature, and continues with new steps. The
-    /// first of them hits the feature's nodes just before or after that moment.
-    Trial branch(Trial prefix, Feature feature) {
-        Setting setting = prefix.setting();
-        List<StepKind> kinds = drawKinds(setting);
-        var added =
-                new ArrayList<>(
-                        List.of(
-                                drawStepAt(
-                                        feature,
-                                        pick(random.nextInt(3) == 0 ? kinds : DELAYS),
-                                        setting)));
-        for (int count = random.nextInt(1, 4); count > 0; count--)
-            added.add(drawStep(pick(kinds), setting, added));
-        var kept = new ArrayList<>(prefix.steps());
-        // If the feature does not need a step, the search learns a shorter way to it.
-        if (kept.size() > 1 && random.nextBoolean()) kept.remove(random.nextInt(kept.size()));
-        List<Step> steps =
-                Stream.concat(
-                                kept.stream(),
-                                added.stream()
-                                        .map(step -> step.notBefore(added.getFirst().atMillis())))
-                        .limit(MAX_STEPS)
-                        .toList();
-        return finish(setting, steps, prefix.seed());
     }
 
     private List<StepKind> drawKinds(Setting setting) {
@@ -119,33 +77,6 @@ final class TrialGenerator {
         return (first.kind().wipesNode() || first.kind() == StepKind.NEW_ADDRESS)
                 && second.kind().wipesNode()
                 && first.node() == second.other();
-    }
-
-    private Step drawStepAt(Feature feature, StepKind kind, Setting setting) {
-        var names = new ArrayList<>(List.of(feature.node(), feature.subject()));
-        Collections.shuffle(names, random);
-        int node = portOf(names.getFirst(), kind, setting);
-        int other = portOf(names.getLast(), kind, setting);
-        while (other == node) other = anyNode(kind, setting);
-        return new Step(
-                kind,
-                Math.max(
-                        FIRST_MILLIS,
-                        (int) feature.millis()
-                                + (random.nextBoolean() ? -1 : 1) * drawMillis(1, RACE_MILLIS)),
-                "",
-                node,
-                other,
-                drawMillis(100, 5 * setting.timeoutMillis()),
-                random.nextInt(4));
-    }
-
-    /// Returns any node for a name that is not among the ports of the setting.
-    private int portOf(String name, StepKind kind, Setting setting) {
-        return setting.ports()
-                .filter(port -> name.equals(Integer.toString(port)))
-                .findFirst()
-                .orElseGet(() -> anyNode(kind, setting));
     }
 
     private Step drawStep(StepKind kind, Setting setting, List<Step> others) {

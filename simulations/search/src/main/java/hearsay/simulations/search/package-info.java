@@ -1,4 +1,3 @@
-/// `hearsay search`: generates trials, keeps those that reach something new, and shrinks those that
-/// violate an invariant.
+/// `hearsay search`: generates trials, and shrinks those that violate an invariant.
 @org.jspecify.annotations.NullMarked
 package hearsay.simulations.search;

@@ -6,14 +6,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.simulations.binary.ServerException;
-import hearsay.simulations.campaign.Feature;
+import hearsay.simulations.binary.ServerPlan;
+import hearsay.simulations.campaign.Exploration.Probe;
+import hearsay.simulations.campaign.LocalExplorer;
 import hearsay.simulations.campaign.LocalSeedRunner;
 import hearsay.simulations.campaign.ReplayCommand;
+import hearsay.simulations.campaign.SeedResult;
 import hearsay.simulations.campaign.SimCommand;
 import hearsay.simulations.check.Operation;
 import hearsay.simulations.check.Verdict;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.scenario.ScenarioFormatter;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.tiers.Soak;
 import java.io.IOException;
@@ -45,12 +49,7 @@ class ModelSearchIT {
         var kinds = EnumSet.noneOf(StepKind.class);
 
         for (int i = 0; i < 150; i++) {
-            Trial drawn = generator.draw();
-            Trial trial =
-                    i % 2 == 0
-                            ? drawn
-                            : generator.branch(
-                                    drawn.until(3000), new Feature(0, 3000, "26379", "7001"));
+            Trial trial = generator.draw();
             assertThat(trial.toScenario().faults())
                     .hasSizeGreaterThanOrEqualTo(trial.steps().size());
             trial.steps().forEach(step -> kinds.add(step.kind()));
@@ -148,6 +147,30 @@ class ModelSearchIT {
     }
 
     @Test
+    void a_reset_whose_reply_is_lost_in_a_crash_is_no_finding() {
+        String text =
+                """
+                about = "A master crashes while it syncs the nodes.conf of its reset."
+                lasts = 3s, settles = 10s, workloads = []
+                world { node-timeout = 1s, disk { sync = 100ms } }
+                invariants { members-agree = on }
+                faults = [
+                  { at = 1s, send = 7001, command = "CLUSTER RESET SOFT" }
+                  { at = 1150ms, crash = 7001, for = 20ms }
+                ]
+                """;
+        Scenario scenario =
+                ScenarioFile.read(text, "unanswered.conf", new TreeMap<>())
+                        .with(List.of("members-agree"));
+
+        var result = ScenarioRun.of(scenario, 1);
+
+        assertThat(result.eventLog().entries())
+                .anyMatch(entry -> entry.text().endsWith("SOFT: closed without a reply"));
+        assertThat(result.verdicts()).singleElement().isInstanceOf(Verdict.Satisfied.class);
+    }
+
+    @Test
     void a_role_that_the_operator_has_put_back_is_no_finding() {
         assertThat(
                         symptomOf(
@@ -207,6 +230,22 @@ class ModelSearchIT {
                 .hasSizeBetween(1, 3);
         assertThat(execute(new ReplayCommand(), finding.toString()).output())
                 .contains("VIOLATED members-agree", "in one shard");
+    }
+
+    @Test
+    void neither_a_failure_nor_the_seed_of_an_old_agent_counts_as_a_trial() {
+        Scenario scenario = new Trial(THREE_SHARDS, List.of(), 17).toScenario();
+        var oldAgent = new LocalSeedRunner(seed -> ScenarioRun.of(scenario, seed), 1);
+
+        assertThat(
+                        List.of(
+                                LocalExplorer.run(
+                                        new Probe(1, ScenarioFormatter.of(scenario)),
+                                        ServerPlan.MODEL),
+                                LocalExplorer.run(new Probe(2, "world {"), ServerPlan.MODEL),
+                                oldAgent.runSeed(3)))
+                .extracting(SeedResult::isOfCompletedProbe)
+                .containsExactly(true, false, false);
     }
 
     @Test
@@ -275,9 +314,7 @@ class ModelSearchIT {
         Symptom symptom = Symptom.of(trial.toScenario()).orElseThrow();
         var unused = search(directory, "--runs", "1", "--examples", "0");
         new Journal(directory)
-                .append(
-                        new Journal.Line(
-                                2, 900, Optional.of(trial), List.of(), Optional.of(symptom)));
+                .append(new Journal.Line(2, 900, Optional.of(trial), Optional.of(symptom)));
 
         assertThat(search(directory, "--runs", "1").output()).contains("3 runs");
 
@@ -299,7 +336,6 @@ class ModelSearchIT {
                         5,
                         1200,
                         Optional.of(new TrialGenerator(new SplittableRandom(2)).draw()),
-                        List.of(new Feature(-7, 1500, "7000", "7003")),
                         Optional.of(new Symptom("whole-files", "N \"cannot\" start")));
 
         journal.append(line);

@@ -123,24 +123,12 @@ class SearchIT {
     }
 
     @Test
-    void the_folder_of_an_endless_loop_has_the_logs_and_the_page(@TempDir Path directory)
-            throws IOException {
-        var setting =
-                new Setting(
-                        3,
-                        1,
-                        true,
-                        1000,
-                        false,
-                        false,
-                        List.of("cluster-allow-replica-migration = no"));
-        var steps =
-                List.of(
-                        new Step(StepKind.ISOLATE, 1987, "", 7000, 7001, 1427, 0),
-                        new Step(StepKind.RESTORE, 6452, "", 7003, 7001, 500, 0));
-        Scenario scenario = new Trial(setting, steps, 790839).toScenario();
+    void valkey_loops_on_a_cycle_of_replicas_and_its_folder_has_the_logs_and_the_page(
+            @TempDir Path directory) throws IOException {
+        var unused = ExternalTools.require("cc");
+        Scenario scenario = ScenarioCatalogue.find("replica-cycle.conf", new TreeMap<>());
         var server =
-                ServerOption.find(ExternalTools.requireServer("redis-7.2").toString())
+                ServerOption.find(ExternalTools.requireServer("valkey-9.1").toString())
                         .map(program -> program.withTurnTimeout(Duration.ofSeconds(5)));
         var findings = new FindingWriter(directory, List.of());
 
@@ -156,7 +144,7 @@ class SearchIT {
         assertThat(folder.resolve("finding.txt"))
                 .content()
                 .contains("Expected: A server returns to its event loop.", "did not finish a turn");
-        assertThat(folder.resolve("7003.log")).content().contains("Failover election won");
+        assertThat(folder.resolve("7008.log")).content().contains("Failover election won");
         assertThat(folder.resolve("run.html")).content().contains("did not finish a turn");
     }
 

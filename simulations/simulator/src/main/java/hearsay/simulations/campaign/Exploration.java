@@ -2,8 +2,7 @@ package hearsay.simulations.campaign;
 
 import java.util.Optional;
 
-/// Work that makes up each scenario from the results of earlier ones. Its methods are called from
-/// any thread.
+/// Work that generates a scenario for each run. Its methods are called from any thread.
 public interface Exploration {
 
     /// A run of an exploration.
@@ -17,6 +16,6 @@ public interface Exploration {
 
     /// Receives the result of each probe once, and may take long.
     ///
-    /// @param result has the probe's number in place of its seed, and the run's features
+    /// @param result has the probe's number in place of its seed
     void onComplete(SeedResult result);
 }

@@ -2,7 +2,6 @@ package hearsay.simulations.campaign;
 
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.scenario.RealServers;
-import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
@@ -40,8 +39,8 @@ public final class LocalExplorer implements Explorer {
     public static SeedResult run(Exploration.Probe probe, ServerPlan servers) {
         try {
             Scenario scenario = scenarioOf(probe, servers);
-            RunResult run = ScenarioRun.runRecorded(scenario, scenario.seed().orElseThrow());
-            return SeedResult.ofProbe(probe.number(), run, RunFeatures.of(run));
+            return SeedResult.ofProbe(
+                    probe.number(), ScenarioRun.of(scenario, scenario.seed().orElseThrow()));
         } catch (RuntimeException | StackOverflowError | AssertionError e) {
             return LocalSeedRunner.failed(probe.number(), e);
         }

@@ -6,48 +6,36 @@ import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.Verdict;
 import hearsay.simulations.scenario.RunResult;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /// The compact result of one seed in a campaign.
 ///
 /// @param failedVerdicts the verdicts of violated or undecided invariants
 /// @param durationNanos the run's duration in virtual time
-/// @param runSummary the input for the textual summary; empty if the simulator failed
-/// @param features the [RunFeatures], only in an [Exploration]
+/// @param runSummary the input for the textual summary; empty if the simulator failed, and for a
+///   probe of an [Exploration]
 public record SeedResult(
         long seed,
         List<Verdict> failedVerdicts,
         List<Metric> metrics,
         long hash,
         long durationNanos,
-        Optional<RunSummary> runSummary,
-        List<Feature> features) {
+        Optional<RunSummary> runSummary) {
 
-    public SeedResult {
-        // The journal of an older version lacks the field.
-        features = List.copyOf(Objects.requireNonNullElse(features, List.of()));
-    }
-
-    public SeedResult(
-            long seed,
-            List<Verdict> failedVerdicts,
-            List<Metric> metrics,
-            long hash,
-            long durationNanos,
-            Optional<RunSummary> runSummary) {
-        this(seed, failedVerdicts, metrics, hash, durationNanos, runSummary, List.of());
-    }
-
-    static SeedResult ofProbe(long number, RunResult result, List<Feature> features) {
+    static SeedResult ofProbe(long number, RunResult result) {
         return new SeedResult(
                 number,
                 failedVerdictsOf(result),
                 List.of(),
                 result.hash(),
                 result.nanos(),
-                Optional.empty(),
-                features);
+                Optional.empty());
+    }
+
+    /// Returns whether a probe has run to its end. An agent that is too old for probes runs a seed
+    /// of the campaign instead, and returns its summary.
+    public boolean isOfCompletedProbe() {
+        return durationNanos > 0 && runSummary.isEmpty();
     }
 
     private static List<Verdict> failedVerdictsOf(RunResult result) {

@@ -1,17 +1,17 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.check.Verdict;
-import hearsay.simulations.check.Invariant;
-import hearsay.simulations.check.CheckResults;
-import hearsay.simulations.binary.ServerException;
 import hearsay.client.demonstration.OneAtATime;
 import hearsay.client.demonstration.Promise;
 import hearsay.simulations.belief.BeliefLog;
 import hearsay.simulations.belief.BeliefRecorder;
+import hearsay.simulations.binary.ServerException;
+import hearsay.simulations.check.CheckResults;
 import hearsay.simulations.check.History;
+import hearsay.simulations.check.Invariant;
 import hearsay.simulations.check.InvariantMonitor;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.RecordedCommands;
+import hearsay.simulations.check.Verdict;
 import hearsay.simulations.eventlog.BusRecorder;
 import hearsay.simulations.eventlog.RecordedMessage;
 import hearsay.simulations.nemesis.FaultScheduler;
@@ -118,8 +118,8 @@ public final class ScenarioRun {
         return run(scenario, seed, ProcessBehavior.DEFAULT, true);
     }
 
-    /// Records a run like [#runRecorded]. If a real server computes without end, the run stops there,
-    /// and its only verdict is a violation of `responsiveness`.
+    /// Records a run like [#runRecorded]. If a real server computes without end, the run stops
+    /// there, and its only verdict is a violation of `responsiveness`.
     public static RunResult runRecordedUntilEndlessTurn(
             Scenario scenario, long seed, Invariant responsiveness) {
         return withRun(
