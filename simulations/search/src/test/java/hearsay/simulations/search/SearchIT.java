@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.campaign.ServerOption;
 import hearsay.simulations.scenario.RealServers;
+import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
@@ -146,6 +147,19 @@ class SearchIT {
                 .contains("Expected: A server returns to its event loop.", "did not finish a turn");
         assertThat(folder.resolve("7008.log")).content().contains("Failover election won");
         assertThat(folder.resolve("run.html")).content().contains("did not finish a turn");
+    }
+
+    /// On a slow disk, 7001 sends its vote of epoch 65 just after it has logged one for epoch 80,
+    /// and crashes before it has synced or sent that.
+    @Test
+    void the_packet_of_an_earlier_vote_does_not_count_as_a_later_vote() {
+        Scenario scenario = onBinary(ScenarioCatalogue.scenario("random-faults"), "valkey-9.1");
+
+        RunResult result = ScenarioRun.of(scenario, 846504);
+
+        assertThat(result.eventLog().serverLogs().get("7001"))
+                .containsPattern("Failover auth granted .* for epoch 80");
+        assertThat(Symptom.of(result.verdicts())).isEmpty();
     }
 
     private static Scenario onBinary(Scenario scenario, String server) {

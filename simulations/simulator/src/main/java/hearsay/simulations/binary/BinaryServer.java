@@ -321,7 +321,7 @@ public final class BinaryServer {
 
     private void onPacketSent(BusMessage message) {
         elections.onSent(message);
-        log.onPacketSent(message instanceof BusMessage.Vote);
+        log.onPacketSent(message);
     }
 
     private void connect(int id, String ip, int port) {

@@ -1,5 +1,6 @@
 package hearsay.simulations.binary;
 
+import hearsay.gossip.bus.BusMessage;
 import hearsay.gossip.eventlog.ClusterLogEvent;
 import hearsay.node.port.Log;
 import hearsay.simulations.serverlog.ClusterLogParser;
@@ -30,7 +31,7 @@ final class ServerLog {
     private final Consumer<String> onMessage;
     private final Consumer<ClusterLogEvent> onEvent;
     private final List<String> crashCauses = new ArrayList<>();
-    private final List<ClusterLogEvent> unsentVotes = new ArrayList<>();
+    private final List<ClusterLogEvent.VoteGranted> unsentVotes = new ArrayList<>();
     private final int startOffset;
     private String partialLine = "";
     private boolean isVoteSaved;
@@ -100,8 +101,8 @@ final class ServerLog {
         var event = ClusterLogParser.parse(line.text());
         if (event.isPresent()) {
             onEvent.accept(event.get());
-            if (event.get() instanceof ClusterLogEvent.VoteGranted) {
-                unsentVotes.add(event.get());
+            if (event.get() instanceof ClusterLogEvent.VoteGranted vote) {
+                unsentVotes.add(vote);
                 isVoteSaved = false;
             } else log.logEvent(event.get());
         } else {
@@ -116,10 +117,14 @@ final class ServerLog {
     }
 
     /// A server logs a vote, syncs it to its disk, and only then sends it. If it dies in between,
-    /// it has not voted, so the event waits for a packet. Others may leave before the sync.
-    void onPacketSent(boolean isVote) {
-        if (!isVote && !isVoteSaved) return;
-        while (!unsentVotes.isEmpty()) log.logEvent(unsentVotes.removeFirst());
+    /// it has not voted, so the event waits for a packet. Others may leave before the sync, also
+    /// the vote of an earlier epoch.
+    void onPacketSent(BusMessage message) {
+        long votedEpoch =
+                message instanceof BusMessage.Vote(var header) ? header.currentEpoch() : -1;
+        while (!unsentVotes.isEmpty()
+                && (isVoteSaved || unsentVotes.getFirst().epoch() <= votedEpoch))
+            log.logEvent(unsentVotes.removeFirst());
     }
 
     /// Returns whether the server or its child has begun a bug report.
