@@ -27,9 +27,9 @@ class DelayedJobsIT {
     void delivers_jobs_when_due() {
         var reminders = new DelayedJobs(client, "reminders", LONG_TIMEOUT);
         long startNanos = System.nanoTime();
-        reminders.add("late", "second", SHORT_TIMEOUT.multipliedBy(10));
-        reminders.add("soon", "first", SHORT_TIMEOUT);
         reminders.add("next year", "never", Duration.ofDays(365));
+        reminders.add("soon", "first", SHORT_TIMEOUT);
+        reminders.add("late", "second", SHORT_TIMEOUT.multipliedBy(10));
         assertThat(reminders.take(LONG_TIMEOUT).map(Job::text)).hasValue("first");
         assertThat(reminders.take(LONG_TIMEOUT).map(Job::text)).hasValue("second");
         assertThat(System.nanoTime() - startNanos)
