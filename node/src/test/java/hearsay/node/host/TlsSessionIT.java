@@ -10,8 +10,10 @@ import hearsay.tiers.ExternalTools;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
@@ -111,9 +113,20 @@ class TlsSessionIT {
 
     @Test
     void session_cache_timeout_sets_ticket_lifetime() throws Exception {
-        assertThat(runOpenssl()).contains("ticket lifetime hint: 300 (seconds)");
+        assertTicketLifetime(300);
         set("tls-session-cache-timeout", "77");
-        assertThat(runOpenssl()).contains("ticket lifetime hint: 77 (seconds)");
+        assertTicketLifetime(77);
+    }
+
+    /// BoringSSL subtracts each second that has begun during the handshake.
+    private void assertTicketLifetime(long seconds) throws Exception {
+        long start = Instant.now().getEpochSecond();
+        String output = runOpenssl();
+        long elapsed = Instant.now().getEpochSecond() - start;
+
+        var hint = Pattern.compile("ticket lifetime hint: (\\d+) ").matcher(output);
+        assertThat(hint.find()).as(output).isTrue();
+        assertThat(Long.parseLong(hint.group(1))).isBetween(seconds - elapsed, seconds);
     }
 
     /// Connects with `openssl s_client` and returns its output.
