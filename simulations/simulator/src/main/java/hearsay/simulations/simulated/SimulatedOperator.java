@@ -12,6 +12,7 @@ import hearsay.node.link.LinkListener;
 import hearsay.node.link.Links;
 import hearsay.node.proxy.OldConnections;
 import hearsay.simulations.network.NetworkEndpoint;
+import hearsay.simulations.network.TcpLink;
 import hearsay.simulations.testbed.Operator;
 import hearsay.simulations.workload.SimulatedEventLoop;
 import hearsay.simulations.world.World;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,9 @@ final class SimulatedOperator implements Operator {
     private static final String IP = "10.255.255.254";
     private static final long LINE_TIMEOUT_MILLIS = 5_000;
     private static final int SESSION_TIMEOUT_MILLIS = 2_000;
+
+    /// redis-cli's interval. Only a probe shows that a machine has lost its power after a command.
+    private static final long KEEPALIVE_NANOS = TimeUnit.SECONDS.toNanos(15);
 
     private final World world;
     private @Nullable NetworkEndpoint endpoint;
@@ -56,13 +61,25 @@ final class SimulatedOperator implements Operator {
                         port,
                         LINE_TIMEOUT_MILLIS,
                         new LinkListener() {
-                            private boolean hasReplied;
+                            private boolean isOver;
 
                             @Override
                             public void opened(Link link) {
                                 var bytes = (line + "\r\n").getBytes(StandardCharsets.US_ASCII);
                                 link.write(bytes, 0, bytes.length);
                                 link.flush();
+                                keepAlive((TcpLink) link);
+                            }
+
+                            private void keepAlive(TcpLink link) {
+                                world.eventQueue()
+                                        .after(
+                                                KEEPALIVE_NANOS,
+                                                () -> {
+                                                    if (isOver) return;
+                                                    var unused = link.probe();
+                                                    keepAlive(link);
+                                                });
                             }
 
                             @Override
@@ -78,14 +95,15 @@ final class SimulatedOperator implements Operator {
                                         new String(reply, StandardCharsets.UTF_8)
                                                 .strip()
                                                 .split("\\R", 2)[0];
-                                hasReplied = true;
+                                isOver = true;
                                 onOutcome.accept(new Outcome(!first.startsWith("-"), first));
                                 link.close(true);
                             }
 
                             @Override
                             public void closed(Link link) {
-                                if (!hasReplied) onOutcome.accept(Outcome.NO_REPLY);
+                                if (!isOver) onOutcome.accept(Outcome.NO_REPLY);
+                                isOver = true;
                             }
                         });
     }
