@@ -41,7 +41,7 @@ final class FindingWriter {
         this.serverArguments = serverArguments;
     }
 
-    /// Returns the folder of a symptom, which has one folder for each example.
+    /// Returns the folder of a symptom, which has one folder for each finding.
     Path folderOf(Symptom symptom) {
         String words =
                 symptom.text()

@@ -24,7 +24,7 @@ final class Journal {
     ///
     /// @param runCount the runs since the search began, this one included
     /// @param millis the time that the search has run, over all its interruptions
-    /// @param trial of a run that had a symptom
+    /// @param trial of a run that had a symptom, reduced to the steps of its [Trigger]
     record Line(long runCount, long millis, Optional<Trial> trial, Optional<Symptom> symptom) {}
 
     private final Path file;

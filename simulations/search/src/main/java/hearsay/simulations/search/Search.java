@@ -5,7 +5,6 @@ import hearsay.simulations.campaign.Exploration;
 import hearsay.simulations.campaign.LocalExplorer;
 import hearsay.simulations.campaign.SeedResult;
 import hearsay.simulations.check.Verdict;
-import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFormatter;
 import java.io.IOException;
@@ -30,13 +29,13 @@ import java.util.stream.Stream;
 /// Draws trials until its time or its runs are used up, and examines their results.
 final class Search implements Exploration {
 
-    /// @param examples the number of runs that are shrunk and written for each symptom
+    /// @param examples the number of findings that are shrunk and written for each symptom
     /// @param maxRuns ends the search before its time, which makes one on a single thread
     ///   repeatable
     record Plan(long seed, Duration duration, long maxRuns, int examples) {}
 
-    /// @param isRepeat whether the journal has counted this run, which only lacks its example
-    private record Started(Trial trial, Probe probe, boolean isRepeat) {}
+    /// @param finding present if the journal has counted this run, which only lacks its folder
+    private record Run(Trial trial, Optional<Tally.Finding> finding) {}
 
     private static final long REPORT_MILLIS = 10_000;
 
@@ -52,8 +51,8 @@ final class Search implements Exploration {
     private final Tally tally = new Tally();
     private final Map<String, Integer> failures = new TreeMap<>();
     private final Set<Path> examplesInProgress = new HashSet<>(); // never iterated
-    private final Map<Long, Started> started = new HashMap<>(); // never iterated
-    private final Queue<Trial> repeats = new ArrayDeque<>();
+    private final Map<Long, Run> started = new HashMap<>(); // never iterated
+    private final Queue<Run> repeats = new ArrayDeque<>();
     private final TrialGenerator generator;
     private final long earlierMillis;
     private long probeCount;
@@ -76,8 +75,10 @@ final class Search implements Exploration {
         this.realTime = realTime;
         this.progress = progress;
         for (Journal.Line line : earlier) {
-            tally.add(line);
-            line.trial().ifPresent(trial -> resume(trial, line));
+            // A folder is missing if its shrinking was interrupted, or if fewer were asked for.
+            Optional<Tally.Finding> finding = tally.add(line);
+            if (finding.filter(each -> each.runCount() == 1 && lacksFolder(each)).isPresent())
+                repeats.add(new Run(line.trial().orElseThrow(), finding));
         }
         earlierMillis = tally.millis();
         reportedMillis = earlierMillis;
@@ -85,15 +86,6 @@ final class Search implements Exploration {
         generator =
                 new TrialGenerator(
                         new SplittableRandom(plan.seed() + (tally.runCount() << Integer.SIZE)));
-    }
-
-    /// An example is missing if its shrinking was interrupted, or if fewer were asked for.
-    private void resume(Trial trial, Journal.Line line) {
-        if (line.symptom().isEmpty()) return;
-        Symptom symptom = line.symptom().get();
-        long number = Objects.requireNonNull(tally.symptoms().get(symptom)).runCount();
-        if (number <= plan.examples() && !isWritten(findings.folderOf(symptom, (int) number)))
-            repeats.add(trial);
     }
 
     /// Records the time that the search has run.
@@ -122,32 +114,46 @@ final class Search implements Exploration {
     @Override
     public synchronized Optional<Probe> next() {
         if (isOver()) return Optional.empty();
-        if (!repeats.isEmpty()) return Optional.of(start(repeats.remove(), true));
+        if (!repeats.isEmpty()) return Optional.of(start(repeats.remove()));
         if (trialCount >= plan.maxRuns()) return Optional.empty();
         trialCount++;
-        return Optional.of(start(generator.draw(), false));
+        return Optional.of(start(new Run(generator.draw(), Optional.empty())));
     }
 
-    private Probe start(Trial trial, boolean isRepeat) {
-        var probe = new Probe(++probeCount, ScenarioFormatter.of(trial.toScenario()));
-        started.put(probe.number(), new Started(trial, probe, isRepeat));
+    private Probe start(Run run) {
+        var probe = new Probe(++probeCount, ScenarioFormatter.of(run.trial().toScenario()));
+        started.put(probe.number(), run);
         return probe;
     }
 
     @Override
     public void onComplete(SeedResult result) {
-        Started run = take(result.seed());
+        Run run = take(result.seed());
         Optional<Symptom> symptom = Symptom.of(result.failedVerdicts());
         if (!result.isOfCompletedProbe() && symptom.isEmpty()) {
-            onFailure(run.probe(), describeFailure(result));
-            return;
+            onFailure(run.trial(), describeFailure(result));
+        } else if (run.finding().isPresent()) {
+            writeExample(run.trial(), run.finding().get());
+        } else {
+            Optional<Trial> reduced =
+                    symptom.map(found -> Trigger.reduce(run.trial(), each -> has(each, found)));
+            record(reduced, symptom)
+                    .ifPresent(finding -> writeExample(reduced.orElseThrow(), finding));
         }
-        if (!run.isRepeat()) record(run.trial(), symptom);
-        symptom.ifPresent(found -> writeExample(run, found));
     }
 
-    private synchronized Started take(long number) {
+    private synchronized Run take(long number) {
         return Objects.requireNonNull(started.remove(number));
+    }
+
+    private boolean has(Trial trial, Symptom symptom) {
+        return Symptom.of(scenarioOf(trial)).equals(Optional.of(symptom));
+    }
+
+    /// Returns a trial's scenario as an agent reads it.
+    private Scenario scenarioOf(Trial trial) {
+        return LocalExplorer.scenarioOf(
+                new Probe(0, ScenarioFormatter.of(trial.toScenario())), servers);
     }
 
     private static String describeFailure(SeedResult result) {
@@ -157,7 +163,7 @@ final class Search implements Exploration {
     }
 
     /// Keeps the first run with each reason, because a server that hangs may be a finding too.
-    private synchronized void onFailure(Probe probe, String failure) {
+    private synchronized void onFailure(Trial trial, String failure) {
         String reason = Symptom.withoutNames(failure.lines().findFirst().orElse(""));
         if (failures.merge(reason, 1, Integer::sum) > 1) return;
         try {
@@ -165,79 +171,69 @@ final class Search implements Exploration {
                     "Not judged: %s%n  %s"
                             .formatted(
                                     reason,
-                                    findings.writeUnjudged(
-                                            LocalExplorer.scenarioOf(probe, servers),
-                                            reason,
-                                            failure)));
+                                    findings.writeUnjudged(scenarioOf(trial), reason, failure)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private synchronized void record(Trial trial, Optional<Symptom> symptom) {
-        var line =
-                new Journal.Line(
-                        tally.runCount() + 1, millis(), symptom.map(found -> trial), symptom);
-        tally.add(line);
+    private synchronized Optional<Tally.Finding> record(
+            Optional<Trial> trial, Optional<Symptom> symptom) {
+        var line = new Journal.Line(tally.runCount() + 1, millis(), trial, symptom);
+        Optional<Tally.Finding> finding = tally.add(line);
         boolean isReportDue = line.millis() - reportedMillis >= REPORT_MILLIS;
         if (isReportDue || symptom.isPresent()) journal.append(line);
-        if (!isReportDue) return;
-        reportedMillis = line.millis();
-        progress.accept(
-                "%s s: %s runs, %s symptoms"
-                        .formatted(line.millis() / 1000, line.runCount(), tally.symptoms().size()));
+        if (isReportDue) {
+            reportedMillis = line.millis();
+            progress.accept(
+                    "%s s: %s runs, %s"
+                            .formatted(line.millis() / 1000, line.runCount(), tally.describe()));
+        }
+        return finding;
     }
 
-    private void writeExample(Started run, Symptom symptom) {
-        for (int number = 1; number <= plan.examples(); number++) {
-            Path folder = findings.folderOf(symptom, number);
-            if (!claim(folder)) continue;
-            Optional<Scenario> smallest = shrinkAndWrite(run, symptom, number);
-            if (smallest.isPresent()) {
-                progress.accept("Found: %s%n  %s".formatted(symptom, folder));
-                realTime.ifPresent(check -> check.submit(smallest.get(), symptom, folder));
-            } else {
-                release(folder);
-                onFailure(
-                        run.probe(),
-                        "The run does not repeat on this machine.\nIt had: " + symptom);
-            }
-            return;
+    private void writeExample(Trial trial, Tally.Finding finding) {
+        if (!claim(finding)) return;
+        Symptom symptom = finding.symptom();
+        Path folder = findings.folderOf(symptom, finding.number());
+        Optional<Scenario> smallest = shrinkAndWrite(trial, finding);
+        if (smallest.isPresent()) {
+            progress.accept(
+                    "Found: %s, after %s%n  %s".formatted(symptom, finding.trigger(), folder));
+            realTime.ifPresent(check -> check.submit(smallest.get(), symptom, folder));
+        } else {
+            release(folder);
+            onFailure(trial, "The run does not repeat on this machine.\nIt had: " + symptom);
         }
     }
 
-    private Optional<Scenario> shrinkAndWrite(Started run, Symptom symptom, int number) {
-        Optional<Scenario> scenario =
-                variantsOf(run)
-                        .filter(each -> Symptom.of(each).equals(Optional.of(symptom)))
+    /// Prefers a trial without Kubernetes, which shrinking does not remove.
+    private Optional<Scenario> shrinkAndWrite(Trial trial, Tally.Finding finding) {
+        Optional<Trial> plainest =
+                Stream.concat(trial.withoutPods().stream(), Stream.of(trial))
+                        .filter(each -> has(each, finding.symptom()))
                         .findFirst();
-        if (scenario.isEmpty()) return Optional.empty();
+        if (plainest.isEmpty()) return Optional.empty();
         try {
-            return findings.write(scenario.get(), symptom, number, this::isOver);
+            return findings.write(
+                    scenarioOf(plainest.get()), finding.symptom(), finding.number(), this::isOver);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    /// Returns the scenario of a run, preceded by one without Kubernetes, which shrinking does not
-    /// remove.
-    private Stream<Scenario> variantsOf(Started run) {
-        return Stream.concat(
-                run.trial().withoutPods().stream()
-                        .map(trial -> RealServers.apply(trial.toScenario(), servers.initial())),
-                Stream.of(LocalExplorer.scenarioOf(run.probe(), servers)));
     }
 
     private synchronized void release(Path folder) {
         examplesInProgress.remove(folder);
     }
 
-    private synchronized boolean claim(Path folder) {
-        return !isWritten(folder) && examplesInProgress.add(folder);
+    private synchronized boolean claim(Tally.Finding finding) {
+        return lacksFolder(finding)
+                && examplesInProgress.add(findings.folderOf(finding.symptom(), finding.number()));
     }
 
     /// The text of a finding is written last, so a folder without it was interrupted.
-    private static boolean isWritten(Path folder) {
-        return Files.exists(folder.resolve("finding.txt"));
+    private boolean lacksFolder(Tally.Finding finding) {
+        Path folder = findings.folderOf(finding.symptom(), finding.number());
+        return finding.number() <= plan.examples() && !Files.exists(folder.resolve("finding.txt"));
     }
 }

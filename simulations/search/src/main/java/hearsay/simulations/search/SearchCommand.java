@@ -5,11 +5,8 @@ import hearsay.simulations.campaign.Explorer;
 import hearsay.simulations.campaign.LocalExplorer;
 import hearsay.simulations.campaign.ServerOption;
 import hearsay.simulations.campaign.WorldPool;
-import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.JsonOption;
-import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.OutputPath;
-import hearsay.simulations.console.Table;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.hosts.HostExplorer;
 import hearsay.simulations.scenario.Scenario;
@@ -86,8 +83,8 @@ public final class SearchCommand implements Callable<Integer> {
     @Option(
             names = "--examples",
             paramLabel = "N",
-            description = "The runs to shrink and write for each symptom (default: 2).")
-    private int examples = 2;
+            description = "The most findings to shrink and write for each symptom (default: 10).")
+    private int examples = 10;
 
     @Option(
             names = "--seed",
@@ -168,51 +165,10 @@ public final class SearchCommand implements Callable<Integer> {
                 errors);
         search.finish();
         realTime.ifPresent(RealTimeCheck::close);
-        print(search, subject, findings);
+        SearchReport.print(search, subject, findings, spec.commandLine().getOut());
         return !search.tally().symptoms().isEmpty()
                 ? FOUND
                 : search.failures().isEmpty() ? 0 : INCONCLUSIVE;
-    }
-
-    private void print(Search search, String subject, FindingWriter findings) {
-        PrintWriter out = spec.commandLine().getOut();
-        Tally tally = search.tally();
-        out.printf(
-                "%s: %s runs in %s s, %s symptoms.%n",
-                subject, tally.runCount(), tally.millis() / 1000, tally.symptoms().size());
-        JsonReport.putAll(
-                out,
-                new JsonObject()
-                        .put("servers", subject)
-                        .put("runs", tally.runCount())
-                        .put("millis", tally.millis())
-                        .put("notJudged", search.failures())
-                        .members());
-        var table = new Table("runs", "first after", "symptom", "folder");
-        tally.symptoms()
-                .forEach((symptom, count) -> {
-                    Path folder = findings.folderOf(symptom);
-                    String place = Files.exists(folder) ? folder.toString() : "";
-                    table.addRow(
-                            Long.toString(count.runCount()),
-                            count.firstMillis() / 1000 + " s",
-                            symptom.toString(),
-                            place);
-                    JsonReport.add(
-                            out,
-                            "symptoms",
-                            new JsonObject()
-                                    .put("invariant", symptom.invariant())
-                                    .put("text", symptom.text())
-                                    .put("runs", count.runCount())
-                                    .put("firstMillis", count.firstMillis())
-                                    .put("folder", place));
-                });
-        if (!tally.symptoms().isEmpty()) out.print(table);
-        search.failures()
-                .forEach((reason, count) ->
-                        out.printf("%s runs could not be judged: %s%n", count, reason));
-        out.flush();
     }
 
     private Explorer parseExplorer() {

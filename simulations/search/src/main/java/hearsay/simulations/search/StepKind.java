@@ -70,6 +70,27 @@ enum StepKind {
         };
     }
 
+    /// Names the sort of this kind, which it shares with those that have much the same effect.
+    String action() {
+        return switch (this) {
+            case CRASH, CRASH_ALL, STOP -> "restart";
+            case POWER_CUT -> "power cut";
+            case PAUSE, ISOLATE, HOLD_LINK, HOLD_NODE, RESET_LINKS -> "delay";
+            case FAILOVER, FORCED_FAILOVER, TAKEOVER -> "failover";
+            case MOVE_SOME_SLOTS, MOVE_A_SHARD -> "migration";
+            case OPEN_SLOT -> "open slot";
+            case RESTORE -> "old files";
+            case LOSE -> "lost files";
+            case REPLACE -> "new node";
+            case NEW_ADDRESS -> "new address";
+            case REMOVE -> "FORGET";
+            case REJOIN, SENTINEL_RESET -> "RESET";
+            case MEET -> "MEET";
+            case REPLICATE -> "REPLICATE";
+            case MISCONFIGURE_REPLICA -> "REPLICAOF";
+        };
+    }
+
     /// Returns whether the node forgets the rest of the cluster, or its changes.
     boolean wipesNode() {
         return this == REMOVE

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// A violation without the names and numbers of its run, by which findings are grouped.
+/// A violation without the names and numbers of its run.
 record Symptom(String invariant, String text) {
 
     static final Symptom ENDLESS_LOOP =

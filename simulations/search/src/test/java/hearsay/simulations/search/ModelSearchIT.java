@@ -146,19 +146,21 @@ class ModelSearchIT {
                 .allMatch(Verdict.Satisfied.class::isInstance);
     }
 
-    @Test
-    void a_reset_whose_reply_is_lost_in_a_crash_is_no_finding() {
+    @ParameterizedTest
+    @CsvSource({"crash", "power-cut"})
+    void a_reset_whose_reply_is_lost_is_no_finding(String fault) {
         String text =
                 """
-                about = "A master crashes while it syncs the nodes.conf of its reset."
-                lasts = 3s, settles = 10s, workloads = []
+                about = "A master ends while it syncs the nodes.conf of its reset."
+                lasts = 3s, settles = 20s, workloads = []
                 world { node-timeout = 1s, disk { sync = 100ms } }
                 invariants { members-agree = on }
                 faults = [
                   { at = 1s, send = 7001, command = "CLUSTER RESET SOFT" }
-                  { at = 1150ms, crash = 7001, for = 20ms }
+                  { at = 1150ms, %s = 7001, for = 20ms }
                 ]
-                """;
+                """
+                        .formatted(fault);
         Scenario scenario =
                 ScenarioFile.read(text, "unanswered.conf", new TreeMap<>())
                         .with(List.of("members-agree"));
@@ -219,6 +221,7 @@ class ModelSearchIT {
         assertThat(outcome.exitCode()).isEqualTo(1);
         assertThat(outcome.output())
                 .contains("10 runs", "N lists the masters N and N in one shard")
+                .containsPattern("\\d+ s +RESET +\\S+288f/1")
                 .doesNotContain("could not be judged");
         Path finding = directory.resolve("lists-the-masters-and-in-one-shard-288f/1");
         assertThat(finding.resolve("finding.txt"))
@@ -230,6 +233,52 @@ class ModelSearchIT {
                 .hasSizeBetween(1, 3);
         assertThat(execute(new ReplayCommand(), finding.toString()).output())
                 .contains("VIOLATED members-agree", "in one shard");
+    }
+
+    @Test
+    void a_trigger_has_only_the_sorts_of_steps_that_the_symptom_needs() {
+        var rejoin = new Step(StepKind.REJOIN, 1000, "", 7003, 7001, 500, 0);
+        var trial =
+                new Trial(
+                        THREE_SHARDS,
+                        List.of(
+                                new Step(StepKind.PAUSE, 700, "", 7002, 7001, 100, 0),
+                                rejoin,
+                                new Step(StepKind.CRASH, 5000, "", 7005, 7001, 100, 0)),
+                        1);
+        Optional<Symptom> symptom = Symptom.of(trial.toScenario());
+
+        Trial reduced =
+                Trigger.reduce(trial, each -> Symptom.of(each.toScenario()).equals(symptom));
+
+        assertThat(Trigger.of(trial)).hasToString("RESET + delay + restart");
+        assertThat(reduced.steps()).containsExactly(rejoin);
+    }
+
+    @Test
+    void runs_with_one_symptom_are_one_finding_unless_they_need_other_steps() {
+        var tally = new Tally();
+        var symptom = new Symptom("members-agree", "N follows a replica, N");
+
+        for (List<StepKind> kinds :
+                List.of(
+                        List.of(StepKind.FAILOVER, StepKind.HOLD_LINK),
+                        List.of(StepKind.PAUSE, StepKind.TAKEOVER, StepKind.TAKEOVER),
+                        List.of(StepKind.REPLICATE, StepKind.PAUSE),
+                        List.of(StepKind.CRASH, StepKind.ISOLATE, StepKind.FAILOVER))) {
+            var steps = kinds.stream().map(kind -> new Step(kind, 1000, "", 7003, 7000, 500, 0));
+            var trial = new Trial(THREE_SHARDS, steps.toList(), 1);
+            long run = tally.runCount() + 1;
+            var unused =
+                    tally.add(new Journal.Line(run, run, Optional.of(trial), Optional.of(symptom)));
+        }
+
+        assertThat(tally.symptoms().get(symptom))
+                .containsExactly(
+                        new Tally.Finding(
+                                symptom, 1, new Trigger(List.of("delay", "failover")), 3, 1),
+                        new Tally.Finding(
+                                symptom, 2, new Trigger(List.of("REPLICATE", "delay")), 1, 3));
     }
 
     @Test
@@ -361,9 +410,9 @@ class ModelSearchIT {
     void the_model_violates_nothing_but_agreement() {
         var outcome = search(directory, "--runs", "1000", "--examples", "0");
 
-        assertThat(outcome.output().lines().skip(2))
+        assertThat(Stream.of(outcome.output().split("\\R\\R")).skip(1))
                 .isNotEmpty()
-                .allMatch(line -> line.contains("members-agree: "));
+                .allMatch(paragraph -> paragraph.startsWith("members-agree: "));
     }
 
     private static Optional<Symptom> symptomOf(Step... steps) {
