@@ -98,6 +98,19 @@ class SearchIT {
     }
 
     @Test
+    void valkey_gives_imported_slots_back_to_a_source_whose_epoch_it_had_not_heard() {
+        Scenario scenario =
+                onBinary(
+                        ScenarioCatalogue.find("returned-slots.conf", new TreeMap<>()),
+                        "valkey-9.1");
+
+        assertThat(Symptom.of(scenario.with(List.of("members-agree")).withSeed(1)))
+                .contains(
+                        new Symptom(
+                                "members-agree", "N assigns slots to N, which it does not serve"));
+    }
+
+    @Test
     void valkey_refuses_the_reset_that_it_has_written_to_its_aof() {
         Scenario scenario =
                 onBinary(
