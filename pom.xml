@@ -930,10 +930,6 @@
                 <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
                 <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
                 <ignoreMissingOldVersion>false</ignoreMissingOldVersion>
-                <!-- A package-private class of the released client implements this internal type, which was renamed. -->
-                <ignoreMissingClassesByRegularExpressions>
-                  <ignoreMissingClassesByRegularExpression>hearsay\.node\.net\.Tcp\$Envelope</ignoreMissingClassesByRegularExpression>
-                </ignoreMissingClassesByRegularExpressions>
                 <skipHtmlReport>true</skipHtmlReport>
                 <skipXmlReport>true</skipXmlReport>
                 <skipMarkdownReport>true</skipMarkdownReport>

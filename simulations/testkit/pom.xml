@@ -137,18 +137,6 @@
       <id>lint</id>
       <build>
         <plugins>
-          <!-- japicmp takes a new element of an annotation for an abstract method, although it has a default. -->
-          <plugin>
-            <groupId>com.github.siom79.japicmp</groupId>
-            <artifactId>japicmp-maven-plugin</artifactId>
-            <configuration>
-              <parameter>
-                <excludes>
-                  <exclude>hearsay.simulations.junit.Simulated#server()</exclude>
-                </excludes>
-              </parameter>
-            </configuration>
-          </plugin>
           <!-- The Javadoc of the public API has no broken references. -->
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
