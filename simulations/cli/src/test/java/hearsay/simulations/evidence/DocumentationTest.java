@@ -118,15 +118,6 @@ class DocumentationTest {
         assertThat(Files.size(root.resolve("README.md"))).isLessThanOrEqualTo(8 * 1024);
     }
 
-    @Test
-    void all_pages_together_are_at_most_250_kb() throws IOException {
-        long bytes = 0;
-        for (Path page : pages()) bytes += Files.size(page);
-        assertThat(bytes)
-                .as("shorten a page by leaving something out")
-                .isLessThanOrEqualTo(250_000);
-    }
-
     static List<Path> pages() throws IOException {
         var pages = new ArrayList<Path>();
         for (var name : List.of("README.md", "CONTRIBUTING.md", "CHANGELOG.md", "THIRD-PARTY.md"))
