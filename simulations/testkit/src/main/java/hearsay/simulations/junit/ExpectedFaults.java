@@ -1,13 +1,19 @@
 package hearsay.simulations.junit;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The faults that must have an effect before a test ends. Thread-safe.
 final class ExpectedFaults {
+
+    private static final String ADVICE =
+            "If that is expected, mark them optional(), or inject them inside optionally(() -> …).";
 
     /// A fault with the count of what it has affected.
     static final class Expectation {
@@ -16,6 +22,7 @@ final class ExpectedFaults {
         private final LongSupplier hits;
         private final Supplier<String> whyNoHits;
         private volatile boolean isOptional;
+        private volatile boolean isRequired;
 
         private Expectation(String text, LongSupplier hits, Supplier<String> whyNoHits) {
             this.text = text;
@@ -25,6 +32,11 @@ final class ExpectedFaults {
 
         void makeOptional() {
             isOptional = true;
+        }
+
+        /// Makes the lack of an effect an error outside tests too.
+        void makeRequired() {
+            isRequired = true;
         }
     }
 
@@ -57,14 +69,42 @@ final class ExpectedFaults {
     /// Returns the failure for the faults without effect, or null if there are none, and forgets
     /// all faults.
     @Nullable AssertionError takeFailure() {
-        var lines = new StringBuilder();
+        List<Expectation> unmet = takeUnmet();
+        return unmet.isEmpty() ? null : failure(unmet);
+    }
+
+    /// Like [#takeFailure], for nodes that may not belong to a test. Prints a warning instead,
+    /// unless the program is [strict][Strictness] or one of the faults is required.
+    @Nullable AssertionError takeFailureOrWarn() {
+        List<Expectation> unmet = takeUnmet();
+        if (unmet.isEmpty()) return null;
+        if (unmet.stream().anyMatch(fault -> fault.isRequired) || Strictness.isStrict())
+            return failure(unmet);
+        System.err.println(
+                "Hearsay warning: these faults had no effect:\n"
+                        + describe(unmet)
+                        + ADVICE
+                        + " To make this an error, set HEARSAY_STRICT=true or -Dhearsay.strict=true.");
+        return null;
+    }
+
+    private List<Expectation> takeUnmet() {
+        var unmet = new ArrayList<Expectation>();
         for (var fault = expectations.poll(); fault != null; fault = expectations.poll())
-            if (!fault.isOptional && fault.hits.getAsLong() == 0)
-                lines.append("  %s: %s\n".formatted(fault.text, fault.whyNoHits.get()));
-        if (lines.isEmpty()) return null;
+            if (!fault.isOptional && fault.hits.getAsLong() == 0) unmet.add(fault);
+        return unmet;
+    }
+
+    private static AssertionError failure(List<Expectation> unmet) {
         return new AssertionError(
                 "these faults never fired, so the test did not exercise them:\n"
-                        + lines
-                        + "If that is expected, mark them optional(), or inject them inside optionally(() -> …).");
+                        + describe(unmet)
+                        + ADVICE);
+    }
+
+    private static String describe(List<Expectation> unmet) {
+        return unmet.stream()
+                .map(fault -> "  %s: %s\n".formatted(fault.text, fault.whyNoHits.get()))
+                .collect(Collectors.joining());
     }
 }

@@ -92,12 +92,14 @@ abstract class Nodes implements AutoCloseable {
                                 ? 0
                                 : 1;
         if (!fault.isOptional())
-            expectedFaults.add(
-                    injected.toString(),
-                    hits,
-                    () ->
-                            "it hit nothing (matches: %s); check its matchers against recordCommands()"
-                                    .formatted(injected.matched()));
+            expectedFaults
+                    .add(
+                            injected.toString(),
+                            hits,
+                            () ->
+                                    "it hit nothing (matches: %s); check its matchers against recordCommands()"
+                                            .formatted(injected.matched()))
+                    .makeRequired();
         return injected;
     }
 
@@ -166,10 +168,14 @@ abstract class Nodes implements AutoCloseable {
 
     /// Stops all nodes and releases their threads, ports and files.
     ///
+    /// Outside a test, only a [ClientFault] must have had an effect. Any other fault without one
+    /// gives a warning on the standard error, unless the system property `hearsay.strict` or the
+    /// environment variable `HEARSAY_STRICT` is `true`.
+    ///
     /// @throws AssertionError if a fault had no effect; the nodes are stopped anyway
     @Override
     public void close() {
-        var unapplied = takeUnappliedFaults();
+        var unapplied = expectedFaults.takeFailureOrWarn();
         group().close();
         if (hasTls()) tls().deleteFiles();
         if (unapplied != null) throw unapplied;

@@ -1,12 +1,15 @@
 package hearsay.simulations.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.gossip.bus.BusMessage;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -55,6 +58,18 @@ final class IneffectiveFaultsIT {
     private static Arguments row(
             String reason, Consumer<Cluster> effective, Consumer<Cluster> ineffective) {
         return Arguments.of(reason, effective, ineffective);
+    }
+
+    @Test
+    void fails_a_test_that_starts_and_closes_its_own_nodes_on_another_thread() {
+        var program =
+                CompletableFuture.runAsync(() -> {
+                    try (var redis = Redis.start()) {
+                        redis.inject("full-disk = all");
+                    }
+                });
+
+        assertThatThrownBy(program::join).hasMessageContaining("never fired");
     }
 
     @ParameterizedTest(name = "{0}")
