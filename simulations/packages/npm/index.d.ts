@@ -12,7 +12,10 @@ export class HearsayError extends Error {
   readonly field?: string;
 }
 
-/** Thrown when a test ends, a group is removed or a server stops although one of its faults had no effect. */
+/**
+ * Thrown when a test ends, a group is removed or a server stops although one of its faults had no effect. A program that
+ * is not a test gets a warning instead, unless HEARSAY_STRICT is true or it removes a group with a `required` fault.
+ */
 export class UnmatchedFaultError extends Error {
   readonly faults: FaultStatus[];
 }
@@ -207,6 +210,8 @@ export interface FaultStatus {
   /** How often it has taken effect, such as the commands that it hit or the writes that it lost; null for `heal`. */
   readonly applied: number | null;
   readonly unmatched: boolean;
+  /** Whether removing its group fails if it is unmatched, also in a program that is not a test. */
+  readonly required?: boolean;
   /** Why it had no effect, if it is unmatched. */
   readonly reason: string | null;
 }

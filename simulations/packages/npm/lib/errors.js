@@ -20,11 +20,15 @@ class UnmatchedFaultError extends Error {
 
   /** @param {FaultStatus[]} faults */
   constructor(faults) {
-    const list = faults.map((fault) => `\n  ${fault.text}${fault.reason ? `\n    ${fault.reason}` : ""}`).join("");
-    super(`These faults never matched, so the test did not exercise them:${list}\n`
+    super(`These faults never matched, so the test did not exercise them:${listFaults(faults)}\n`
       + "Correct them, or inject them with optional: true.");
     this.faults = faults;
   }
 }
 
-module.exports = { HearsayError, UnmatchedFaultError };
+/** @param {FaultStatus[]} faults */
+function listFaults(faults) {
+  return faults.map((fault) => `\n  ${fault.text}${fault.reason ? `\n    ${fault.reason}` : ""}`).join("");
+}
+
+module.exports = { HearsayError, UnmatchedFaultError, listFaults };

@@ -1,4 +1,3 @@
-const { UnmatchedFaultError } = require("./errors.js");
 const { readEvents, readText } = require("./http.js");
 const tracker = require("./tracker.js");
 
@@ -121,8 +120,7 @@ class Group {
 
   async remove() {
     const { unmatchedFaults } = await this.#send("DELETE", "");
-    const unreported = tracker.settleRemoved(this, unmatchedFaults);
-    if (unreported.length > 0) throw new UnmatchedFaultError(unreported);
+    tracker.settleRemoved(this, unmatchedFaults);
   }
 
   /**

@@ -1,7 +1,8 @@
 // Remembers every injected fault until it has been checked, so that an unmatched one is reported once, however its
 // group was obtained. A fault that a test injects is checked when the test ends. Any other is checked when its group is
 // removed, its server stops, or the test file ends.
-const { HearsayError, UnmatchedFaultError } = require("./errors.js");
+const { HearsayError, UnmatchedFaultError, listFaults } = require("./errors.js");
+const { isStrict } = require("./strictness.js");
 
 /** @import { FaultStatus, Group } from "../index.js" */
 
@@ -61,7 +62,7 @@ function faultedGroups() {
 }
 
 /**
- * Throws an UnmatchedFaultError if one of the selected faults never matched.
+ * Reports those of the selected faults that never matched.
  *
  * @param {(fault: PendingFault) => boolean} isSelected
  */
@@ -72,19 +73,33 @@ async function check(isSelected) {
     const ids = new Set(faults.filter((fault) => fault.group === group).map((fault) => fault.id));
     unmatched.push(...(await statusesOf(group)).filter((status) => status.unmatched && ids.has(status.id)));
   }
-  if (unmatched.length > 0) throw new UnmatchedFaultError(unmatched);
+  report(unmatched, faults.some((fault) => fault.isFromTest));
 }
 
 /**
- * Settles all faults of a group that is being removed, and returns those of `unmatched` that are still to be reported.
+ * Settles all faults of a group that is being removed, and reports those of `unmatched` that were not reported yet.
  *
  * @param {Group} group
  * @param {FaultStatus[]} unmatched
  */
 function settleRemoved(group, unmatched) {
   const unreported = unmatched.filter((status) => !settled.get(group)?.has(status.id));
-  take((fault) => fault.group === group);
-  return unreported;
+  const isFromTest = take((fault) => fault.group === group).some((fault) => fault.isFromTest);
+  // Earlier servers do not send `required`.
+  report(unreported, isFromTest || unreported.some((status) => status.required !== false));
+}
+
+/**
+ * Throws an UnmatchedFaultError for the faults, or prints a warning if the program is not strict.
+ *
+ * @param {FaultStatus[]} unmatched
+ * @param {boolean} isError true to throw in any program
+ */
+function report(unmatched, isError) {
+  if (unmatched.length === 0) return;
+  if (isError || isStrict()) throw new UnmatchedFaultError(unmatched);
+  console.warn(`Hearsay warning: these faults had no effect:${listFaults(unmatched)}\n`
+    + "To make this an error, set HEARSAY_STRICT=true.");
 }
 
 /**

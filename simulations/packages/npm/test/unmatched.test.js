@@ -1,5 +1,6 @@
 // An unmatched fault fails its test in every runner, however the group was obtained.
 import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
 import { after, before, test } from "node:test";
 import { start } from "hearsay";
 import { runTests } from "./runners.js";
@@ -80,6 +81,26 @@ test("Jest may load the package inside a test, and passes the rows of test.each"
     })(...row), 60000);`, server);
   assert.equal(code, 0, output);
 });
+
+const IDLE_DISK = `const group = await server.single(); await group.inject("full-disk");`;
+
+for (const [title, body, env, isError] of [
+  ["removes a group whose disk was not used", `${IDLE_DISK} await group.remove();`, {}, false],
+  ["stops without removing its group", "await miss(await server.single()); await server.stop();", {}, false],
+  ["removes a group whose client fault missed", "const group = await server.single(); await miss(group); await group.remove();", {}, true],
+  ["is strict", `${IDLE_DISK} await group.remove();`, { HEARSAY_STRICT: "true" }, true],
+  ["uses node:test without --test", `import { test } from "node:test"; ${IDLE_DISK} test("a", () => group.remove());`, {}, true],
+]) {
+  test(`a program that ${title} gets ${isError ? "an error" : "a warning"}`, () => {
+    const { status, stdout, stderr } = spawnSync(
+      process.execPath,
+      ["--input-type=module", "--eval", `import { connect } from "hearsay"; ${COMMON} ${body}`],
+      { encoding: "utf8", env: { HEARSAY_URL: server.url, HEARSAY_TOKEN: server.token, ...env } });
+
+    assert.equal(status, isError ? 1 : 0, stderr);
+    assert.match(stdout + stderr, isError ? /never matched/ : /Hearsay warning: these faults had no effect/);
+  });
+}
 
 async function countGroups() {
   const response = await fetch(`${server.url}/groups`, { headers: { Authorization: `Bearer ${server.token}` } });

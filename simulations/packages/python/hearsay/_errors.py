@@ -18,9 +18,12 @@ class UnmatchedFaultError(Exception):
     """A test ended, a group was removed or a server stopped although one of its faults had no effect."""
 
     def __init__(self, faults: list[FaultStatus]) -> None:
-        lines = "".join(f"\n  {fault.text}" + (f"\n    {fault.reason}" if fault.reason else "") for fault in faults)
         super().__init__(
-            f"These faults never matched, so the test did not exercise them:{lines}\n"
+            f"These faults never matched, so the test did not exercise them:{list_faults(faults)}\n"
             "Correct them, or inject them with optional=True."
         )
         self.faults = faults
+
+
+def list_faults(faults: list[FaultStatus]) -> str:
+    return "".join(f"\n  {fault.text}" + (f"\n    {fault.reason}" if fault.reason else "") for fault in faults)

@@ -152,9 +152,12 @@ class Group:
             return response.read().decode()
 
     def remove(self) -> None:
-        """Stops the nodes. Raises UnmatchedFaultError if a fault never matched."""
+        """Stops the nodes. Raises UnmatchedFaultError if a fault never matched.
+
+        Outside a test, a fault that is not `required` only gives a warning, unless HEARSAY_STRICT is true.
+        """
         self._remove()
-        _tracker.report([self._ledger])
+        _tracker.report([self._ledger], is_removal=True)
 
     def __enter__(self) -> Self:
         return self
@@ -163,7 +166,7 @@ class Group:
         self._remove()
         # Another error must not be hidden. If the test expects that error, the pytest plugin reports the faults.
         if error_type is None:
-            _tracker.report([self._ledger])
+            _tracker.report([self._ledger], is_removal=True)
 
     def __repr__(self) -> str:
         return f"<Group {self.url}>"

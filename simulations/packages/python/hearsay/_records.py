@@ -45,6 +45,8 @@ class FaultStatus:
     unmatched: bool
     reason: str | None = None
     """Why it had no effect, if it is unmatched."""
+    required: bool = True
+    """Whether removing its group raises an error if it is unmatched, also in a program that is not a test."""
 
 
 @dataclass(frozen=True)

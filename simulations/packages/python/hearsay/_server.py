@@ -87,7 +87,10 @@ class Server(Hearsay):
         self._process = process
 
     def stop(self) -> None:
-        """Stops the server with all its groups. Raises UnmatchedFaultError for faults that were not reported yet."""
+        """Stops the server with all its groups. Raises UnmatchedFaultError for faults that were not reported yet.
+
+        Outside a test, they only give a warning, unless HEARSAY_STRICT is true.
+        """
         _tracker.report(self._stop())
 
     def __enter__(self) -> Self:

@@ -1,21 +1,28 @@
 """Follows the faults of every group, so that an unmatched one is reported once, however its group was obtained."""
 
+import logging
 import warnings
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
-from typing import TYPE_CHECKING
+from typing import Protocol
 
-from ._errors import HearsayError, UnmatchedFaultError
+from ._errors import HearsayError, UnmatchedFaultError, list_faults
 from ._records import FaultStatus
+from ._strictness import is_strict
 
-if TYPE_CHECKING:
-    from ._group import Group
+
+class TrackedGroup(Protocol):
+    url: str
+
+    def faults(self) -> list[FaultStatus]: ...
+
+    def log(self) -> str: ...
 
 
 class Ledger:
     """The faults of one group that have been injected, and those that need no report any more."""
 
-    def __init__(self, group: "Group", server_url: str) -> None:
+    def __init__(self, group: TrackedGroup, server_url: str) -> None:
         self.group = group
         self.server_url = server_url
         self.injected: set[int] = set()
@@ -83,7 +90,7 @@ _ledgers: dict[Ledger, None] = {}
 _periods: list[Period] = []
 
 
-def open_ledger(group: "Group", server_url: str) -> Ledger:
+def open_ledger(group: TrackedGroup, server_url: str) -> Ledger:
     ledger = Ledger(group, server_url)
     _ledgers[ledger] = None
     if _periods:
@@ -103,15 +110,25 @@ def close_ledgers(server_url: str) -> list[Ledger]:
     return ledgers
 
 
-def report(ledgers: Iterable[Ledger]) -> None:
-    """Raises UnmatchedFaultError for the unmatched faults that have not been reported."""
+def report(ledgers: Iterable[Ledger], *, is_removal: bool = False) -> None:
+    """Raises UnmatchedFaultError for the unmatched faults that have not been reported.
+
+    A program that is not strict gets a warning instead, unless it removes a group with a required fault.
+    """
     unmatched = []
     for ledger in ledgers:
         faults = ledger.unreported()
         ledger.settled |= {fault.id for fault in faults}
         unmatched += faults
-    if unmatched:
+    if not unmatched:
+        return
+    if _periods or is_strict() or (is_removal and any(fault.required for fault in unmatched)):
         raise UnmatchedFaultError(unmatched)
+    # The warnings module would stop a program that runs with -W error.
+    logging.getLogger("hearsay").warning(
+        "Hearsay warning: these faults had no effect:%s\nTo make this an error, set HEARSAY_STRICT=true.",
+        list_faults(unmatched),
+    )
 
 
 @contextmanager

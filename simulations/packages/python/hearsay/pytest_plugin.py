@@ -120,5 +120,5 @@ def _fail_if_unmatched(period: _tracker.Period) -> None:
         pytest.fail(str(UnmatchedFaultError(unmatched)), pytrace=False)
 
 
-def _describe(group: Group) -> str:
+def _describe(group: _tracker.TrackedGroup) -> str:
     return "\n".join([f"Event log of {group.url}:", *group.log().splitlines()[-_LOG_LINES:]])

@@ -1,5 +1,8 @@
 """An unmatched fault fails its test, however the group was obtained."""
 
+import subprocess
+import sys
+
 import pytest
 
 pytest_plugins = ["pytester"]
@@ -157,3 +160,39 @@ def test_last():
 """)
 
     result.assert_outcomes(passed=2, errors=2)
+
+
+IDLE_DISK = """
+def use_idle_disk():
+    with server.single() as group:
+        group.inject("full-disk")
+"""
+
+UNITTEST_ON_ANOTHER_THREAD = """
+class Test(unittest.IsolatedAsyncioTestCase):
+    async def test(self):
+        await asyncio.to_thread(use_idle_disk)
+
+unittest.main()
+"""
+
+
+@pytest.mark.parametrize(
+    ("program", "strict", "is_error"),
+    [
+        ("use_idle_disk()", "", False),
+        ("use_idle_disk()", "false", False),
+        ("use_idle_disk()", "true", True),
+        ("with server.single() as group: miss(group)", "", True),
+        ("with server.cluster() as group: group.inject('drop', 'all', type='publish')", "", True),
+        (UNITTEST_ON_ANOTHER_THREAD, "", True),
+    ],
+)
+def test_a_program_without_pytest_gets_a_warning_or_an_error(hearsay_server, monkeypatch, program, strict, is_error):
+    monkeypatch.setenv("HEARSAY_STRICT", strict)
+    source = f"{PRELUDE}server = package.Hearsay({hearsay_server.url!r}, {hearsay_server.token!r}){IDLE_DISK}{program}"
+
+    result = subprocess.run([sys.executable, "-W", "error", "-c", source], capture_output=True, text=True, check=False)
+
+    assert result.returncode == is_error, result.stderr
+    assert ("never matched" if is_error else "Hearsay warning: these faults had no effect") in result.stderr

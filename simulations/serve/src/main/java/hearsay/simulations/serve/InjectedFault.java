@@ -1,5 +1,6 @@
 package hearsay.simulations.serve;
 
+import hearsay.simulations.fault.ClientFaultSyntax;
 import hearsay.simulations.group.GroupNemesis;
 import java.util.OptionalLong;
 
@@ -18,6 +19,13 @@ record InjectedFault(int id, GroupNemesis.Injected fault, boolean isOptional) {
     /// Returns whether the fault should have had an effect, but has not.
     boolean isUnmatched() {
         return !isOptional && appliedCount().equals(OptionalLong.of(0));
+    }
+
+    /// Returns whether the fault must have an effect also in a program that is not a test. This
+    /// holds for the faults that wait for a command or a message.
+    boolean isRequired() {
+        String keyword = fault.request().keyword();
+        return !isOptional && (ClientFaultSyntax.isKeyword(keyword) || keyword.equals("drop"));
     }
 
     /// Returns the explanation for a fault that is unmatched.

@@ -115,6 +115,7 @@ final class JsonViews {
                 .put("active", fault.fault().injection().isActive())
                 .put("applied", applied.isPresent() ? applied.getAsLong() : null)
                 .put("unmatched", isUnmatched)
+                .put("required", fault.isRequired())
                 .put("reason", isUnmatched ? fault.reason() : null);
     }
 
