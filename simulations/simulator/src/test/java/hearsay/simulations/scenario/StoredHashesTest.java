@@ -48,7 +48,7 @@ class StoredHashesTest {
                 ScenarioCatalogue.names().stream(), ScenarioCatalogue.knownBugNames().stream());
     }
 
-    private static List<String> storedLines() throws IOException {
+    static List<String> storedLines() throws IOException {
         try (var file = StoredHashesTest.class.getResourceAsStream("hashes.txt")) {
             return new String(file.readAllBytes(), UTF_8).lines().toList();
         }

@@ -1,0 +1,38 @@
+package hearsay.simulations.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.simulations.campaign.ExitCode;
+import java.io.IOException;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Runs every built-in scenario with its first seed. The soak tier runs the other seeds of
+/// [StoredHashesTest].
+class BuiltInScenariosIT {
+
+    /// The scenarios that violate an invariant on purpose.
+    private static final Set<String> VIOLATING_SCENARIOS =
+            Set.of(
+                    "fork-failover",
+                    "full-sync-loop",
+                    "k8s-address-reuse",
+                    "k8s-empty-volume",
+                    "k8s-new-addresses",
+                    "museum/disputed-slot",
+                    "naive-stock");
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("hearsay.simulations.scenario.StoredHashesTest#scenarios")
+    void scenario_keeps_its_hash_and_its_exit_code(String name) throws IOException {
+        var result = ScenarioRun.of(ScenarioCatalogue.scenario(name), 1);
+
+        assertThat(StoredHashesTest.storedLines())
+                .filteredOn(line -> line.startsWith(name + " 1 "))
+                .containsExactly(name + " 1 " + result.hashText());
+        assertThat(ExitCode.of(result.verdicts(), !result.coverageGaps().isEmpty()))
+                .as("%s: %s %s", name, result.verdicts(), result.coverageGaps())
+                .isEqualTo(VIOLATING_SCENARIOS.contains(name) ? 1 : 0);
+    }
+}
