@@ -10,14 +10,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/// Starts clusters that release 6dde047e saved with `down --keep-data`. The saved files are
-/// unchanged, except that their ports are remapped to free ones.
+/// Starts clusters that releases have saved: 6dde047e, unless the folder is named after another,
+/// and f9cae336 the managed group. The saved files are unchanged, except that their ports are
+/// remapped to free ones.
 class ReleasedClustersIT {
 
     private static final Pattern NUMBER = Pattern.compile("\\b\\d+\\b");
@@ -76,6 +80,76 @@ class ReleasedClustersIT {
                 .contains("replica of " + (primary + 3));
 
         assertThat(call(primary, "GET", "greeting")).isEqualTo("hello");
+    }
+
+    /// In each folder, 7001 has taken over from 7000. Release d67e4fc stored no keys, and had its
+    /// bus at port + 20000.
+    @ParameterizedTest
+    @CsvSource({"d67e4fc, 1221f28d, false", "e13f11ed, 949580d0, true", "d8e96002, 3c194f6b, true"})
+    void restores_shard_of_another_release(String release, String masterId, boolean hasKeys)
+            throws IOException {
+        int replica = FreePorts.reserveRangeWithBuses(2);
+        int master = replica + 1;
+        for (int offset : List.of(0, 10_000, 20_000))
+            remapPorts(7000 + offset, replica + offset, 2);
+
+        assertThat(restoreAndStart(release + "/cluster"))
+                .containsPattern(master + " +\\d+ +master +0-16383 +" + masterId)
+                .containsPattern(replica + " +\\d+ +replica of " + master);
+        if (hasKeys) assertHasSavedKeys(master);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"e13f11ed", "d8e96002"})
+    void loads_rdb_file_of_another_release(String release) throws IOException {
+        int port = FreePorts.reserveRangeWithBuses(1);
+        CliResult.run(
+                        "up",
+                        "--dir=" + directory,
+                        "--cluster=no",
+                        "--replicas=0",
+                        "--port=" + port,
+                        "--timeout=120",
+                        "--enable-debug-command",
+                        "yes")
+                .assertSuccess();
+        Files.copy(
+                RELEASED_DIR.resolve(release + "/cluster/7000/dump.rdb"),
+                directory.resolve(port + "/dump.rdb"));
+
+        assertThat(call(port, "DEBUG", "RELOAD", "NOSAVE")).isEqualTo("OK");
+        assertHasSavedKeys(port);
+    }
+
+    private static void assertHasSavedKeys(int port) {
+        Eventually.holds(() -> {
+            assertThat(call(port, "DBSIZE")).isEqualTo("6");
+            assertThat(call(port, "GET", "greeting")).isEqualTo("hello");
+            assertThat(call(port, "GET", "visits")).isEqualTo("1");
+            assertThat(call(port, "LINDEX", "queue", "2")).isEqualTo("c");
+            assertThat(call(port, "HGET", "user", "name")).isEqualTo("Ada");
+            assertThat(call(port, "ZSCORE", "ranking", "Ada")).isEqualTo("1.5");
+            assertThat(call(port, "SISMEMBER", "tags", "red")).isEqualTo("1");
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "d67e4fc, d0e4988ca44fbafe3174414e435e4e8b81fae387",
+        "d8e96002, 9b8f9cb7bbff739762b93b1821f8bff5ddc31561"
+    })
+    void restores_sentinel_of_another_release(String release, String id) throws IOException {
+        int master = FreePorts.reserveRange(2);
+        int sentinel = FreePorts.reserveRange(1);
+        remapPorts(7100, master, 2);
+        remapPorts(26_479, sentinel, 1);
+
+        assertThat(restoreAndStart(release + "/sentinels")).contains("sentinel of " + master);
+        assertThat(call(sentinel, "SENTINEL", "MYID")).isEqualTo(id);
+        // Only sentinel.conf records the replica, which starts as a master.
+        Eventually.holds(() ->
+                assertThat(call(master + 1, "INFO", "replication"))
+                        .contains("master_port:" + master));
     }
 
     private void remapPorts(int from, int to, int count) {

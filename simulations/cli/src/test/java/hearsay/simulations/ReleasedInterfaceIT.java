@@ -6,12 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonToken;
-import hearsay.tiers.Soak;
+import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.ScenarioCatalogue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,8 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Runs the scenario files of release 6dde047e, and checks that the output still has the files and
-/// JSON fields of that release.
+/// Runs the scenarios, claims, places and searches that releases have stored, and checks that the
+/// output still has the files and JSON fields of those releases.
 class ReleasedInterfaceIT {
 
     /// Scenarios that violate an invariant on purpose.
@@ -28,7 +33,8 @@ class ReleasedInterfaceIT {
             Set.of("museum/disputed-slot.conf", "museum/stolen-slots.conf", "naive-stock.conf");
 
     @ParameterizedTest
-    @ValueSource(strings = {"saved-by-sim.conf", "sentinel-failover.conf"})
+    @ValueSource(strings = {"sentinel-failover.conf", "museum/stolen-slots.conf"})
+    @MethodSource("scenariosUnlikeBuiltInOnes")
     void released_scenario_exits_with_expected_code(String name) {
         var sim = CliResult.run("sim", SCENARIOS_DIR.resolve(name).toString());
         assertThat(sim.exitCode())
@@ -36,11 +42,34 @@ class ReleasedInterfaceIT {
                 .isEqualTo(VIOLATING_SCENARIOS.contains(name) ? 1 : 0);
     }
 
-    @Soak
-    @ParameterizedTest
-    @MethodSource("hearsay.simulations.ReleasedInterfaceTest#scenarios")
-    void every_released_scenario_runs(String name) {
-        released_scenario_exits_with_expected_code(name);
+    /// `BuiltInScenariosIT` runs the scenarios that still mean exactly what a built-in one means.
+    static Stream<String> scenariosUnlikeBuiltInOnes() throws IOException {
+        Set<List<Object>> builtIn =
+                Stream.concat(
+                                ScenarioCatalogue.names().stream(),
+                                ScenarioCatalogue.knownBugNames().stream())
+                        .map(name -> meaningOf(ScenarioCatalogue.scenario(name)))
+                        .collect(Collectors.toSet());
+        return ReleasedInterfaceTest.scenarios().stream()
+                .filter(name -> !builtIn.contains(meaningOf(read(name))));
+    }
+
+    private static Scenario read(String name) {
+        return ScenarioCatalogue.find(SCENARIOS_DIR.resolve(name).toString(), new TreeMap<>());
+    }
+
+    /// Returns all that decides the run of a scenario.
+    private static List<Object> meaningOf(Scenario scenario) {
+        return List.of(
+                scenario.world(),
+                scenario.workloads(),
+                scenario.programs(),
+                scenario.faults(),
+                scenario.invariants(),
+                scenario.duration(),
+                scenario.settleTime(),
+                scenario.seed(),
+                scenario.commandLog());
     }
 
     @ParameterizedTest
@@ -67,6 +96,62 @@ class ReleasedInterfaceIT {
         assertThat(fieldPaths(review.output()))
                 .containsAll(
                         fieldPaths(Files.readString(RELEASED_DIR.resolve("output/review.json"))));
+    }
+
+    @Test
+    void sim_prints_the_json_fields_of_d8e96002() throws IOException {
+        assertThat(
+                        fieldPaths(
+                                JsonResult.run("sim", "kill-master", "--seed=7")
+                                        .assertSuccess()
+                                        .toString()))
+                .containsAll(
+                        fieldPaths(Files.readString(RELEASED_DIR.resolve("d8e96002/sim.json"))));
+    }
+
+    @Test
+    void released_claim_file_keeps_its_verdict() {
+        assertThat(
+                        CliResult.run(
+                                        "claim",
+                                        RELEASED_DIR.resolve("C10.conf").toString(),
+                                        "--seeds=1")
+                                .assertSuccess())
+                .containsIgnoringCase("holds");
+    }
+
+    @Test
+    void released_places_file_names_machines_and_zones() {
+        var review =
+                CliResult.run(
+                        "review",
+                        RELEASED_DIR.resolve("cluster-nodes.txt").toString(),
+                        "--places=" + RELEASED_DIR.resolve("places.txt"));
+
+        assertThat(review.exitCode()).as(review.output()).isEqualTo(1);
+        assertThat(review.output()).contains("node-1", "node-2", "dc1");
+    }
+
+    /// The stored finding lacks only its page and traces.
+    @Test
+    void search_of_d8e96002_resumes_and_replays_its_finding(@TempDir Path directory)
+            throws IOException {
+        Path saved = RELEASED_DIR.resolve("d8e96002/search");
+        Path search = directory.resolve("search");
+        try (var files = Files.walk(saved)) {
+            for (Path file : files.toList())
+                Files.copy(file, search.resolve(saved.relativize(file)));
+        }
+        String finding = "lists-the-masters-and-in-one-shard-288f/1";
+
+        assertThat(CliResult.run("search", "--runs=1", "--seed=3", "--out=" + search).output())
+                .contains("11 runs", finding);
+        assertThat(search.resolve(finding + "/story.conf"))
+                .hasSameBinaryContentAs(saved.resolve(finding + "/story.conf"));
+        assertThat(CliResult.run("replay", search.resolve(finding).toString()).output())
+                .contains(
+                        "VIOLATED members-agree",
+                        "7000 lists the masters 7000 and 7001 in one shard");
     }
 
     /// Returns the paths of all JSON fields, without array indexes, for example `/failures/kind`.

@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
 /// Checks that the commands, flags, scenario files and output of release 6dde047e still work. That
-/// release wrote the files in `src/test/resources/released`, and f9cae336 its list of options; do
-/// not update them.
+/// release wrote the files in `src/test/resources/released`, except those named after a later one;
+/// do not update them.
 class ReleasedInterfaceTest {
 
     static final Path RELEASED_DIR =
@@ -31,6 +31,7 @@ class ReleasedInterfaceTest {
     static List<String> commands() throws IOException {
         var lines = new ArrayList<>(Files.readAllLines(RELEASED_DIR.resolve("options.txt")));
         lines.addAll(Files.readAllLines(RELEASED_DIR.resolve("options-f9cae336.txt")));
+        lines.addAll(Files.readAllLines(RELEASED_DIR.resolve("options-d8e96002.txt")));
         return lines;
     }
 
