@@ -26,8 +26,8 @@
     <module>node</module>
     <module>client</module>
     <module>sentinel</module>
-    <module>simulations/helpers</module>
     <module>simulations/faults</module>
+    <module>simulations/helpers</module>
     <module>simulations/console</module>
     <module>simulations/testkit</module>
     <module>simulations/testkit/nodes</module>

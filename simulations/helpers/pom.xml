@@ -17,7 +17,7 @@
   <dependencies>
     <dependency>
       <groupId>hearsay</groupId>
-      <artifactId>node</artifactId>
+      <artifactId>faults</artifactId>
     </dependency>
     <dependency>
       <groupId>hearsay</groupId>

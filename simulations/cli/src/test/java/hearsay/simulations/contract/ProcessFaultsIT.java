@@ -1,13 +1,15 @@
 package hearsay.simulations.contract;
 
 import hearsay.node.host.FreePorts;
+import hearsay.simulations.helpers.contract.ContractCluster;
+import hearsay.simulations.helpers.contract.FaultContract;
+import hearsay.simulations.helpers.contract.LiveCluster;
 import hearsay.simulations.launch.ProcessTestbed;
 import hearsay.simulations.packets.NetworkPrivileges;
 import hearsay.simulations.realtime.ProcessGroup;
 import hearsay.simulations.realtime.ScheduledProcesses;
 import hearsay.simulations.realtime.WorldKind;
 import hearsay.tiers.ExternalTools;
-import hearsay.tiers.Soak;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -63,7 +65,6 @@ final class ProcessFaultsIT {
     }
 
     @Nested
-    @Soak
     final class CommandsOnRedisServer extends OnProcesses {
         CommandsOnRedisServer() {
             super(WorldKind.REDIS_SERVER, false);
@@ -71,7 +72,6 @@ final class ProcessFaultsIT {
     }
 
     @Nested
-    @Soak
     final class CommandsOnJvms extends OnProcesses {
         CommandsOnJvms() {
             super(WorldKind.JVMS, false);
@@ -79,7 +79,6 @@ final class ProcessFaultsIT {
     }
 
     @Nested
-    @Soak
     final class CommandsOnPrivateNetwork extends OnProcesses {
         CommandsOnPrivateNetwork() {
             super(WorldKind.NETWORK, false);
@@ -87,7 +86,6 @@ final class ProcessFaultsIT {
     }
 
     @Nested
-    @Soak
     final class ScenariosOnJvms extends OnProcesses {
         ScenariosOnJvms() {
             super(WorldKind.JVMS, true);
@@ -95,7 +93,6 @@ final class ProcessFaultsIT {
     }
 
     @Nested
-    @Soak
     final class ScenariosOnPrivateNetwork extends OnProcesses {
         ScenariosOnPrivateNetwork() {
             super(WorldKind.NETWORK, true);

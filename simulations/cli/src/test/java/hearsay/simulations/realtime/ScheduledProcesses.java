@@ -1,9 +1,9 @@
 package hearsay.simulations.realtime;
 
-import hearsay.simulations.contract.ContractCluster;
-import hearsay.simulations.contract.SocketWire;
-import hearsay.simulations.contract.Wire;
 import hearsay.simulations.eventlog.EventLog;
+import hearsay.simulations.helpers.contract.ContractCluster;
+import hearsay.simulations.helpers.contract.SocketWire;
+import hearsay.simulations.helpers.contract.Wire;
 import hearsay.simulations.world.WorldPlan;
 import java.time.Duration;
 import java.util.function.LongSupplier;

@@ -1,4 +1,4 @@
-package hearsay.simulations.contract;
+package hearsay.simulations.helpers.contract;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 

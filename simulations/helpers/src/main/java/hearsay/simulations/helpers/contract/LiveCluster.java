@@ -1,4 +1,4 @@
-package hearsay.simulations.contract;
+package hearsay.simulations.helpers.contract;
 
 import hearsay.simulations.nemesis.Injection;
 import hearsay.simulations.nemesis.Nemesis;
@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /// Injects faults as tests and commands do.
-final class LiveCluster implements ContractCluster {
+public class LiveCluster implements ContractCluster {
 
     private final LiveTestbed testbed;
     private final Nemesis nemesis;
     private final List<Injection> injections = new ArrayList<>();
 
-    LiveCluster(LiveTestbed testbed) {
+    public LiveCluster(LiveTestbed testbed) {
         this.testbed = testbed;
         nemesis = new Nemesis(testbed);
     }
@@ -53,6 +53,6 @@ final class LiveCluster implements ContractCluster {
 
     @Override
     public Wire connect(int port) {
-        return new SocketWire(testbed.operator().hostOf(port), port);
+        return new SocketWire(testbed.operator().hostOf(port), clientPort(port));
     }
 }

@@ -1,4 +1,4 @@
-package hearsay.simulations.contract;
+package hearsay.simulations.helpers.contract;
 
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.fault.Topology;
@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
 
 /// A cluster of three masters and three replicas, on which the [FaultContract] runs.
 public interface ContractCluster {
@@ -32,11 +33,16 @@ public interface ContractCluster {
 
     Wire connect(int port);
 
+    /// Returns the port by which clients know a node, which differs behind a proxy.
+    default int clientPort(int port) {
+        return port;
+    }
+
     /// Injects faults as scenarios do.
     abstract class Scheduled implements ContractCluster {
 
         private final ScenarioTestbed testbed;
-        private FaultScheduler scheduler;
+        private @Nullable FaultScheduler scheduler;
         private long startNanos;
 
         protected Scheduled(ScenarioTestbed testbed) {

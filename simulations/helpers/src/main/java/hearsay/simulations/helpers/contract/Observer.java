@@ -1,4 +1,4 @@
-package hearsay.simulations.contract;
+package hearsay.simulations.helpers.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -25,6 +25,10 @@ final class Observer implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
+
+    /// The time in which bus messages usually arrive, including a delayed acknowledgement.
+    private static final Duration DELIVERY_TIME = Duration.ofMillis(50);
+
     private static final String END_OF_REPLY = "$3\r\nend\r\n";
 
     final ContractCluster cluster;
@@ -43,7 +47,10 @@ final class Observer implements AutoCloseable {
         ports = cluster.testbed().ports();
         awaitHealthy();
         master = only(port -> !ask(port, "EXISTS k").startsWith("-MOVED"));
-        replica = only(port -> field(port, "INFO replication", "master_port").equals("" + master));
+        replica =
+                only(port ->
+                        field(port, "INFO replication", "master_port")
+                                .equals("" + cluster.clientPort(master)));
         other = only(port -> port != master && isMaster(port));
         ask(master, "DEL k");
     }
@@ -169,9 +176,9 @@ final class Observer implements AutoCloseable {
     private void awaitLinks(BiPredicate<Integer, Integer> passes, Duration wait) {
         var expected = new TreeMap<Integer, Set<Integer>>();
         for (int to : ports) {
-            expected.put(to, new TreeSet<>());
-            for (int from : ports)
-                if (from != to && passes.test(from, to)) expected.get(to).add(from);
+            var own = new TreeSet<Integer>();
+            expected.put(to, own);
+            for (int from : ports) if (from != to && passes.test(from, to)) own.add(from);
         }
         // Each attempt waits longer. A real server's outgoing links use Nagle's algorithm, so all
         // messages but the first can wait 40 ms for a delayed acknowledgement, time after time.
@@ -191,7 +198,7 @@ final class Observer implements AutoCloseable {
                                     && (isMaster(port)
                                             || field(port, "INFO replication", "master_link_status")
                                                     .equals("up")));
-        awaitLinks((from, to) -> true, POLL_INTERVAL);
+        awaitLinks((from, to) -> true, DELIVERY_TIME);
     }
 
     @Override

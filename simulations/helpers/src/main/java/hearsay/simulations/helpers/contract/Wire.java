@@ -1,4 +1,4 @@
-package hearsay.simulations.contract;
+package hearsay.simulations.helpers.contract;
 
 /// An application's connection to a node. No method waits for the node.
 public interface Wire extends AutoCloseable {

@@ -1,6 +1,6 @@
-package hearsay.simulations.contract;
+package hearsay.simulations.helpers.contract;
 
-import static hearsay.simulations.contract.Observer.QUIET_TIME;
+import static hearsay.simulations.helpers.contract.Observer.QUIET_TIME;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -73,15 +73,17 @@ public abstract class FaultContract {
     }
 
     private static void run(Case each, ContractCluster cluster) {
+        var onAnyNodes =
+                FaultRequest.parse(each.line.formatted(cluster.testbed().ports().toArray()));
+        if (!cluster.testbed().runtime().supports(onAnyNodes.fault())) {
+            assertThatThrownBy(() -> cluster.inject(onAnyNodes))
+                    .isInstanceOf(InvalidFaultException.class)
+                    .hasMessageContaining("it works with");
+            return;
+        }
         try (var nodes = new Observer(cluster)) {
             String line = each.line.formatted(nodes.master, nodes.replica, nodes.other);
             Runnable inject = () -> nodes.inject(line);
-            if (!cluster.testbed().runtime().supports(FaultRequest.parse(line).fault())) {
-                assertThatThrownBy(inject::run)
-                        .isInstanceOf(InvalidFaultException.class)
-                        .hasMessageContaining("it works with");
-                return;
-            }
             try {
                 each.check.accept(nodes, inject);
             } finally {
@@ -478,7 +480,10 @@ public abstract class FaultContract {
                                 nodes.eventually(() ->
                                         assertThat(nodes.ask(port, "GET k"))
                                                 .startsWith("-MOVED")
-                                                .endsWith(":" + nodes.other));
+                                                .endsWith(
+                                                        ":"
+                                                                + nodes.cluster.clientPort(
+                                                                        nodes.other)));
                     });
     }
 }

@@ -1,0 +1,27 @@
+package hearsay.simulations.contract;
+
+import hearsay.simulations.binary.ServerProgram;
+import hearsay.simulations.campaign.ServerOption;
+import hearsay.simulations.scenario.RealServers;
+import hearsay.simulations.scenario.Scenario;
+import hearsay.tiers.ExternalTools;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeAll;
+
+/// The contract on the testbed of `sim --server`.
+final class SimulatedBinaryFaultsIT extends SimulatedFaults {
+
+    private List<Optional<ServerProgram>> servers;
+
+    @BeforeAll
+    void findServer() {
+        var unused = ExternalTools.require("cc");
+        servers = List.of(ServerOption.find(ExternalTools.requireServer("redis-7.2").toString()));
+    }
+
+    @Override
+    Scenario withServers(Scenario onModel) {
+        return RealServers.apply(onModel, servers);
+    }
+}

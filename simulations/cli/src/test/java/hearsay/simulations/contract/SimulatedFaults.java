@@ -1,0 +1,73 @@
+package hearsay.simulations.contract;
+
+import hearsay.node.link.Links;
+import hearsay.simulations.helpers.contract.ContractCluster;
+import hearsay.simulations.helpers.contract.FaultContract;
+import hearsay.simulations.helpers.contract.SimulatedWire;
+import hearsay.simulations.helpers.contract.Wire;
+import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.simulations.simulated.SimulatedTestbed;
+import hearsay.simulations.world.World;
+import java.time.Duration;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/// The contract in a simulated world, as scenarios inject faults.
+abstract class SimulatedFaults extends FaultContract {
+
+    @Override
+    protected void withCluster(String keyword, Consumer<ContractCluster> test) {
+        String text =
+                """
+                world { node-timeout = %ss, redis-conf { enable-debug-command = yes } }
+                lasts = 1h
+                about = "A cluster for the contract."
+                %s
+                """
+                        .formatted(
+                                ContractCluster.TOPOLOGY.timeout().toSeconds(),
+                                surroundings(keyword));
+        var unused =
+                ScenarioRun.observe(
+                        withServers(ScenarioFile.read(text, "contract", new TreeMap<>())),
+                        1,
+                        world -> {
+                            test.accept(new SimulatedCluster(world));
+                            return true;
+                        });
+    }
+
+    abstract Scenario withServers(Scenario onModel);
+
+    private static String surroundings(String keyword) {
+        return switch (keyword) {
+            case "pause-worker" -> "workloads = [{ kind = fenced-lock, clients = 1 }]";
+            case "delete-pod", "rolling-update", "drain" -> "world { kubernetes {} }";
+            default -> "";
+        };
+    }
+
+    private static final class SimulatedCluster extends ContractCluster.Scheduled {
+
+        private final World world;
+        private final Links links;
+
+        SimulatedCluster(World world) {
+            super(new SimulatedTestbed(world));
+            this.world = world;
+            links = world.network().attach("10.1.0.200").links();
+        }
+
+        @Override
+        public void pass(Duration time) {
+            world.runFor(time.toNanos());
+        }
+
+        @Override
+        public Wire connect(int port) {
+            return SimulatedWire.connect(links, world.host(port).address().ip(), port);
+        }
+    }
+}
