@@ -603,7 +603,10 @@
     </pluginManagement>
     <plugins>
       <!-- Maven may run on JDK 17: sources are compiled and tested on JDK 25 if it is installed, because
-           @Simulated runs on no other. It is the newest version that this plugin knows to have long-term support. -->
+           @Simulated runs on no other. It is the newest version that this plugin knows to have long-term support.
+
+           The goal is not marked as thread-safe. It shares only its cache of JDKs between modules, which this parent
+           fills before any module starts. .mvn/jvm.config therefore turns off Maven's warning about it. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>

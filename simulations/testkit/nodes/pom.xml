@@ -72,6 +72,7 @@
                     <exclude>META-INF/versions/**</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/*.txt</exclude>
+                    <exclude>META-INF/io.netty.versions.properties</exclude>
                     <exclude>module-info.class</exclude>
                     <exclude>**/*.md</exclude>
                   </excludes>
