@@ -149,31 +149,11 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <excludedGroups>soak | smoke</excludedGroups>
+          <!-- The nodes of the smoke test exit before the C2 compiler would pay off. -->
+          <environmentVariables>
+            <HEARSAY_JAVA_OPTS>-XX:TieredStopAtLevel=1</HEARSAY_JAVA_OPTS>
+          </environmentVariables>
         </configuration>
-        <executions>
-          <!-- The smoke test starts nodes from the jars, so it runs after packaging. -->
-          <execution>
-            <id>smoke</id>
-            <phase>integration-test</phase>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>**/SmokeTest.java</include>
-              </includes>
-              <excludedGroups>soak</excludedGroups>
-              <forkCount>1</forkCount>
-              <systemPropertyVariables>
-                <hearsay.node.home>${maven.multiModuleProjectDirectory}/node/target</hearsay.node.home>
-              </systemPropertyVariables>
-              <environmentVariables>
-                <HEARSAY_JAVA_OPTS>-XX:TieredStopAtLevel=1</HEARSAY_JAVA_OPTS>
-              </environmentVariables>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

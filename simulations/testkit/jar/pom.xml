@@ -173,7 +173,8 @@
         </configuration>
         <executions>
           <execution>
-            <phase>process-resources</phase>
+            <!-- Later modules find this one unpackaged only if some plugin has run in its compile phase. -->
+            <phase>compile</phase>
             <goals>
               <goal>flatten</goal>
             </goals>
@@ -317,17 +318,6 @@
               <execution>
                 <id>default-testCompile</id>
                 <phase>test-compile</phase>
-              </execution>
-            </executions>
-          </plugin>
-          <!-- Later modules find this one unpackaged only if some plugin has run in its compile phase. -->
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-jar-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>current-api</id>
-                <phase>compile</phase>
               </execution>
             </executions>
           </plugin>

@@ -3,18 +3,27 @@ package hearsay.simulations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.host.FreePorts;
+import hearsay.simulations.evidence.Checkout;
+import hearsay.simulations.program.NodeJvm;
 import hearsay.simulations.program.RespConnection;
 import hearsay.tiers.Eventually;
+import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
+import java.util.jar.Attributes;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The README's first example, on real JVMs and free ports. It is the only test of the fast tier
 /// that may start processes and open sockets.
-@Tag("smoke")
 class SmokeTest {
 
     /// A key in slot 3300, which belongs to the first master.
@@ -22,6 +31,35 @@ class SmokeTest {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
+
+    /// `mvn test` builds no jars, so the nodes start from one that only lists this JVM's class
+    /// path.
+    @BeforeAll
+    static void installNode(@TempDir Path home) throws IOException {
+        var manifest = new Manifest();
+        manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, classPathAsUris());
+        new JarOutputStream(Files.newOutputStream(home.resolve("node.jar")), manifest).close();
+        Files.copy(
+                Checkout.ROOT.resolve("node/src/main/launch/jvm.options"),
+                home.resolve("jvm.options"));
+        System.setProperty(NodeJvm.HOME_PROPERTY, home.toString());
+    }
+
+    /// The node's classes come first, because one of them replaces a class of Akka.
+    private static String classPathAsUris() {
+        return Stream.concat(
+                        Stream.of(Checkout.ROOT.resolve("node/target/classes")),
+                        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                                .map(Path::of))
+                .map(entry -> entry.toUri().toASCIIString())
+                .collect(Collectors.joining(" "));
+    }
+
+    @AfterAll
+    static void forgetNode() {
+        System.clearProperty(NodeJvm.HOME_PROPERTY);
+    }
 
     @Test
     void replica_takes_over_with_data_after_master_is_killed() throws IOException {
