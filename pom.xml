@@ -506,6 +506,8 @@
     </dependencies>
   </dependencyManagement>
 
+  <!-- A module lists its own test libraries in a profile named "tests". Maven would otherwise download and build them
+       also with -Dmaven.test.skip=true, with which the hearsay script builds. -->
   <dependencies>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -663,7 +665,6 @@
   </build>
 
   <profiles>
-    <!-- The integration tier: classes named *IT. -->
     <!-- By default, the toolchains plugin looks no further if Maven's own JDK is new enough. -->
     <profile>
       <id>prefer-jdk-25</id>
@@ -674,6 +675,7 @@
         <toolchain.jdk.mode>IfSame</toolchain.jdk.mode>
       </properties>
     </profile>
+    <!-- The integration tier: classes named *IT. -->
     <profile>
       <id>it</id>
       <properties>

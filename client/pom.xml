@@ -33,11 +33,6 @@
       <groupId>io.netty</groupId>
       <artifactId>netty-handler</artifactId>
     </dependency>
-    <dependency>
-      <groupId>hearsay</groupId>
-      <artifactId>test-tiers</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -65,4 +60,20 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property><name>maven.test.skip</name><value>!true</value></property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>hearsay</groupId>
+          <artifactId>test-tiers</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

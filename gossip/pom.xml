@@ -18,14 +18,6 @@
     <api.sources>gossip/src/main/java/hearsay/gossip/bus gossip/src/main/java/hearsay/gossip/model</api.sources>
   </properties>
 
-  <dependencies>
-    <dependency>
-      <groupId>hearsay</groupId>
-      <artifactId>test-tiers</artifactId>
-      <scope>test</scope>
-    </dependency>
-  </dependencies>
-
   <build>
     <plugins>
       <!-- The test kit's API includes these classes. They are compiled again for Java 17, so that a JVM that is too
@@ -52,4 +44,20 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property><name>maven.test.skip</name><value>!true</value></property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>hearsay</groupId>
+          <artifactId>test-tiers</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -39,16 +39,6 @@
       <groupId>hearsay</groupId>
       <artifactId>clients</artifactId>
     </dependency>
-    <dependency>
-      <groupId>hearsay</groupId>
-      <artifactId>test-helpers</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -186,4 +176,25 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property><name>maven.test.skip</name><value>!true</value></property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>hearsay</groupId>
+          <artifactId>test-helpers</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.tngtech.archunit</groupId>
+          <artifactId>archunit</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -28,10 +28,21 @@
       <groupId>hearsay</groupId>
       <artifactId>serve</artifactId>
     </dependency>
-    <dependency>
-      <groupId>hearsay</groupId>
-      <artifactId>test-helpers</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property><name>maven.test.skip</name><value>!true</value></property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>hearsay</groupId>
+          <artifactId>test-helpers</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -54,15 +54,26 @@
       <artifactId>uplot</artifactId>
       <scope>runtime</scope>
     </dependency>
-    <dependency>
-      <groupId>hearsay</groupId>
-      <artifactId>test-helpers</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.typesafe.akka</groupId>
-      <artifactId>akka-actor-testkit-typed_2.13</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property><name>maven.test.skip</name><value>!true</value></property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>hearsay</groupId>
+          <artifactId>test-helpers</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.typesafe.akka</groupId>
+          <artifactId>akka-actor-testkit-typed_2.13</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>
