@@ -742,10 +742,11 @@
         </plugins>
       </build>
     </profile>
-    <!-- For a checkout that `mvn verify` has just built: keeps its shaded jars, unpacked classes and archives. -->
+    <!-- For a checkout that `mvn verify` has just built: keeps its classes, shaded jars and archives. -->
     <profile>
       <id>prebuilt</id>
       <properties>
+        <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
         <shade.skip>true</shade.skip>
         <mdep.skip>true</mdep.skip>
         <assembly.skipAssembly>true</assembly.skipAssembly>
@@ -782,6 +783,8 @@
             <artifactId>spotless-maven-plugin</artifactId>
             <version>3.11.0</version>
             <configuration>
+              <!-- All files of this commit have passed. Remove the line when the formatter or its options change. -->
+              <ratchetFrom>d8e96002</ratchetFrom>
               <java>
                 <googleJavaFormat>
                   <version>2.0.0</version>

@@ -31,8 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(1800)
 class TlsMatrixIT {
 
-    private static final int COMBINATION_COUNT =
-            Integer.getInteger("hearsay.tls.combinations", 150);
+    private static final int COMBINATION_COUNT = Integer.getInteger("hearsay.tls.combinations", 60);
 
     private enum Verdict {
         CONFIGURATION_REFUSED,

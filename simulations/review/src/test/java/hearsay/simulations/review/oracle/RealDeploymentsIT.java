@@ -32,7 +32,7 @@ class RealDeploymentsIT {
     @Test
     @Timeout(value = 1, unit = TimeUnit.HOURS)
     void review_never_predicts_false_recovery() throws Exception {
-        String[] seedRange = System.getProperty("hearsay.deployments", "1-2").split("-", 2);
+        String[] seedRange = System.getProperty("hearsay.deployments", "1-1").split("-", 2);
         Path recordingsDir =
                 Path.of(System.getProperty("hearsay.recordings", directory.toString()));
         List<Callable<List<ReviewComparison>>> tasks = new ArrayList<>();

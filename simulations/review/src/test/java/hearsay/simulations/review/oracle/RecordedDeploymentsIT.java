@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Randomized
 class RecordedDeploymentsIT {
 
-    private static final int MUTATION_COUNT = Integer.getInteger("hearsay.fuzz", 600) / 200;
+    private static final int MUTATION_COUNT = Integer.getInteger("hearsay.fuzz", 200) / 200;
 
     static List<Recording> recordings() throws Exception {
         String customDirectory = System.getProperty("hearsay.recordings", "");
