@@ -1,10 +1,8 @@
 """Runs every example and table row of test-in-python.md, from the guide's own text. One that is unknown here fails."""
 
-import re
 import subprocess
 import sys
 from datetime import timedelta
-from pathlib import Path
 
 import pytest
 from guides import assert_recipe_runs, code_in, each_row, examples, tables
@@ -20,19 +18,6 @@ def test_example(language, source, tmp_path):
     (tmp_path / "test_example.py").write_text(source)
     runner = ["-m", "pytest"] if "def test_" in source else []
     subprocess.run([sys.executable, *runner, "test_example.py"], cwd=tmp_path, check=True)
-
-
-def test_the_readme_example_fails_until_it_is_fixed(tmp_path):
-    readme = Path("README.md").read_text()
-    source, fix = re.search(r"(?s)```python\n(.*?)```\s+It passes with `(.*?)`", readme).groups()
-
-    def run(text):
-        (tmp_path / "test_example.py").write_text(text)
-        command = [sys.executable, "-m", "pytest"]
-        return subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
-
-    assert "None == 'paid'" in run(source).stdout
-    assert run(source.replace("return True", fix)).returncode == 0
 
 
 def test_every_table_is_run():

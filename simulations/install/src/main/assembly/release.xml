@@ -46,6 +46,7 @@
       <excludes>
         <exclude>.*/**</exclude>
         <exclude>**/target/**</exclude>
+        <exclude>**/dist*/**</exclude>
         <exclude>**/node_modules/**</exclude>
         <exclude>**/__pycache__/**</exclude>
         <exclude>**/.pytest_cache/**</exclude>

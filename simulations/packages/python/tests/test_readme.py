@@ -1,0 +1,19 @@
+"""Runs the Python test of the README, from its own text."""
+
+import re
+import subprocess
+import sys
+from pathlib import Path
+
+
+def test_the_readme_example_fails_until_it_is_fixed(tmp_path):
+    readme = Path("README.md").read_text()
+    source, fix = re.search(r"(?s)```python\n(.*?)```\s+It passes with `(.*?)`", readme).groups()
+
+    def run(text):
+        (tmp_path / "test_example.py").write_text(text)
+        command = [sys.executable, "-m", "pytest"]
+        return subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
+
+    assert "None == 'paid'" in run(source).stdout
+    assert run(source.replace("return True", fix)).returncode == 0
