@@ -14,9 +14,11 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Follows each guide as a reader would: saves its files, and runs its commands verbatim and in
 /// order.
@@ -24,7 +26,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// A command must exit with 0, unless its comment says "exits with 1" or the like. One that ends in
 /// `&` must announce that it is ready. Each page runs in network and process namespaces of its own,
 /// so its fixed ports are free, and no process outlives it.
-@Soak
 class GuideCommandsIT {
 
     private static final int PAGE_TIMEOUT_MINUTES = 15;
@@ -60,8 +61,19 @@ class GuideCommandsIT {
 
     @TempDir private Path directory = Path.of("");
 
+    static Stream<String> guides() throws IOException {
+        return GuideCoverageTest.scriptedPages().stream().filter(page -> page.contains("/guides/"));
+    }
+
+    @Soak
     @ParameterizedTest
-    @MethodSource("hearsay.simulations.evidence.GuideCoverageTest#scriptedPages")
+    @MethodSource("guides")
+    void commands_of_a_guide_work_as_written(String page) throws Exception {
+        commands_work_as_written(page);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"README.md", "docs/tutorial.md"})
     void commands_work_as_written(String page) throws Exception {
         List.of("redis-server", "redis-cli", "jq", "ip", "openssl").forEach(ExternalTools::require);
         installHearsay();

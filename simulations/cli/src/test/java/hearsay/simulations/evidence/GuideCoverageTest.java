@@ -42,6 +42,8 @@ class GuideCoverageTest {
     private static final Pattern COMMAND =
             Pattern.compile("\\./hearsay ((?:\"[^\"\\n]*\"|'[^'\\n]*'|[^`#|&;<>)\\\\\\n])+)");
 
+    private static final String GIT_INSTALL = "pip install \"git+URL";
+
     private static final Pattern WORD = Pattern.compile("(?:\"[^\"]*\"|'[^']*'|\\S)+");
 
     static List<String> scriptedPages() throws IOException {
@@ -58,7 +60,16 @@ class GuideCoverageTest {
 
     /// Returns whether a command builds the project, which a test cannot do from within the build.
     static boolean isBuildCommand(String command) {
-        return command.startsWith("mvn ") || command.startsWith("simulations/packages/build");
+        return command.contains("mvn ")
+                || command.startsWith("simulations/packages/build")
+                || command.startsWith(GIT_INSTALL);
+    }
+
+    /// Returns the text by which `.ci/run` runs a build command.
+    private static String stepOf(String command) {
+        if (command.startsWith(GIT_INSTALL)) return "simulations/packages/check-git python";
+        String words = command.replaceFirst(" +#.*", "");
+        return command.contains("mvn ") ? "time " + words + " 2>&1" : words;
     }
 
     /// Returns whether a block has Java statements, as opposed to a class.
@@ -79,12 +90,11 @@ class GuideCoverageTest {
                             || hasOwnTest(page, block);
             assertThat(isCovered).as("a test runs:%n%s", block.text()).isTrue();
             for (String command : block.commands())
-                if (isBuildCommand(command))
-                    assertThat(ci).contains(command.replaceFirst(" +#.*", ""));
+                if (isBuildCommand(command)) assertThat(ci).contains(stepOf(command));
         }
     }
 
-    /// `test_guide.py` runs the README's Python, and `ReadmeExamplesIT` the tutorial's Java.
+    /// `test_readme.py` runs the README's Python, and `ReadmeExamplesIT` the tutorial's Java.
     private static boolean hasOwnTest(String page, CodeBlock block) {
         return page.equals("README.md")
                 ? block.language().equals("python")
