@@ -3,7 +3,6 @@ package hearsay.node.hyperloglog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.tiers.Soak;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.random.RandomGeneratorFactory;
@@ -14,7 +13,6 @@ class HyperLogLogIT {
     private static final long ALWAYS_SPARSE = 1 << 20;
 
     @Test
-    @Soak
     void sparse_and_dense_counts_agree_within_error_bound() throws Exception {
         var sparse = new HyperLogLog();
         var dense = new HyperLogLog();

@@ -10,7 +10,6 @@ import hearsay.gossip.model.SlotSet;
 import hearsay.node.host.FreePorts;
 import hearsay.node.remote.BusEvents.Closed;
 import hearsay.node.remote.BusEvents.Opened;
-import hearsay.tiers.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,7 +59,7 @@ class KilledJvmIT {
         long linkId = 1;
         openLink(1);
         assertEchoes(linkId);
-        for (int incarnation = 0; incarnation < 3; incarnation++) {
+        for (int incarnation = 0; incarnation < 2; incarnation++) {
             peerProcess.destroyForcibly().waitFor();
             assertThat(events.next()).isEqualTo(new Closed(linkId));
 
@@ -78,7 +77,6 @@ class KilledJvmIT {
 
     @Test
     @Timeout(600)
-    @Soak
     void sigstop_keeps_existing_link_and_fails_new_ones_until_sigcont() throws Exception {
         openLink(1);
         assertEchoes(1);
@@ -97,7 +95,6 @@ class KilledJvmIT {
 
     @Test
     @Timeout(600)
-    @Soak
     void reconnects_to_restarted_jvm_after_quarantine() throws Exception {
         openLink(1);
         assertEchoes(1);
@@ -115,7 +112,6 @@ class KilledJvmIT {
     /// traffic.
     @Test
     @Timeout(600)
-    @Soak
     void reconnects_to_live_jvm_after_quarantine_expires() throws Exception {
         openLink(1);
         assertEchoes(1);

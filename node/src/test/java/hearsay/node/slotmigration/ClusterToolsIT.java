@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.node.InProcessNode;
 import hearsay.node.RealRedis;
 import hearsay.tiers.Eventually;
-import hearsay.tiers.Soak;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +21,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// The real `--cluster` tools of the versions that have atomic migration, against our nodes.
 @DisplayName("redis-cli 8.8 and valkey-cli 9.1 manage our clusters")
 @Timeout(300)
-@Soak
 class ClusterToolsIT {
 
     private static final int KEYS = 300;

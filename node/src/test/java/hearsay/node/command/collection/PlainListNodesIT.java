@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.node.DifferentialServers;
 import hearsay.node.InProcessNode;
 import hearsay.node.RealRedis;
-import hearsay.tiers.Soak;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +32,6 @@ class PlainListNodesIT {
 
     /// After each command, the DUMP payloads must be identical.
     @Test
-    @Soak
     void random_commands_produce_same_nodes_as_redis() throws Exception {
         try (var redis = RealRedis.startOrSkip(DIRECTIVES);
                 var node = new InProcessNode(directory, DIRECTIVES)) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.Launcher;
 import hearsay.simulations.helpers.Browser;
-import hearsay.tiers.Soak;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -13,7 +12,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
 /// The cases of [ClaimsReportTest] that need a browser.
-@Soak
 class ClaimsReportIT {
 
     /// A script that lists the texts with too little contrast to their background, with the

@@ -6,7 +6,6 @@ import hearsay.node.host.FreePorts;
 import hearsay.simulations.Launcher;
 import hearsay.simulations.packets.NetworkPrivileges;
 import hearsay.tiers.ExternalTools;
-import hearsay.tiers.Soak;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("hearsay experiment --on network")
-@Soak
 class NetworkFaultExperimentIT {
 
     private static final int PORT = FreePorts.reserveRangeWithBuses(6);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.Launcher;
 import hearsay.tiers.ExternalTools;
-import hearsay.tiers.Soak;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -67,7 +66,6 @@ class ProcessTestbedIT {
     }
 
     @Test
-    @Soak
     void sentinels_order_the_failover_and_restart_first() throws IOException {
         ExternalTools.require("redis-sentinel");
         List<String> log =

@@ -6,7 +6,6 @@ import hearsay.simulations.JsonResult;
 import hearsay.simulations.program.RespConnection;
 import hearsay.tiers.Eventually;
 import hearsay.tiers.ExternalTools;
-import hearsay.tiers.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +67,6 @@ class InterruptedJsonIT {
     }
 
     @Test
-    @Soak
     void an_interrupted_reshard_prints_the_moved_slots() throws Exception {
         ExternalTools.require("redis-server");
         String dir = "--dir=" + directory.resolve("cluster");

@@ -12,7 +12,6 @@ import hearsay.simulations.process.Signal;
 import hearsay.simulations.program.RespConnection;
 import hearsay.tiers.Eventually;
 import hearsay.tiers.ExternalTools;
-import hearsay.tiers.Soak;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("hearsay up --own-network")
-@Soak
 class OwnNetworkIT {
 
     /// Clusters with dedicated networks can use the same ports.

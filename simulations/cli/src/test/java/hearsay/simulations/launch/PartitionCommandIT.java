@@ -6,7 +6,6 @@ import hearsay.node.host.FreePorts;
 import hearsay.simulations.Launcher;
 import hearsay.simulations.program.RespConnection;
 import hearsay.tiers.Eventually;
-import hearsay.tiers.Soak;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -31,7 +30,6 @@ class PartitionCommandIT {
 
     /// The nodes share three JVMs, and no replica is in its master's JVM.
     @Test
-    @Soak
     void partitioned_master_fails_over_and_rejoins_as_replica() throws Exception {
         assertThat(
                         run(

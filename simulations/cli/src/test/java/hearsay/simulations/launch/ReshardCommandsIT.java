@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.node.host.FreePorts;
 import hearsay.simulations.Launcher;
 import hearsay.simulations.program.RespConnection;
-import hearsay.tiers.Soak;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -154,7 +153,6 @@ class ReshardCommandsIT {
 
     @Test
     @Order(6)
-    @Soak
     void removing_master_keeps_shared_jvm_running() throws Exception {
         String pid = run("status").replaceAll("(?s).*" + PORT + " +(\\d+).*", "$1");
         assertThat(run("status")).containsPattern((PORT + 2) + " +" + pid);

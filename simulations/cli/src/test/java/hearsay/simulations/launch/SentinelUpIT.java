@@ -9,7 +9,6 @@ import hearsay.simulations.process.StateFile;
 import hearsay.simulations.program.NodeKind;
 import hearsay.tiers.Eventually;
 import hearsay.tiers.ExternalTools;
-import hearsay.tiers.Soak;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -32,7 +31,6 @@ class SentinelUpIT {
     @EnumSource(
             value = NodeKind.class,
             names = {"HEARSAY", "REDIS_SERVER"})
-    @Soak
     void status_shows_new_master_and_sentinels_after_failover(NodeKind kind) {
         boolean isHearsay = kind == NodeKind.HEARSAY;
         if (!isHearsay) ExternalTools.require("redis-sentinel");

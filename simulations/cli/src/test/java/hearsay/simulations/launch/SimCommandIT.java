@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import hearsay.simulations.Launcher;
 import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.tiers.Soak;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -257,7 +256,6 @@ class SimCommandIT {
                 "partition-minority --set rate=20 --seeds 2",
                 "museum/paused-clients"
             })
-    @Soak
     void prints_the_answer_and_at_most_one_screen(String arguments) {
         String brief = hearsay(("sim " + arguments).split(" ")).out;
 

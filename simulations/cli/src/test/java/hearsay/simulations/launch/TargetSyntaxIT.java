@@ -14,7 +14,6 @@ import hearsay.simulations.process.LaunchedClusterView;
 import hearsay.simulations.process.StateFile;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
-import hearsay.tiers.Soak;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.net.URI;
@@ -104,7 +103,6 @@ class TargetSyntaxIT {
                     master of slot 0 and its replicas            | 0 3
                     master-of:slot:0, first replica of slot 6000 | 0 4
                     """)
-    @Soak
     void a_target_selects_the_same_nodes_everywhere(String target, String expectedIndexes)
             throws Exception {
         List<Integer> expected =

@@ -9,7 +9,6 @@ import hearsay.simulations.process.StateFile;
 import hearsay.simulations.program.NodeKind;
 import hearsay.simulations.program.RespConnection;
 import hearsay.tiers.ExternalTools;
-import hearsay.tiers.Soak;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.ConnectException;
@@ -121,7 +120,6 @@ class UpIT {
 
     /// Each shard has one redis-server and one Hearsay node.
     @Test
-    @Soak
     void launches_mixed_cluster_with_redis_servers() {
         ExternalTools.require("redis-server");
         Path directory = tempDir.resolve("mixed");

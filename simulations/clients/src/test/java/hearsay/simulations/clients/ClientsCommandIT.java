@@ -13,7 +13,6 @@ import hearsay.simulations.fault.Topology;
 import hearsay.simulations.serve.http.JsonReader;
 import hearsay.tiers.Eventually;
 import hearsay.tiers.ExternalTools;
-import hearsay.tiers.Soak;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -158,7 +157,6 @@ class ClientsCommandIT {
     }
 
     @Test
-    @Soak
     void gives_the_same_verdict_on_real_servers() throws IOException {
         String server = "--server=" + ExternalTools.require("redis-server");
 
@@ -183,7 +181,6 @@ class ClientsCommandIT {
     }
 
     @Test
-    @Soak
     void calls_continue_during_a_rolling_restart_and_a_fault_without_effect_gives_no_verdict()
             throws IOException {
         run(

@@ -12,7 +12,6 @@ import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioRun;
-import hearsay.tiers.Soak;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
@@ -41,7 +40,6 @@ class ExperimentPageIT {
 
     /// Simulated runs with other seeds replace real processes, which would take minutes.
     @Test
-    @Soak
     void shows_both_distributions_with_distance_and_verdict(@TempDir Path directory)
             throws Exception {
         Path file = directory.resolve("both.html");

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.real.MixedCluster.Kind;
 import hearsay.tiers.Eventually;
-import hearsay.tiers.Soak;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,7 +53,6 @@ final class MixedRulesIT {
     /// whose only replica has failed.
     @ParameterizedTest
     @EnumSource(Kind.class)
-    @Soak
     void replica_migrates_to_orphaned_master(Kind kind) throws Exception {
         try (var cluster = new MixedCluster()) {
             int donorMaster = cluster.start(kind);

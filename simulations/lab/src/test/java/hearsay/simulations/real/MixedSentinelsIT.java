@@ -5,7 +5,6 @@ import static hearsay.simulations.real.SentinelDeployment.Kind.REDIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.tiers.Eventually;
-import hearsay.tiers.Soak;
 import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -37,7 +36,6 @@ final class MixedSentinelsIT {
     }
 
     @Test
-    @Soak
     void hearsay_sentinels_fail_over_and_keep_state_across_restart() throws Exception {
         try (var group =
                 SentinelDeployment.of(List.of(OURS, OURS, OURS), List.of(OURS, OURS, OURS))) {

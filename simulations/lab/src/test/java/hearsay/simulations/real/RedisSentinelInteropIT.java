@@ -5,7 +5,6 @@ import static hearsay.simulations.real.SentinelDeployment.Kind.REDIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.tiers.Eventually;
-import hearsay.tiers.Soak;
 import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -19,7 +18,6 @@ final class RedisSentinelInteropIT {
             List.of(REDIS, REDIS, REDIS);
 
     @Test
-    @Soak
     void redis_sentinels_fail_over_hearsay_master_and_clients_follow() throws Exception {
         try (var group = SentinelDeployment.of(HEARSAY_NODES, REDIS_SENTINELS)) {
             try (var clients = SentinelClients.of(group)) {
@@ -40,7 +38,6 @@ final class RedisSentinelInteropIT {
     }
 
     @Test
-    @Soak
     void redis_sentinels_promote_replica_with_lowest_nonzero_priority() throws Exception {
         try (var group = SentinelDeployment.of(HEARSAY_NODES, REDIS_SENTINELS)) {
             group.node(1, "CONFIG SET replica-priority 0");

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.real.MixedCluster.Kind;
 import hearsay.tiers.Eventually;
-import hearsay.tiers.Soak;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +11,6 @@ import org.junit.jupiter.api.Test;
 
 /// Switches a serving cluster to the other implementation: each master gets a replica of the other
 /// kind, which takes over by manual failover, and the old master is then removed.
-@Soak
 final class RollingReplacementIT {
 
     private static final int MASTER_COUNT = 3;

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.node.host.FreePorts;
 import hearsay.simulations.real.SentinelDeployment.Kind;
 import hearsay.tiers.Eventually;
-import hearsay.tiers.Soak;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.DisplayName;
@@ -63,7 +62,6 @@ final class SentinelRulesIT {
     @EnumSource(Kind.class)
     @DisplayName(
             "with parallel-syncs 1, lets a replica that ignores SLAVEOF block all others for two failover-timeouts")
-    @Soak
     void replica_ignoring_slaveof_delays_the_others(Kind kind) throws Exception {
         try (var master = FakeRedis.master();
                 var successor = master.addReplica(1, true);

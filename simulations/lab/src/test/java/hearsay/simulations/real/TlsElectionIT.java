@@ -9,7 +9,6 @@ import hearsay.node.host.FreePorts;
 import hearsay.simulations.program.NodeAccess;
 import hearsay.simulations.program.TlsFiles;
 import hearsay.tiers.Eventually;
-import hearsay.tiers.Soak;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// masters are a redis-server, which is killed, and two Hearsay nodes, which vote. The replica is
 /// also a Hearsay node.
 @Timeout(300)
-@Soak
 final class TlsElectionIT {
 
     private static final int REPLY_TIMEOUT_MILLIS = 10_000;

@@ -7,7 +7,6 @@ import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.UnixOperatingSystemMXBean;
 import hearsay.simulations.real.ExposedPorts.Kind;
 import hearsay.tiers.Eventually;
-import hearsay.tiers.Soak;
 import io.netty.buffer.PooledByteBufAllocator;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -195,7 +194,6 @@ final class UnauthenticatedClientsIT {
 
     @ParameterizedTest(name = "{0}: ten thousand strangers send nothing")
     @EnumSource(Kind.class)
-    @Soak
     void idle_connections_use_bounded_memory_and_block_no_client(Kind kind) throws Exception {
         var port = ports.get(kind);
         try (var idleConnections =

@@ -11,7 +11,6 @@ import hearsay.simulations.review.analysis.Failure;
 import hearsay.simulations.review.trial.FailureTrial;
 import hearsay.simulations.review.trial.ScenarioWriter;
 import hearsay.tiers.ExternalTools;
-import hearsay.tiers.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +34,6 @@ class ReviewOnRealServerIT {
     }
 
     @Test
-    @Soak
     void trials_run_on_the_binary_and_are_replayed_with_it() throws IOException {
         CommandResult result = review("--save", directory.resolve("trials").toString());
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.simulations.helpers.Browser;
 import hearsay.simulations.launch.CommandLines;
 import hearsay.tiers.Eventually;
-import hearsay.tiers.Soak;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -19,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 class ReviewPageIT {
 
     @Test
-    @Soak
     void clicking_machine_opens_replay_of_its_failure(@TempDir Path directory) throws Exception {
         Path page = directory.resolve("review.html");
         var nodes = ReviewPageIT.class.getResource("/clusters/02-two-masters-on-one-host.txt");

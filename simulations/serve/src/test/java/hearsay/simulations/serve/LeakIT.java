@@ -50,7 +50,6 @@ final class LeakIT {
     }
 
     @Test
-    @Soak
     void a_few_leave_no_threads_ports_files_or_memory_behind() {
         assertNothingLeftAfter(8);
     }

@@ -169,7 +169,6 @@ class RealServersIT {
 
     /// Each of these seeds was a false violation: a status that was older than a sync, a role that
     /// had not been saved yet, a pause during the startup, and a truncation before a power cut.
-    @Soak
     @ParameterizedTest
     @CsvSource({
         "random-faults, valkey-9.1, 82",

@@ -2,7 +2,6 @@ package hearsay.simulations.eventlog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.tiers.Soak;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +66,6 @@ class ShivizWriterIT {
     }
 
     @Test
-    @Soak
     void vector_clocks_match_happens_before_relation() {
         var random = new Random(4);
         for (int i = 0; i < 300; i++) {

@@ -8,7 +8,6 @@ import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
-import hearsay.tiers.Soak;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -318,7 +317,6 @@ class SavedPageIT {
     }
 
     @Test
-    @Soak
     void groups_similar_nodes_into_expandable_lane() throws IOException {
         var settings = Map.of("masters", "31", "dead", "2", "rate", "20", "lasts", "8s");
         Scenario scenario = ScenarioCatalogue.find("mass-failure", new TreeMap<>(settings));

@@ -16,7 +16,14 @@ import org.junit.jupiter.api.Test;
 class DeterminismIT {
 
     @Test
-    @Soak
+    void hash_does_not_depend_on_run_order() {
+        var scenarios = DeterminismTest.SAMPLE_SCENARIOS;
+        var first = ScenarioHashes.of(scenarios, 1);
+
+        assertThat(ScenarioHashes.of(scenarios.reversed(), 1).reversed()).isEqualTo(first);
+    }
+
+    @Test
     void sample_scenarios_have_the_same_hashes_in_another_jvm() throws Exception {
         assertSameInAnotherJvm(DeterminismTest.SAMPLE_SCENARIOS, 1);
     }

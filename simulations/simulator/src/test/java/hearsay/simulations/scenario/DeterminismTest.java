@@ -2,7 +2,6 @@ package hearsay.simulations.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.tiers.Soak;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -13,13 +12,6 @@ class DeterminismTest {
     /// Scenarios that together cover the cluster, Sentinel, disks, resharding and worker threads.
     static final List<String> SAMPLE_SCENARIOS =
             List.of("kill-master", "sentinel-failover", "aof-everysec-crash", "reshard", "lock");
-
-    @Test
-    @Soak
-    void hash_does_not_depend_on_run_order() {
-        var first = ScenarioHashes.of(SAMPLE_SCENARIOS, 1);
-        assertThat(ScenarioHashes.of(SAMPLE_SCENARIOS.reversed(), 1).reversed()).isEqualTo(first);
-    }
 
     @Test
     void different_seeds_give_different_hashes() {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import hearsay.simulations.junit.LoggedCommand.Delivery;
 import hearsay.simulations.junit.LoggedCommand.Outcome;
-import hearsay.tiers.Soak;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -49,7 +48,6 @@ final class ClientFaultsIT {
 
     @Test
     @HearsaySentinel(replicas = 1, downAfterMillis = 500)
-    @Soak
     void faults_on_everything_spare_replicas_and_sentinels(Sentinels sentinels) {
         var log = sentinels.recordCommands();
         var refusal = sentinels.inject(ClientFault.refuseConnections());

@@ -4,7 +4,6 @@ import static hearsay.gossip.bus.BusMessage.Type.VOTE;
 import static hearsay.gossip.bus.BusMessage.Type.VOTE_REQUEST;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.tiers.Soak;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
@@ -109,7 +108,6 @@ final class ClusterIT {
     }
 
     @Test
-    @Soak
     void delayed_votes_delay_failover() {
         var delayFault = cluster.bus().delay(VOTE, Duration.ofSeconds(1));
         cluster.killMaster(SLOT);

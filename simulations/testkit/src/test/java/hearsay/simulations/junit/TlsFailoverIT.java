@@ -3,7 +3,6 @@ package hearsay.simulations.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.tiers.Eventually;
-import hearsay.tiers.Soak;
 import io.lettuce.core.SslOptions;
 import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.RedisClusterClient;
@@ -67,7 +66,6 @@ final class TlsFailoverIT {
     }
 
     @Test
-    @Soak
     void lettuce_writes_to_new_master() {
         var sslOptions =
                 SslOptions.builder()
@@ -85,7 +83,6 @@ final class TlsFailoverIT {
     }
 
     @Test
-    @Soak
     void redisson_writes_to_new_master() throws Exception {
         var config = new Config();
         config.setSslTruststore(tls.trustStore().toUri().toURL());

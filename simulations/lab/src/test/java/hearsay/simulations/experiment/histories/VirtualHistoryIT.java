@@ -7,7 +7,6 @@ import hearsay.simulations.experiment.histories.runner.HistoryKind;
 import hearsay.simulations.experiment.histories.servers.ServerProgram;
 import hearsay.simulations.experiment.histories.servers.ServerSetup;
 import hearsay.simulations.experiment.histories.servers.VirtualServers;
-import hearsay.tiers.Soak;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.Test;
 class VirtualHistoryIT {
 
     @Test
-    @Soak
     void valkey_node_that_was_forgotten_while_down_sends_meet_and_redis_does_not()
             throws Exception {
         String schedule = "kill 3, forget 3, start 3";
@@ -33,7 +31,6 @@ class VirtualHistoryIT {
     }
 
     @Test
-    @Soak
     void valkey_replica_keeps_open_slots_through_a_full_sync() throws Exception {
         String schedule = "pause 5, move 1 slots from 7365 to 2, kill 2, start 2, resume 5";
         assertThat(lastOutput(ServerVersion.VALKEY_9_0_3, schedule))

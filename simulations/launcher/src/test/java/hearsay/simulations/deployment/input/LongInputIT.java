@@ -3,7 +3,6 @@ package hearsay.simulations.deployment.input;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.tiers.Soak;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -40,7 +39,6 @@ class LongInputIT {
                 "10.0.0.1:1 ",
                 "“"
             })
-    @Soak
     void parses_long_repetitive_input_in_linear_time(String unit) {
         String text = InputFixtures.NODES + unit.repeat(400_000 / unit.length());
 

@@ -9,7 +9,6 @@ import hearsay.simulations.review.manifest.ManifestReader;
 import hearsay.simulations.review.manifest.Observations;
 import hearsay.simulations.review.manifest.PreStop;
 import hearsay.simulations.review.manifest.ServerState.Phase;
-import hearsay.tiers.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,7 +95,6 @@ class ScriptRunnerIT {
     }
 
     @Test
-    @Soak
     void probes_of_separate_statefulsets_run_with_the_files_of_the_image(@TempDir Path files)
             throws IOException {
         Files.createDirectories(files.resolve("opt"));
