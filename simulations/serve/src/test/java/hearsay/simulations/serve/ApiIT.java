@@ -9,6 +9,7 @@ import hearsay.node.fault.CommandLog;
 import hearsay.simulations.fault.ClientFaultSyntax;
 import hearsay.simulations.serve.http.ApiServer;
 import hearsay.simulations.syntax.ImmediateFault;
+import hearsay.tiers.Soak;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -383,6 +384,7 @@ final class ApiIT {
     }
 
     @Test
+    @Soak
     void the_largest_sentinel_group_starts() {
         int sentinels = GroupSpec.MAX_NODES - 1;
         try (var group = API.create("type: sentinel, replicas: 0, sentinels: " + sentinels)) {
