@@ -66,14 +66,35 @@ class RealTrafficIT {
                                         .mapToLong(Operation::argument)
                                         .toArray());
         assertThat(LinearizabilityChecker.of(history).violations()).isEmpty();
-        var acknowledged =
-                operationsOf(ClientCall.XADD).stream().mapToLong(Operation::argument).toArray();
-        assertThat(
-                        operationsOf(ClientCall.XREADGROUP).stream()
-                                .filter(o -> o.client() != Operation.READ_BACK)
-                                .flatMapToLong(o -> Arrays.stream(numbers(o)))
-                                .toArray())
-                .containsExactlyInAnyOrder(acknowledged);
+        assertEachMessageIsDeliveredOnce();
+    }
+
+    /// The readers may stop before a delayed writer's last messages. So a message need only be
+    /// delivered if a later read found its stream drained.
+    private void assertEachMessageIsDeliveredOnce() {
+        List<Operation> writes = operationsOf(ClientCall.XADD);
+        List<Operation> reads =
+                operationsOf(ClientCall.XREADGROUP).stream()
+                        .filter(o -> o.client() != Operation.READ_BACK)
+                        .toList();
+        List<Long> due =
+                writes.stream()
+                        .filter(write ->
+                                reads.stream().anyMatch(read -> isDrainedAfter(read, write)))
+                        .map(Operation::argument)
+                        .toList();
+
+        assertThat(due).isNotEmpty();
+        assertThat(reads.stream().flatMap(read -> Arrays.stream(numbers(read)).boxed()))
+                .doesNotHaveDuplicates()
+                .containsAll(due)
+                .isSubsetOf(writes.stream().map(Operation::argument).toList());
+    }
+
+    private static boolean isDrainedAfter(Operation read, Operation write) {
+        return read.key().equals(write.key())
+                && read.invokedNanos() > write.completedNanos()
+                && numbers(read).length == 0;
     }
 
     private void run(List<Workload> workloads) {
