@@ -19,8 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Starts clusters that releases have saved: 6dde047e, unless the folder is named after another,
-/// and f9cae336 the managed group. The saved files are unchanged, except that their ports are
+/// Starts clusters that releases have saved. 6dde047e wrote the folders `cluster` and `sentinels`,
+/// and f9cae336 wrote `managed`. The saved files are unchanged, except that their ports are
 /// remapped to free ones.
 class ReleasedClustersIT {
 

@@ -32,8 +32,7 @@ class SmokeTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
-    /// `mvn test` builds no jars, so the nodes start from one that only lists this JVM's class
-    /// path.
+    /// `mvn test` builds no jars, so the nodes start from one that only lists a class path.
     @BeforeAll
     static void installNode(@TempDir Path home) throws IOException {
         var manifest = new Manifest();
@@ -46,12 +45,17 @@ class SmokeTest {
         System.setProperty(NodeJvm.HOME_PROPERTY, home.toString());
     }
 
-    /// The node's classes come first, because one of them replaces a class of Akka.
+    /// Leaves out the directories of other modules, which a node would search for each class. The
+    /// node's own come first, because one of its classes replaces a class of Akka.
     private static String classPathAsUris() {
-        return Stream.concat(
-                        Stream.of(Checkout.ROOT.resolve("node/target/classes")),
-                        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                                .map(Path::of))
+        Stream<Path> modules =
+                Stream.of("node", "gossip", "node/lua")
+                        .map(module -> Checkout.ROOT.resolve(module + "/target/classes"));
+        Stream<Path> libraries =
+                Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                        .filter(entry -> entry.endsWith(".jar"))
+                        .map(Path::of);
+        return Stream.concat(modules, libraries)
                 .map(entry -> entry.toUri().toASCIIString())
                 .collect(Collectors.joining(" "));
     }
