@@ -150,6 +150,8 @@ abstract class EmbeddedProcess<M> {
     void listen() throws IOException {
         try {
             interceptor.forwardTo(ready.get(TIMEOUT_SECONDS, TimeUnit.SECONDS));
+            // The previous process may have exited by itself just now.
+            awaitNextSelect();
             var address = new InetSocketAddress(NodeHome.HOST, home.port());
             serverChannel = tcp.bind(address, BACKLOG, () -> 0, clientTransport, () -> interceptor);
             serverChannel.config().setAutoRead(true);
@@ -303,9 +305,18 @@ abstract class EmbeddedProcess<M> {
         resume();
         detachFromBus();
         await(loop.submit(this::closeConnections));
+        awaitNextSelect();
         if (actor == null) return;
         actor.tell(wakeMessage); // Any message makes the killed actor stop.
         await(mailboxInterceptor.stopped());
+    }
+
+    /// The JDK releases the socket of a closed channel only when its selector runs again. A task
+    /// that the loop schedules for itself runs after that.
+    private void awaitNextSelect() {
+        var selected = new CompletableFuture<Boolean>();
+        loop.execute(() -> loop.schedule(() -> selected.complete(true), 0, TimeUnit.NANOSECONDS));
+        await(selected);
     }
 
     private void closeConnections() {
