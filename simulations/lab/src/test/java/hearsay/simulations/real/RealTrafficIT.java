@@ -27,14 +27,15 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import redis.clients.jedis.Jedis;
 
-/// Runs the simulator's workloads against real nodes for two seconds.
+/// Runs the simulator's workloads against real nodes.
 class RealTrafficIT {
 
     private static final Ports PORTS = NettyLoop.ports("traffic-test");
     private static OneJvmCluster cluster;
 
-    private final History history = new History();
+    private History history = new History();
 
     @BeforeAll
     static void startCluster() throws Exception {
@@ -49,7 +50,9 @@ class RealTrafficIT {
 
     @Test
     void simulator_workloads_run_against_real_nodes() {
-        run(Arrays.stream(Workload.Kind.values()).map(RealTrafficIT::workload).toList());
+        // A busy machine may complete too few operations in a run for the rare calls to occur.
+        for (int seconds = 2; seconds <= 16 && !isComplete(); seconds *= 2)
+            runFromScratch(Duration.ofSeconds(seconds));
         assertThat(operations())
                 .allMatch(o -> o.isOk() || o.outcome().equals(CompareAndSet.CONFLICT));
         for (var call : ClientCall.values())
@@ -69,26 +72,45 @@ class RealTrafficIT {
         assertEachMessageIsDeliveredOnce();
     }
 
+    private boolean isComplete() {
+        return !dueMessages().isEmpty()
+                && Arrays.stream(ClientCall.values())
+                        .allMatch(call -> call == ClientCall.SREM || !operationsOf(call).isEmpty());
+    }
+
+    private void runFromScratch(Duration length) {
+        for (int port : cluster.ports()) {
+            try (var node = new Jedis("127.0.0.1", port, 60_000)) {
+                if (node.role().getFirst().equals("master")) node.flushAll();
+            }
+        }
+        history = new History();
+        run(Arrays.stream(Workload.Kind.values()).map(kind -> workload(kind, length)).toList());
+    }
+
+    private void assertEachMessageIsDeliveredOnce() {
+        assertThat(dueMessages()).isNotEmpty();
+        assertThat(groupReads().stream().flatMap(read -> Arrays.stream(numbers(read)).boxed()))
+                .doesNotHaveDuplicates()
+                .containsAll(dueMessages())
+                .isSubsetOf(
+                        operationsOf(ClientCall.XADD).stream().map(Operation::argument).toList());
+    }
+
     /// The readers may stop before a delayed writer's last messages. So a message need only be
     /// delivered if a later read found its stream drained.
-    private void assertEachMessageIsDeliveredOnce() {
-        List<Operation> writes = operationsOf(ClientCall.XADD);
-        List<Operation> reads =
-                operationsOf(ClientCall.XREADGROUP).stream()
-                        .filter(o -> o.client() != Operation.READ_BACK)
-                        .toList();
-        List<Long> due =
-                writes.stream()
-                        .filter(write ->
-                                reads.stream().anyMatch(read -> isDrainedAfter(read, write)))
-                        .map(Operation::argument)
-                        .toList();
+    private List<Long> dueMessages() {
+        List<Operation> reads = groupReads();
+        return operationsOf(ClientCall.XADD).stream()
+                .filter(write -> reads.stream().anyMatch(read -> isDrainedAfter(read, write)))
+                .map(Operation::argument)
+                .toList();
+    }
 
-        assertThat(due).isNotEmpty();
-        assertThat(reads.stream().flatMap(read -> Arrays.stream(numbers(read)).boxed()))
-                .doesNotHaveDuplicates()
-                .containsAll(due)
-                .isSubsetOf(writes.stream().map(Operation::argument).toList());
+    private List<Operation> groupReads() {
+        return operationsOf(ClientCall.XREADGROUP).stream()
+                .filter(o -> o.client() != Operation.READ_BACK && o.isOk())
+                .toList();
     }
 
     private static boolean isDrainedAfter(Operation read, Operation write) {
@@ -140,7 +162,7 @@ class RealTrafficIT {
         return done.join();
     }
 
-    private static Workload workload(Workload.Kind kind) {
+    private static Workload workload(Workload.Kind kind, Duration length) {
         return new Workload(
                 kind,
                 2,
@@ -151,10 +173,10 @@ class RealTrafficIT {
                 0.5,
                 kind == Workload.Kind.REGISTERS ? 1 : 0,
                 Duration.ofMillis(500),
-                Workload.DEFAULT_TIMEOUT,
+                Duration.ofMinutes(1),
                 8,
                 Duration.ZERO,
-                Duration.ofSeconds(2));
+                length);
     }
 
     private List<Operation> operations() {
