@@ -27,6 +27,7 @@
     <module>client</module>
     <module>sentinel</module>
     <module>simulations/faults</module>
+    <module>simulations/observer</module>
     <module>simulations/helpers</module>
     <module>simulations/console</module>
     <module>simulations/testkit</module>
@@ -170,6 +171,11 @@
       <dependency>
         <groupId>hearsay</groupId>
         <artifactId>faults</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>hearsay</groupId>
+        <artifactId>observer</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

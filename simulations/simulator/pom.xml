@@ -23,7 +23,7 @@
   <dependencies>
     <dependency>
       <groupId>hearsay</groupId>
-      <artifactId>sentinel</artifactId>
+      <artifactId>observer</artifactId>
     </dependency>
     <dependency>
       <groupId>hearsay</groupId>

@@ -50,6 +50,7 @@
                   <include>hearsay:client</include>
                   <include>hearsay:sentinel</include>
                   <include>hearsay:faults</include>
+                  <include>hearsay:observer</include>
                   <include>hearsay:console</include>
                   <include>hearsay:simulator</include>
                   <include>hearsay:testkit-classes</include>

@@ -60,6 +60,7 @@ class ArchitectureIT {
                     "client",
                     "sentinel",
                     "faults",
+                    "observer",
                     "console",
                     "testkit",
                     "simulator",
@@ -111,7 +112,7 @@ class ArchitectureIT {
     /// The deterministic code: the simulator without its command line, its web page, and the code
     /// that starts real servers.
     private static final DescribedPredicate<JavaClass> SIMULATOR_CORE =
-            isPartOf("faults", "simulator")
+            isPartOf("faults", "observer", "simulator")
                     .and(
                             resideInAnyPackage(
                                             "hearsay.simulations.campaign..",

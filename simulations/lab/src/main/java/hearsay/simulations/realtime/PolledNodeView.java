@@ -31,7 +31,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// A real process as the invariants see it, based on its replies to the latest poll.
-final class PolledNodeView implements hearsay.simulations.check.InspectedNode {
+final class PolledNodeView implements hearsay.simulations.status.InspectedNode {
 
     private static final int REPLY_TIMEOUT_MILLIS = 10_000;
     private static final long SECOND_NANOS = 1_000_000_000;

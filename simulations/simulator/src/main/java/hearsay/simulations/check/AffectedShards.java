@@ -5,6 +5,7 @@ import hearsay.gossip.model.SlotSet;
 import hearsay.gossip.routing.HashSlot;
 import hearsay.simulations.check.Incidents.Incident;
 import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.status.InspectedNode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

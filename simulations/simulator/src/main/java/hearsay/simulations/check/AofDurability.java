@@ -1,6 +1,8 @@
 package hearsay.simulations.check;
 
 import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.status.Durability;
+import hearsay.simulations.status.InspectedNode;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;

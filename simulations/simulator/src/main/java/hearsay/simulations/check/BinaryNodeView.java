@@ -7,6 +7,8 @@ import hearsay.gossip.version.Difference;
 import hearsay.simulations.binary.BinaryServer;
 import hearsay.simulations.binary.ReportedStatus;
 import hearsay.simulations.status.ClusterStatus;
+import hearsay.simulations.status.Durability;
+import hearsay.simulations.status.InspectedNode;
 import hearsay.simulations.status.ShardList.Shard;
 import hearsay.simulations.world.Host;
 import java.util.List;

@@ -5,6 +5,7 @@ import hearsay.gossip.eventlog.ClusterLogEvent;
 import hearsay.gossip.model.NodeId;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.MemberEvent;
+import hearsay.simulations.status.InspectedNode;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -7,6 +7,7 @@ import hearsay.gossip.model.NodeId;
 import hearsay.gossip.version.Difference;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.MemberEvent;
+import hearsay.simulations.status.InspectedNode;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -5,6 +5,7 @@ import hearsay.gossip.model.NodeFlags;
 import hearsay.gossip.model.NodeId;
 import hearsay.gossip.model.Slot;
 import hearsay.gossip.model.SlotSet;
+import hearsay.simulations.status.InspectedNode;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;

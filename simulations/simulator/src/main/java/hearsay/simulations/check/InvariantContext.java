@@ -1,5 +1,7 @@
 package hearsay.simulations.check;
 
+import hearsay.simulations.status.Durability;
+import hearsay.simulations.status.InspectedNode;
 import hearsay.simulations.world.Host;
 import hearsay.simulations.world.SentinelPlan;
 import hearsay.simulations.world.World;
@@ -70,7 +72,10 @@ public record InvariantContext(
     }
 
     private static InspectedNode viewOf(Host host, WorldPlan plan) {
-        var durability = Durability.of(plan, host.port());
+        var durability =
+                plan.replicas() > 0
+                        ? Durability.NONE
+                        : Durability.of(plan.directivesOf(host.port()), plan.flush());
         return plan.programOf(host.port()).isPresent()
                 ? new BinaryNodeView(host, durability)
                 : new SimulatedNodeView(host, durability);

@@ -6,6 +6,7 @@ import hearsay.gossip.model.NodeId;
 import hearsay.gossip.model.Slot;
 import hearsay.gossip.model.SlotSet;
 import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.status.InspectedNode;
 import hearsay.simulations.status.ShardList.Shard;
 import java.util.List;
 import java.util.Map;

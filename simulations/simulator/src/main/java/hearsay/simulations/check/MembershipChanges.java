@@ -3,6 +3,7 @@ package hearsay.simulations.check;
 import hearsay.gossip.model.NodeId;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.status.InspectedNode;
 import hearsay.simulations.testbed.Operator.Outcome;
 import java.util.HashSet;
 import java.util.List;

@@ -4,6 +4,7 @@ import hearsay.gossip.model.SlotSet;
 import hearsay.gossip.routing.HashSlot;
 import hearsay.simulations.check.Incidents.Incident;
 import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.status.KeyspaceView;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

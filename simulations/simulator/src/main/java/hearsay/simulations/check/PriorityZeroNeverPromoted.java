@@ -3,6 +3,7 @@ package hearsay.simulations.check;
 import hearsay.sentinel.model.Milestone;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.SentinelMilestoneEvent;
+import hearsay.simulations.status.InspectedNode;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -3,6 +3,7 @@ package hearsay.simulations.check;
 import hearsay.gossip.eventlog.ClusterLogEvent;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.MemberEvent;
+import hearsay.simulations.status.InspectedNode;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeSet;

@@ -1,7 +1,7 @@
 package hearsay.simulations.check;
 
-import hearsay.simulations.check.Durability.PersistenceMode;
 import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.status.Durability.PersistenceMode;
 import java.util.Locale;
 
 /// Checks that a master without replicas recovers everything in its last snapshot after a crash.

@@ -1,6 +1,7 @@
 package hearsay.simulations.check;
 
 import hearsay.simulations.check.RedisReply.Number;
+import hearsay.simulations.status.InspectedNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -5,9 +5,9 @@ import static hearsay.simulations.page.PageData.millis;
 import hearsay.simulations.eventlog.DeliveredMessage;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.Excerpt;
-import hearsay.simulations.eventlog.JsonLinesWriter;
 import hearsay.simulations.eventlog.NodeNames;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.trace.JsonLinesWriter;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,9 +1,10 @@
 package hearsay.simulations.check;
 
-import hearsay.simulations.check.Durability.PersistenceMode;
 import hearsay.simulations.check.RedisReply.Number;
 import hearsay.simulations.check.RedisReply.Numbers;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.status.Durability;
+import hearsay.simulations.status.Durability.PersistenceMode;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

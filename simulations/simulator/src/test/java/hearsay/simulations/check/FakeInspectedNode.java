@@ -10,6 +10,8 @@ import hearsay.gossip.model.NodeFlags;
 import hearsay.gossip.model.NodeId;
 import hearsay.gossip.model.SlotSet;
 import hearsay.gossip.version.Difference;
+import hearsay.simulations.status.Durability;
+import hearsay.simulations.status.InspectedNode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -11,6 +11,7 @@ import hearsay.simulations.eventlog.LogLine;
 import hearsay.simulations.eventlog.MemberEvent;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.network.Tap;
+import hearsay.simulations.status.Durability;
 import hearsay.simulations.world.SentinelPlan;
 import java.util.List;
 import java.util.Objects;

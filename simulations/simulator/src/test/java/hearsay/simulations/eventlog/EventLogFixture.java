@@ -2,24 +2,25 @@ package hearsay.simulations.eventlog;
 
 import hearsay.gossip.model.NodeId;
 import hearsay.node.port.Log;
+import hearsay.simulations.trace.JsonLinesWriter;
 import java.io.StringWriter;
 
 /// A fixture for event log tests: a manually set clock and named nodes 7000 to 7005.
-final class EventLogFixture {
+public final class EventLogFixture {
 
     private long nanos;
-    final EventLog eventLog = new EventLog(() -> nanos, Log.Level.DEBUG);
+    public final EventLog eventLog = new EventLog(() -> nanos, Log.Level.DEBUG);
 
-    EventLogFixture() {
+    public EventLogFixture() {
         for (int port = 7000; port < 7006; port++)
             eventLog.names().put(id(port), Integer.toString(port));
     }
 
-    static NodeId id(int port) {
+    public static NodeId id(int port) {
         return new NodeId(Integer.toString(port).repeat(NodeId.LENGTH / 4));
     }
 
-    EventLog at(long millis) {
+    public EventLog at(long millis) {
         nanos = millis * 1_000_000;
         return eventLog;
     }
@@ -33,7 +34,7 @@ final class EventLogFixture {
                 .of(Excerpt.around(eventLog.entries(), millis * 1_000_000, before, after));
     }
 
-    String jsonLines() {
+    public String jsonLines() {
         var text = new StringWriter();
         new JsonLinesWriter(eventLog.names()).write(eventLog.entries(), text);
         return text.toString();

@@ -3,6 +3,8 @@ package hearsay.simulations.eventlog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import hearsay.simulations.trace.BusRecorder;
+import hearsay.simulations.trace.EventLogFiles;
 import hearsay.simulations.world.Host;
 import hearsay.simulations.world.World;
 import hearsay.simulations.world.WorldPlan;

@@ -1,10 +1,14 @@
-package hearsay.simulations.eventlog;
+package hearsay.simulations.trace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import hearsay.simulations.eventlog.DeliveredMessage;
+import hearsay.simulations.eventlog.EventLogFixture;
+import hearsay.simulations.eventlog.LogLine;
+import hearsay.simulations.eventlog.WorldEvent;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,5 +1,8 @@
-package hearsay.simulations.eventlog;
+package hearsay.simulations.trace;
 
+import hearsay.simulations.eventlog.DeliveredMessage;
+import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.eventlog.NodeNames;
 import hearsay.simulations.text.Durations;
 import java.io.IOException;
 import java.io.UncheckedIOException;

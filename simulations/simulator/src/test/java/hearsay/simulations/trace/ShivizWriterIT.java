@@ -1,7 +1,10 @@
-package hearsay.simulations.eventlog;
+package hearsay.simulations.trace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.eventlog.DeliveredMessage;
+import hearsay.simulations.eventlog.EventLogFixture;
+import hearsay.simulations.eventlog.WorldEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

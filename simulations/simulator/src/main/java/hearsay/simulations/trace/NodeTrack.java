@@ -1,6 +1,10 @@
-package hearsay.simulations.eventlog;
+package hearsay.simulations.trace;
 
-import hearsay.simulations.eventlog.TraceWriter.Slice;
+import hearsay.simulations.eventlog.EntryContent;
+import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.eventlog.EventNames;
+import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.trace.TraceWriter.Slice;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -1,4 +1,4 @@
-package hearsay.simulations.check;
+package hearsay.simulations.status;
 
 import hearsay.gossip.member.NodesConf;
 import hearsay.gossip.model.NodeId;

@@ -1,6 +1,9 @@
-package hearsay.simulations.eventlog;
+package hearsay.simulations.trace;
 
 import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.eventlog.EntryContent;
+import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.eventlog.NodeNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;

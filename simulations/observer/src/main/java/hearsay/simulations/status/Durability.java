@@ -1,7 +1,8 @@
-package hearsay.simulations.check;
+package hearsay.simulations.status;
 
-import hearsay.simulations.world.WorldPlan;
+import java.time.Duration;
 import java.util.Locale;
+import java.util.Map;
 
 /// The durability that a master without replicas guarantees across a crash, derived from its
 /// configuration.
@@ -26,12 +27,11 @@ public record Durability(PersistenceMode mode, long flushNanos, boolean pauses) 
 
     private static final long SECOND_NANOS = 1_000_000_000;
 
-    static Durability of(WorldPlan plan, int port) {
-        if (plan.replicas() > 0) return NONE;
-        var directives = plan.directivesOf(port);
+    /// Returns the durability of a node with these redis.conf directives.
+    public static Durability of(Map<String, String> directives, Duration flush) {
         boolean noFsyncOnRewrite =
                 isYes(directives.getOrDefault("no-appendfsync-on-rewrite", "no"));
-        long flushIntervalNanos = plan.flush().toNanos();
+        long flushIntervalNanos = flush.toNanos();
         if (!isYes(directives.getOrDefault("appendonly", "no"))) {
             var savePoints = directives.getOrDefault("save", "");
             return savePoints.isBlank()
@@ -61,7 +61,7 @@ public record Durability(PersistenceMode mode, long flushNanos, boolean pauses) 
     ///
     /// @param fsyncNanos the longest fsync duration
     /// @return `Long.MAX_VALUE` if there is no AOF guarantee
-    long maxLossWindowNanos(long fsyncNanos) {
+    public long maxLossWindowNanos(long fsyncNanos) {
         return switch (mode) {
             case NOT, SNAPSHOTS -> Long.MAX_VALUE;
             case SYNCED_ALWAYS -> 0;

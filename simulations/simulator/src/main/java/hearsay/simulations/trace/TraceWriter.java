@@ -1,6 +1,11 @@
-package hearsay.simulations.eventlog;
+package hearsay.simulations.trace;
 
 import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.eventlog.DeliveredMessage;
+import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.eventlog.Excerpt;
+import hearsay.simulations.eventlog.NodeNames;
+import hearsay.simulations.eventlog.WorldEvent;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;

@@ -1,4 +1,4 @@
-package hearsay.simulations.check;
+package hearsay.simulations.status;
 
 import hearsay.node.keyspace.Keyspace;
 import hearsay.node.keyspace.ListValue;
@@ -15,21 +15,21 @@ public final class KeyspaceView {
 
     private final Keyspace keyspace;
 
-    KeyspaceView(Keyspace keyspace) {
+    public KeyspaceView(Keyspace keyspace) {
         this.keyspace = keyspace;
     }
 
-    boolean exists(String key) {
+    public boolean exists(String key) {
         return value(key) != null;
     }
 
     /// Returns the number that a string value starts with, or null if there is none.
-    @Nullable Long numericValue(String key) {
+    public @Nullable Long numericValue(String key) {
         return value(key) instanceof StringValue string ? parseNumber(string.bytes()) : null;
     }
 
     /// Returns whether a list or set contains this element.
-    boolean contains(String key, long element) {
+    public boolean contains(String key, long element) {
         return switch (value(key)) {
             case SetValue set -> setContains(set, element);
             case ListValue list -> listContains(list, element);

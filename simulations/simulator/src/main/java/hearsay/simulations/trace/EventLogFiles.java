@@ -1,7 +1,14 @@
-package hearsay.simulations.eventlog;
+package hearsay.simulations.trace;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import hearsay.simulations.eventlog.DeliveredMessage;
+import hearsay.simulations.eventlog.EventLog;
+import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.eventlog.EventLogFormatter;
+import hearsay.simulations.eventlog.Excerpt;
+import hearsay.simulations.eventlog.NodeNames;
+import hearsay.simulations.eventlog.RecordedMessage;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,10 +1,13 @@
-package hearsay.simulations.eventlog;
+package hearsay.simulations.trace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonToken;
 import hearsay.node.port.Log.Level;
+import hearsay.simulations.eventlog.EventLogFixture;
+import hearsay.simulations.eventlog.LogLine;
+import hearsay.simulations.eventlog.WorldEvent;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

@@ -1,6 +1,7 @@
-package hearsay.simulations.eventlog;
+package hearsay.simulations.trace;
 
 import hearsay.gossip.bus.BusMessage;
+import hearsay.simulations.eventlog.RecordedMessage;
 import hearsay.simulations.network.Tap;
 import java.util.ArrayList;
 import java.util.Collections;

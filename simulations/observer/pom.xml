@@ -1,0 +1,27 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>hearsay</groupId>
+    <artifactId>hearsay</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../..</relativePath>
+  </parent>
+
+  <artifactId>observer</artifactId>
+  <description>Typed events, node views, and the parser of server logs, for every runtime.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>hearsay</groupId>
+      <artifactId>sentinel</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>hearsay</groupId>
+      <artifactId>faults</artifactId>
+    </dependency>
+  </dependencies>
+</project>
