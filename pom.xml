@@ -36,6 +36,7 @@
     <module>simulations/simulator</module>
     <module>simulations/explain</module>
     <module>simulations/launcher</module>
+    <module>simulations/run</module>
     <module>simulations/review</module>
     <module>simulations/lab</module>
     <module>simulations/search</module>
@@ -151,6 +152,11 @@
       <dependency>
         <groupId>hearsay</groupId>
         <artifactId>search</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>hearsay</groupId>
+        <artifactId>run</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -24,6 +24,10 @@
       <artifactId>review</artifactId>
     </dependency>
     <dependency>
+      <groupId>hearsay</groupId>
+      <artifactId>run</artifactId>
+    </dependency>
+    <dependency>
       <groupId>redis.clients</groupId>
       <artifactId>jedis</artifactId>
     </dependency>

@@ -17,7 +17,7 @@
   <dependencies>
     <dependency>
       <groupId>hearsay</groupId>
-      <artifactId>lab</artifactId>
+      <artifactId>run</artifactId>
     </dependency>
   </dependencies>
 

@@ -39,6 +39,7 @@ import hearsay.simulations.launch.VersionProvider;
 import hearsay.simulations.launch.WaitCommand;
 import hearsay.simulations.launch.WatchCommand;
 import hearsay.simulations.review.ReviewCommand;
+import hearsay.simulations.run.RunCommand;
 import hearsay.simulations.search.SearchCommand;
 import hearsay.simulations.serve.ServeCommand;
 import hearsay.simulations.workers.SeedsCommand;
@@ -183,7 +184,7 @@ public final class Launcher {
         for (Noun noun : NOUNS) if (isWanted.test(noun.name())) root.addSubcommand(group(noun));
         if (isWanted.test("hosts"))
             root.addSubcommand(hidden(renamed("hosts", HostsCommand.class)));
-        if (isWanted.test("run")) root.addSubcommand(run());
+        if (isWanted.test("run")) root.addSubcommand(RunCommand.class);
         if (isWanted.test("dev")) root.addSubcommand(dev());
         for (Class<?> command : MOVED)
             if (hasName(command, isWanted)) root.addSubcommand(hidden(new CommandLine(command)));
@@ -211,14 +212,6 @@ public final class Launcher {
         var group = new CommandLine(spec);
         for (Class<?> command : noun.commands()) group.addSubcommand(command);
         return group;
-    }
-
-    /// Returns `experiment` without its subcommands, which hide scenarios of the same name.
-    private static CommandLine run() {
-        CommandLine run = renamed("run", ExperimentCommand.class);
-        for (String name : List.copyOf(run.getSubcommands().keySet()))
-            run.getCommandSpec().removeSubcommand(name);
-        return run;
     }
 
     /// Returns the subcommands of `experiment`.

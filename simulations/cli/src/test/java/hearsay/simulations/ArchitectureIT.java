@@ -66,6 +66,7 @@ class ArchitectureIT {
                     "simulator",
                     "explain",
                     "launcher",
+                    "run",
                     "review",
                     "lab",
                     "search",
@@ -103,6 +104,7 @@ class ArchitectureIT {
                                     "testkit",
                                     "search",
                                     "launcher",
+                                    "run",
                                     "review",
                                     "lab",
                                     "serve",
@@ -144,6 +146,15 @@ class ArchitectureIT {
                     .dependOnClassesThat(isPartOf(laterModules))
                     .check(PRODUCTION_CLASSES);
         }
+    }
+
+    @Test
+    void only_the_command_line_depends_on_the_maintainers_tools() {
+        noClasses()
+                .that(isPartOf("search", "serve", "clients"))
+                .should()
+                .dependOnClassesThat(isPartOf("lab"))
+                .check(PRODUCTION_CLASSES);
     }
 
     /// A testbed's own classes may call each other.

@@ -1,17 +1,18 @@
 package hearsay.simulations.experiment;
 
-import static hearsay.simulations.experiment.option.NumberOption.NODE_TIMEOUT;
+import static hearsay.simulations.run.option.NumberOption.NODE_TIMEOUT;
 
 import hearsay.simulations.campaign.HeartbeatsOption;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.Table;
-import hearsay.simulations.experiment.option.ExperimentOptions;
 import hearsay.simulations.page.CurvesData;
 import hearsay.simulations.page.CurvesData.Curve;
 import hearsay.simulations.page.CurvesData.Plot;
 import hearsay.simulations.page.ReportOption;
+import hearsay.simulations.run.ExperimentPage;
+import hearsay.simulations.run.option.ExperimentOptions;
 import hearsay.simulations.scenario.MemoryEstimate;
 import hearsay.simulations.text.Durations;
 import hearsay.simulations.world.HeartbeatMode;

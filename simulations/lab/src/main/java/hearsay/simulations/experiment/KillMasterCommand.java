@@ -1,12 +1,12 @@
 package hearsay.simulations.experiment;
 
-import static hearsay.simulations.experiment.option.NumberOption.MASTERS;
-import static hearsay.simulations.experiment.option.NumberOption.NODE_TIMEOUT;
-import static hearsay.simulations.experiment.option.NumberOption.PORT;
-import static hearsay.simulations.experiment.option.NumberOption.RATE;
-import static hearsay.simulations.experiment.option.NumberOption.REPLICAS;
-import static hearsay.simulations.experiment.option.NumberOption.RUNS;
-import static hearsay.simulations.experiment.option.NumberOption.TIMEOUT;
+import static hearsay.simulations.run.option.NumberOption.MASTERS;
+import static hearsay.simulations.run.option.NumberOption.NODE_TIMEOUT;
+import static hearsay.simulations.run.option.NumberOption.PORT;
+import static hearsay.simulations.run.option.NumberOption.RATE;
+import static hearsay.simulations.run.option.NumberOption.REPLICAS;
+import static hearsay.simulations.run.option.NumberOption.RUNS;
+import static hearsay.simulations.run.option.NumberOption.TIMEOUT;
 
 import hearsay.gossip.routing.HashSlot;
 import hearsay.gossip.topology.ClusterPlan;
@@ -15,11 +15,11 @@ import hearsay.simulations.check.MetricId;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.experiment.MasterCrashJson.Field;
-import hearsay.simulations.experiment.option.ExperimentOptions;
 import hearsay.simulations.launch.CommandLines;
 import hearsay.simulations.realtime.RealRunOutcome;
 import hearsay.simulations.realtime.Recovery;
 import hearsay.simulations.realtime.WorldKind;
+import hearsay.simulations.run.option.ExperimentOptions;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
 import java.io.IOException;

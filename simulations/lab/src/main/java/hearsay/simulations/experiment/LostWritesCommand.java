@@ -1,21 +1,23 @@
 package hearsay.simulations.experiment;
 
-import static hearsay.simulations.experiment.option.NumberOption.AT_ONCE;
-import static hearsay.simulations.experiment.option.NumberOption.RATE;
-import static hearsay.simulations.experiment.option.NumberOption.RUNS;
+import static hearsay.simulations.run.option.NumberOption.AT_ONCE;
+import static hearsay.simulations.run.option.NumberOption.RATE;
+import static hearsay.simulations.run.option.NumberOption.RUNS;
 
 import hearsay.node.host.FreePorts;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.experiment.LostWritesReport.KillResult;
 import hearsay.simulations.experiment.LostWritesReport.Series;
-import hearsay.simulations.experiment.compare.PortRangeAllocator;
-import hearsay.simulations.experiment.option.ExperimentOptions;
 import hearsay.simulations.page.ReportOption;
 import hearsay.simulations.process.ParallelTasks;
+import hearsay.simulations.realtime.PortRangeAllocator;
 import hearsay.simulations.realtime.RealScenarioRun;
 import hearsay.simulations.realtime.ScenarioLauncher;
 import hearsay.simulations.realtime.WorldKind;
+import hearsay.simulations.run.ExperimentPage;
+import hearsay.simulations.run.ScenarioExperiment;
+import hearsay.simulations.run.option.ExperimentOptions;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.text.Durations;

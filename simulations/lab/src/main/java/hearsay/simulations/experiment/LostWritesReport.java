@@ -11,6 +11,7 @@ import hearsay.simulations.page.ManyRunsData.World;
 import hearsay.simulations.realtime.RealRunOutcome;
 import hearsay.simulations.realtime.Recovery;
 import hearsay.simulations.realtime.WorldKind;
+import hearsay.simulations.run.InstalledServerVersion;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.statistics.Sample;
 import hearsay.simulations.text.Durations;

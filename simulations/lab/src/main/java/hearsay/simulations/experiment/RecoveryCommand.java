@@ -1,8 +1,8 @@
 package hearsay.simulations.experiment;
 
-import static hearsay.simulations.experiment.option.NumberOption.MASTERS;
-import static hearsay.simulations.experiment.option.NumberOption.NODE_TIMEOUT;
-import static hearsay.simulations.experiment.option.NumberOption.SEEDS;
+import static hearsay.simulations.run.option.NumberOption.MASTERS;
+import static hearsay.simulations.run.option.NumberOption.NODE_TIMEOUT;
+import static hearsay.simulations.run.option.NumberOption.SEEDS;
 
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.binary.ServerPlan;
@@ -13,12 +13,14 @@ import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.Table;
 import hearsay.simulations.deployment.ReportedVersion;
-import hearsay.simulations.experiment.option.ExperimentOptions;
 import hearsay.simulations.page.CurvesData;
 import hearsay.simulations.page.CurvesData.Curve;
 import hearsay.simulations.page.CurvesData.Plot;
 import hearsay.simulations.page.ReportOption;
 import hearsay.simulations.process.ParallelTasks;
+import hearsay.simulations.run.ExperimentPage;
+import hearsay.simulations.run.HelpOption;
+import hearsay.simulations.run.option.ExperimentOptions;
 import hearsay.simulations.scenario.MemoryEstimate;
 import hearsay.simulations.story.BadStory;
 import hearsay.simulations.world.HeartbeatMode;

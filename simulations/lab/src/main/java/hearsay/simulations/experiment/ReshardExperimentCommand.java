@@ -1,20 +1,20 @@
 package hearsay.simulations.experiment;
 
-import static hearsay.simulations.experiment.option.NumberOption.MASTERS;
-import static hearsay.simulations.experiment.option.NumberOption.NODE_TIMEOUT;
-import static hearsay.simulations.experiment.option.NumberOption.PORT;
-import static hearsay.simulations.experiment.option.NumberOption.RATE;
-import static hearsay.simulations.experiment.option.NumberOption.REPLICAS;
-import static hearsay.simulations.experiment.option.NumberOption.TIMEOUT;
+import static hearsay.simulations.run.option.NumberOption.MASTERS;
+import static hearsay.simulations.run.option.NumberOption.NODE_TIMEOUT;
+import static hearsay.simulations.run.option.NumberOption.PORT;
+import static hearsay.simulations.run.option.NumberOption.RATE;
+import static hearsay.simulations.run.option.NumberOption.REPLICAS;
+import static hearsay.simulations.run.option.NumberOption.TIMEOUT;
 
 import hearsay.simulations.console.CommandFailedException;
-import hearsay.simulations.experiment.compare.PortRangeAllocator;
 import hearsay.simulations.experiment.load.MixedTypeDataSet;
-import hearsay.simulations.experiment.option.ExperimentOptions;
 import hearsay.simulations.fault.Topology;
 import hearsay.simulations.launch.LaunchPlan;
+import hearsay.simulations.realtime.PortRangeAllocator;
 import hearsay.simulations.realtime.ProcessGroup;
 import hearsay.simulations.realtime.WorldKind;
+import hearsay.simulations.run.option.ExperimentOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

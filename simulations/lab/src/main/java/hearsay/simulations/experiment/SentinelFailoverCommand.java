@@ -1,17 +1,17 @@
 package hearsay.simulations.experiment;
 
-import static hearsay.simulations.experiment.option.NumberOption.PORT;
-import static hearsay.simulations.experiment.option.NumberOption.RATE;
-import static hearsay.simulations.experiment.option.NumberOption.REPLICAS;
-import static hearsay.simulations.experiment.option.NumberOption.RUNS;
-import static hearsay.simulations.experiment.option.NumberOption.TIMEOUT;
+import static hearsay.simulations.run.option.NumberOption.PORT;
+import static hearsay.simulations.run.option.NumberOption.RATE;
+import static hearsay.simulations.run.option.NumberOption.REPLICAS;
+import static hearsay.simulations.run.option.NumberOption.RUNS;
+import static hearsay.simulations.run.option.NumberOption.TIMEOUT;
 
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.experiment.MasterCrashJson.Field;
-import hearsay.simulations.experiment.option.ExperimentOptions;
 import hearsay.simulations.realtime.RealRunOutcome;
 import hearsay.simulations.realtime.Recovery;
 import hearsay.simulations.realtime.WorldKind;
+import hearsay.simulations.run.option.ExperimentOptions;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.campaign.OutputDirectory;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.console.CommandFailedException;
-import hearsay.simulations.experiment.compare.PortRangeAllocator;
+import hearsay.simulations.realtime.PortRangeAllocator;
 import hearsay.simulations.realtime.ProcessGroup;
 import hearsay.simulations.realtime.RealScenarioRun;
 import hearsay.simulations.realtime.ScenarioLauncher;

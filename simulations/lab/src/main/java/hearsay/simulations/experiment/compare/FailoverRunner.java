@@ -2,6 +2,7 @@ package hearsay.simulations.experiment.compare;
 
 import hearsay.simulations.process.ParallelTasks;
 import hearsay.simulations.realtime.ElectionCooldown;
+import hearsay.simulations.realtime.PortRangeAllocator;
 import hearsay.simulations.realtime.ProcessGroup;
 import hearsay.simulations.realtime.RealScenarioRun;
 import hearsay.simulations.realtime.ScenarioLauncher;

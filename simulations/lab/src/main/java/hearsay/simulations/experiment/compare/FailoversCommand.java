@@ -1,15 +1,15 @@
 package hearsay.simulations.experiment.compare;
 
-import static hearsay.simulations.experiment.option.NumberOption.AT_ONCE;
-import static hearsay.simulations.experiment.option.NumberOption.PORT;
-import static hearsay.simulations.experiment.option.NumberOption.RUNS;
-import static hearsay.simulations.experiment.option.NumberOption.SEEDS;
-import static hearsay.simulations.experiment.option.NumberOption.TIMEOUT;
+import static hearsay.simulations.run.option.NumberOption.AT_ONCE;
+import static hearsay.simulations.run.option.NumberOption.PORT;
+import static hearsay.simulations.run.option.NumberOption.RUNS;
+import static hearsay.simulations.run.option.NumberOption.SEEDS;
+import static hearsay.simulations.run.option.NumberOption.TIMEOUT;
 
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.experiment.compare.FailoverRunner.Job;
-import hearsay.simulations.experiment.option.ExperimentOptions;
 import hearsay.simulations.realtime.WorldKind;
+import hearsay.simulations.run.option.ExperimentOptions;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioMetrics;
 import hearsay.simulations.statistics.Sample;

@@ -1,20 +1,21 @@
 package hearsay.simulations.experiment.compare;
 
-import static hearsay.simulations.experiment.option.NumberOption.MASTERS;
-import static hearsay.simulations.experiment.option.NumberOption.NODE_TIMEOUT;
-import static hearsay.simulations.experiment.option.NumberOption.PORT;
-import static hearsay.simulations.experiment.option.NumberOption.RUNS;
-import static hearsay.simulations.experiment.option.NumberOption.SEEDS;
-import static hearsay.simulations.experiment.option.NumberOption.TIMEOUT;
+import static hearsay.simulations.run.option.NumberOption.MASTERS;
+import static hearsay.simulations.run.option.NumberOption.NODE_TIMEOUT;
+import static hearsay.simulations.run.option.NumberOption.PORT;
+import static hearsay.simulations.run.option.NumberOption.RUNS;
+import static hearsay.simulations.run.option.NumberOption.SEEDS;
+import static hearsay.simulations.run.option.NumberOption.TIMEOUT;
 
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.console.Table;
 import hearsay.simulations.experiment.compare.GossipTrial.Metric;
-import hearsay.simulations.experiment.option.ExperimentOptions;
-import hearsay.simulations.experiment.sample.MedianConfidenceInterval;
 import hearsay.simulations.fault.Topology;
+import hearsay.simulations.realtime.PortRangeAllocator;
 import hearsay.simulations.realtime.ProcessGroup;
 import hearsay.simulations.realtime.WorldKind;
+import hearsay.simulations.run.option.ExperimentOptions;
+import hearsay.simulations.run.sample.MedianConfidenceInterval;
 import hearsay.simulations.scenario.MemoryEstimate;
 import hearsay.simulations.statistics.Sample;
 import hearsay.simulations.world.HeartbeatMode;

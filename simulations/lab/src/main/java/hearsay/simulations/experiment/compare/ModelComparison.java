@@ -3,7 +3,7 @@ package hearsay.simulations.experiment.compare;
 import hearsay.simulations.campaign.SeedResult;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Verdict;
-import hearsay.simulations.experiment.sample.MedianConfidenceInterval;
+import hearsay.simulations.run.sample.MedianConfidenceInterval;
 import hearsay.simulations.statistics.Sample;
 import java.util.ArrayList;
 import java.util.List;

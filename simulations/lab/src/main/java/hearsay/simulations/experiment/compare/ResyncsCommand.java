@@ -1,21 +1,22 @@
 package hearsay.simulations.experiment.compare;
 
-import static hearsay.simulations.experiment.option.NumberOption.AT_ONCE;
-import static hearsay.simulations.experiment.option.NumberOption.PORT;
-import static hearsay.simulations.experiment.option.NumberOption.SEEDS;
-import static hearsay.simulations.experiment.option.NumberOption.TIMEOUT;
+import static hearsay.simulations.run.option.NumberOption.AT_ONCE;
+import static hearsay.simulations.run.option.NumberOption.PORT;
+import static hearsay.simulations.run.option.NumberOption.SEEDS;
+import static hearsay.simulations.run.option.NumberOption.TIMEOUT;
 
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.Table;
 import hearsay.simulations.eventlog.WorldEvent;
-import hearsay.simulations.experiment.option.ExperimentOptions;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.fault.Topology;
 import hearsay.simulations.process.ParallelTasks;
+import hearsay.simulations.realtime.PortRangeAllocator;
 import hearsay.simulations.realtime.ProcessGroup;
 import hearsay.simulations.realtime.WorldKind;
+import hearsay.simulations.run.option.ExperimentOptions;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;

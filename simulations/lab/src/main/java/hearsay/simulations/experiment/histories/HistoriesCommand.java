@@ -1,13 +1,12 @@
 package hearsay.simulations.experiment.histories;
 
-import static hearsay.simulations.experiment.option.NumberOption.AT_ONCE;
-import static hearsay.simulations.experiment.option.NumberOption.NODE_TIMEOUT;
-import static hearsay.simulations.experiment.option.NumberOption.PORT;
-import static hearsay.simulations.experiment.option.NumberOption.RUNS;
-import static hearsay.simulations.experiment.option.NumberOption.TIMEOUT;
+import static hearsay.simulations.run.option.NumberOption.AT_ONCE;
+import static hearsay.simulations.run.option.NumberOption.NODE_TIMEOUT;
+import static hearsay.simulations.run.option.NumberOption.PORT;
+import static hearsay.simulations.run.option.NumberOption.RUNS;
+import static hearsay.simulations.run.option.NumberOption.TIMEOUT;
 
 import hearsay.simulations.console.JsonReport;
-import hearsay.simulations.experiment.compare.PortRangeAllocator;
 import hearsay.simulations.experiment.histories.runner.HistoryKind;
 import hearsay.simulations.experiment.histories.runner.HistoryRunner;
 import hearsay.simulations.experiment.histories.runner.Side;
@@ -19,8 +18,9 @@ import hearsay.simulations.experiment.histories.servers.ServerProgram;
 import hearsay.simulations.experiment.histories.servers.ServerSetup;
 import hearsay.simulations.experiment.histories.servers.Servers;
 import hearsay.simulations.experiment.histories.servers.VirtualServers;
-import hearsay.simulations.experiment.option.ExperimentOptions;
+import hearsay.simulations.realtime.PortRangeAllocator;
 import hearsay.simulations.realtime.WorldKind;
+import hearsay.simulations.run.option.ExperimentOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

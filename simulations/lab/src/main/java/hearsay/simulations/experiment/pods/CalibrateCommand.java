@@ -1,7 +1,7 @@
 package hearsay.simulations.experiment.pods;
 
-import static hearsay.simulations.experiment.option.NumberOption.PORT;
-import static hearsay.simulations.experiment.option.NumberOption.RUNS;
+import static hearsay.simulations.run.option.NumberOption.PORT;
+import static hearsay.simulations.run.option.NumberOption.RUNS;
 
 import com.sun.management.OperatingSystemMXBean;
 import hearsay.simulations.console.CommandFailedException;
@@ -10,7 +10,7 @@ import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.SizeOption;
 import hearsay.simulations.console.Table;
 import hearsay.simulations.experiment.histories.servers.ServerProgram;
-import hearsay.simulations.experiment.option.ExperimentOptions;
+import hearsay.simulations.run.option.ExperimentOptions;
 import hearsay.simulations.text.ByteSizes;
 import hearsay.simulations.text.Durations;
 import hearsay.simulations.world.DataRates;

@@ -1,17 +1,17 @@
 package hearsay.simulations.experiment.pods;
 
-import static hearsay.simulations.experiment.option.NumberOption.AT_ONCE;
-import static hearsay.simulations.experiment.option.NumberOption.RUNS;
-import static hearsay.simulations.experiment.option.NumberOption.SEEDS;
+import static hearsay.simulations.run.option.NumberOption.AT_ONCE;
+import static hearsay.simulations.run.option.NumberOption.RUNS;
+import static hearsay.simulations.run.option.NumberOption.SEEDS;
 
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.Table;
 import hearsay.simulations.experiment.histories.servers.ServerProgram;
-import hearsay.simulations.experiment.option.ExperimentOptions;
 import hearsay.simulations.process.ParallelTasks;
 import hearsay.simulations.program.LocalSystem;
+import hearsay.simulations.run.option.ExperimentOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -1,24 +1,24 @@
 package hearsay.simulations.experiment.reviewcheck;
 
-import static hearsay.simulations.experiment.option.NumberOption.AT_ONCE;
-import static hearsay.simulations.experiment.option.NumberOption.NODE_TIMEOUT;
-import static hearsay.simulations.experiment.option.NumberOption.PORT;
-import static hearsay.simulations.experiment.option.NumberOption.RUNS;
-import static hearsay.simulations.experiment.option.NumberOption.SEEDS;
-import static hearsay.simulations.experiment.option.NumberOption.TIMEOUT;
+import static hearsay.simulations.run.option.NumberOption.AT_ONCE;
+import static hearsay.simulations.run.option.NumberOption.NODE_TIMEOUT;
+import static hearsay.simulations.run.option.NumberOption.PORT;
+import static hearsay.simulations.run.option.NumberOption.RUNS;
+import static hearsay.simulations.run.option.NumberOption.SEEDS;
+import static hearsay.simulations.run.option.NumberOption.TIMEOUT;
 
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.deployment.Deployment;
 import hearsay.simulations.deployment.Setting;
 import hearsay.simulations.deployment.input.InventoryReader;
-import hearsay.simulations.experiment.compare.PortRangeAllocator;
-import hearsay.simulations.experiment.option.ExperimentOptions;
 import hearsay.simulations.launch.LaunchPlan;
 import hearsay.simulations.process.ParallelTasks;
+import hearsay.simulations.realtime.PortRangeAllocator;
 import hearsay.simulations.realtime.ProcessGroup;
 import hearsay.simulations.realtime.WorldKind;
 import hearsay.simulations.review.analysis.HealthCheck;
+import hearsay.simulations.run.option.ExperimentOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

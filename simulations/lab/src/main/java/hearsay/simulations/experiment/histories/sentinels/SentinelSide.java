@@ -1,9 +1,9 @@
 package hearsay.simulations.experiment.histories.sentinels;
 
-import hearsay.simulations.experiment.compare.PortRangeAllocator;
 import hearsay.simulations.experiment.histories.runner.Side;
 import hearsay.simulations.experiment.histories.runner.Step;
 import hearsay.simulations.experiment.histories.runner.Transcript;
+import hearsay.simulations.realtime.PortRangeAllocator;
 import hearsay.simulations.realtime.WorldKind;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,6 +1,0 @@
-/// Statistical inference: the confidence interval of a median, and the distance between two
-/// samples.
-@NullMarked
-package hearsay.simulations.experiment.sample;
-
-import org.jspecify.annotations.NullMarked;

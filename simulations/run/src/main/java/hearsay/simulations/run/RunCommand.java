@@ -1,0 +1,330 @@
+package hearsay.simulations.run;
+
+import static hearsay.simulations.run.option.NumberOption.AT_ONCE;
+import static hearsay.simulations.run.option.NumberOption.PORT;
+import static hearsay.simulations.run.option.NumberOption.RUNS;
+import static hearsay.simulations.run.option.NumberOption.SEEDS;
+import static hearsay.simulations.run.option.NumberOption.TIMEOUT;
+
+import hearsay.simulations.binary.ServerPlan;
+import hearsay.simulations.binary.ServerProgram;
+import hearsay.simulations.campaign.ResultJson;
+import hearsay.simulations.campaign.ServerOption;
+import hearsay.simulations.campaign.SimCommand;
+import hearsay.simulations.console.CommandFailedException;
+import hearsay.simulations.console.JsonReport;
+import hearsay.simulations.console.OutputPath;
+import hearsay.simulations.deployment.ReportedVersion;
+import hearsay.simulations.launch.CommandLines;
+import hearsay.simulations.page.ReportOption;
+import hearsay.simulations.realtime.PortRangeAllocator;
+import hearsay.simulations.realtime.RealRunOutcome;
+import hearsay.simulations.realtime.ScenarioLauncher;
+import hearsay.simulations.realtime.WorldKind;
+import hearsay.simulations.run.option.ExperimentOptions;
+import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.ScenarioCatalogue;
+import hearsay.simulations.story.BadStory;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/// `hearsay run`: runs a scenario several times and measures it.
+@Command(
+        name = "run",
+        sortOptions = false,
+        exitCodeOnInvalidInput = 64,
+        customSynopsis = {
+            "${ROOT-COMMAND-NAME} run SCENARIO [--on jvms|redis-server|network|virtual,...] [--runs N] [--set NAME=VALUE]... [...]",
+            "${ROOT-COMMAND-NAME} run SCENARIO --version VERSION,VERSION... [--runs N] [--set NAME=VALUE]... [...]"
+        },
+        description = {
+            "Runs a scenario several times on real processes, Hearsay's or Redis', and measures it.",
+            "",
+            "SCENARIO is a built-in scenario (${ROOT-COMMAND-NAME} sim --list) or a file. A fault that real"
+                    + " processes cannot take is refused before anything starts. ${ROOT-COMMAND-NAME} dev has benchmarks and other measurements.",
+            "",
+            "--on jvms starts one JVM per node, and redis-server uses the one on the PATH, or that of --server. network (redis-server)"
+                    + " and network-jvms add packet loss, latency and partitions; they need root on Linux.",
+            "",
+            "With several worlds, as in --on virtual,jvms,redis-server, the metrics are compared, and a summary"
+                    + " estimates how accurate virtual time is. Hearsay then emulates the version of the redis-server on the PATH.",
+            ""
+        },
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:all invariants held, as far as they can be seen from outside",
+            "1:an invariant was violated",
+            "2:an invariant could not be decided",
+            "4:inconclusive: a fault hit no node, or clients were never served",
+            "64:the scenario cannot be run"
+        })
+public class RunCommand implements Callable<Integer> {
+
+    private static final int EXIT_UNKNOWN = 2;
+
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    @Parameters(
+            paramLabel = "SCENARIO",
+            arity = "0..1",
+            description = "A scenario's name, or its file.")
+    private Optional<String> scenarioName = Optional.empty();
+
+    @Mixin
+    private ExperimentOptions options =
+            new ExperimentOptions()
+                    .withWorlds("jvms", WorldKind.values())
+                    .withOption(RUNS, 1)
+                    .withOptional(
+                            SEEDS,
+                            "With several worlds, the number of runs in virtual time (default: as --runs).")
+                    .withSeed()
+                    .withOption(AT_ONCE, 1, "Number of clusters that share the runs, in each world")
+                    .withOptional(
+                            PORT,
+                            "First port (default: the scenario's, usually 7000). Ports in the scenario are shifted to match.")
+                    .withOption(TIMEOUT, 60);
+
+    @Mixin private VersionsOption versions = new VersionsOption();
+
+    @Mixin private ServerOption servers = new ServerOption();
+
+    @Option(
+            names = "--set",
+            paramLabel = "KEY=VALUE",
+            description = "Sets a parameter of the scenario.")
+    private Map<String, String> settings = new LinkedHashMap<>();
+
+    @Option(
+            names = "--set-virtual",
+            paramLabel = "KEY=VALUE",
+            description =
+                    "With several worlds, sets a parameter for virtual time only, such as a longer warm-up.")
+    private Map<String, String> virtualSettings = new LinkedHashMap<>();
+
+    @Option(
+            names = "--until-failover",
+            description =
+                    "On real processes: ends each run once a crashed master has been replaced, to save time.")
+    private boolean endsAtFailover;
+
+    @Option(names = "--tls", description = "On real processes: nodes and clients use TLS.")
+    private boolean tls;
+
+    @Option(
+            names = "--login",
+            description =
+                    "On real processes: clients and replicas authenticate with a generated password.")
+    private boolean login;
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description =
+                    "Writes each run's event log to this directory. With several worlds, writes a subdirectory for each, and comparison.json.")
+    private @Nullable Path outputDir;
+
+    @Mixin private ReportOption report = new ReportOption();
+
+    @Override
+    public Integer call() throws Exception {
+        if (versions.printProgramVersionIfRequested(spec)) return 0;
+        String name =
+                scenarioName.orElseThrow(() -> options.usageError("Missing the scenario to run."));
+        Optional<String> problem =
+                Optional.ofNullable(outputDir).flatMap(OutputPath::findWriteProblem);
+        if (problem.isPresent())
+            throw CommandFailedException.usage("--out: " + problem.get() + ".");
+        if (!report.validationError().isEmpty()) throw options.usageError(report.validationError());
+        List<WorldKind> worlds = options.worlds();
+        boolean isVirtualOnly = worlds.equals(List.of(WorldKind.VIRTUAL));
+        if (options.find(SEEDS).isPresent() && worlds.size() == 1)
+            throw options.usageError(
+                    "--seeds requires several worlds, as in --on virtual,redis-server.");
+        if (!virtualSettings.isEmpty() && (isVirtualOnly || !worlds.contains(WorldKind.VIRTUAL)))
+            throw options.usageError(
+                    "--set-virtual requires virtual time and another world, as in --on virtual,redis-server.");
+        if (!servers.names().isEmpty()) checkServers(worlds);
+        if ((tls || login) && isVirtualOnly)
+            throw options.usageError(
+                    "--tls and --login do not apply to virtual time. Use --on jvms or --on redis-server.");
+        Scenario loaded = find(name, Map.of());
+        if (versions.isPresent()) return runVersions(loaded, isVirtualOnly);
+        if (isVirtualOnly) return runVirtual(name);
+        try {
+            return worlds.size() > 1 ? runWorlds(loaded) : runReal(loaded, worlds.getFirst());
+        } catch (CommandFailedException e) {
+            // A run that could not finish has not violated an invariant, so the result is unknown.
+            throw e.exitCode() == CommandFailedException.FAILED
+                    ? new CommandFailedException(EXIT_UNKNOWN, e.text())
+                    : e;
+        }
+    }
+
+    private void checkServers(List<WorldKind> worlds) {
+        boolean startsServers = worlds.stream().anyMatch(WorldKind::usesRedisServer);
+        if (versions.isPresent() || !(startsServers || worlds.contains(WorldKind.VIRTUAL)))
+            throw options.usageError(
+                    "--server needs --on virtual or --on redis-server, and cannot be combined with --version.");
+        if (startsServers && (servers.programs().size() > 1 || realServer().isEmpty()))
+            throw options.usageError("In real time, --server takes one real server.");
+    }
+
+    private Optional<ServerProgram> realServer() {
+        return servers.programs().stream().flatMap(Optional::stream).findFirst();
+    }
+
+    private ExperimentPage newPage(Scenario loaded) {
+        return new ExperimentPage(
+                report,
+                loaded,
+                scenarioName.orElseThrow(),
+                settings,
+                ExperimentPage.reproduceCommand(spec));
+    }
+
+    private Scenario find(String name, Map<String, String> overrides) {
+        var parameters = new TreeMap<>(settings);
+        parameters.putAll(overrides);
+        String baseName = name.replaceFirst("\\.conf$", "");
+        try {
+            boolean inCatalogue =
+                    ScenarioCatalogue.names().contains(baseName) && !Files.exists(Path.of(name));
+            return inCatalogue
+                    ? ScenarioCatalogue.scenario(baseName, parameters)
+                    : ScenarioCatalogue.find(name, parameters);
+        } catch (BadStory e) {
+            throw new CommandFailedException(BadStory.EXIT_CODE, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private int runReal(Scenario loaded, WorldKind world) throws Exception {
+        PrintWriter out = spec.commandLine().getOut();
+        ScenarioExperiment experiment = newExperiment(loaded, world, newPortAllocator(loaded));
+        experiment.checkPrerequisites();
+        out.println(loaded.name() + ": " + loaded.description());
+        int runs = options.get(RUNS);
+        var writer = ScenarioExperiment.writingTo(Optional.ofNullable(outputDir), runs);
+        List<RealRunOutcome> outcomes =
+                experiment.run(runs, options.seed(), options.get(AT_ONCE), writer);
+        experiment.report(outcomes);
+        List<RunResult> results = ScenarioExperiment.results(outcomes);
+        JsonReport.put(out, "story", loaded.name());
+        JsonReport.put(out, "runs", results.stream().map(ResultJson::of).toList());
+        ExperimentPage page = newPage(loaded);
+        page.add(world, results);
+        page.write(out);
+        return ScenarioExperiment.exitCode(results);
+    }
+
+    private PortRangeAllocator newPortAllocator(Scenario loaded) {
+        return new PortRangeAllocator(options.find(PORT).orElse(loaded.world().firstPort()));
+    }
+
+    private ScenarioExperiment newExperiment(
+            Scenario loaded, WorldKind world, PortRangeAllocator ports) {
+        var launch =
+                new ScenarioLauncher(
+                        world,
+                        tls,
+                        login,
+                        options.get(TIMEOUT),
+                        realServer().map(ServerProgram::path));
+        var experiment =
+                new ScenarioExperiment(run -> loaded, launch, ports, spec.commandLine().getOut());
+        return endsAtFailover ? experiment.untilFailover() : experiment;
+    }
+
+    private int runWorlds(Scenario loaded) throws Exception {
+        PortRangeAllocator shared = newPortAllocator(loaded);
+        Scenario virtual = find(scenarioName.orElseThrow(), virtualSettings);
+        Optional<ReportedVersion> installed =
+                options.worlds().stream().anyMatch(WorldKind::usesRedisServer)
+                        ? InstalledServerVersion.find(
+                                realServer()
+                                        .map(server -> server.path().toString())
+                                        .orElse("redis-server"))
+                        : Optional.empty();
+        PrintWriter out = spec.commandLine().getOut();
+        virtual = servers.applyTo(emulating(installed, virtual));
+        ServerPlan plan = virtual.world().servers();
+        if (plan.hasRealServers())
+            out.printf("Virtual time runs %s.%n%n", String.join(" and ", plan.describe()));
+        else
+            installed.ifPresent(
+                    version -> out.printf("Hearsay runs as %s.%n%n", version.describe()));
+        Scenario emulated = emulating(installed, loaded);
+        return new MultiWorldExperiment(
+                        virtual,
+                        world ->
+                                newExperiment(
+                                        world.usesRedisServer() ? loaded : emulated,
+                                        world,
+                                        options.get(AT_ONCE) > 1
+                                                ? shared
+                                                : newPortAllocator(loaded)),
+                        options,
+                        Optional.ofNullable(outputDir),
+                        newPage(loaded),
+                        out,
+                        spec.commandLine().getErr())
+                .run();
+    }
+
+    /// Returns the scenario for Hearsay's nodes. Beside real servers they emulate exactly that
+    /// version, so that a difference is an inaccuracy and not a difference between versions.
+    private static Scenario emulating(Optional<ReportedVersion> installed, Scenario loaded) {
+        if (installed.isEmpty()) return loaded;
+        String version = installed.get().nearest().id();
+        return loaded.withWorld(loaded.world().withDirective("hearsay-version", version));
+    }
+
+    private int runVersions(Scenario loaded, boolean isVirtualOnly) throws Exception {
+        boolean hasOnOption = spec.commandLine().getParseResult().hasMatchedOption("--on");
+        if ((hasOnOption && !isVirtualOnly) || tls || login || report.isRequested())
+            throw options.usageError(
+                    "--version runs in virtual time, and cannot be combined with --on, --tls, --login or --report.");
+        return new MultiVersionExperiment(
+                        loaded,
+                        versions.resolve(spec),
+                        spec.commandLine().getOut(),
+                        spec.commandLine().getErr())
+                .run(options.get(RUNS), options.seed(), Optional.ofNullable(outputDir));
+    }
+
+    private int runVirtual(String name) {
+        List<String> arguments = new ArrayList<>();
+        arguments.add(name);
+        arguments.add("--seeds");
+        arguments.add(options.seed() + ".." + (options.seed() + options.get(RUNS) - 1));
+        settings.forEach((key, value) -> {
+            arguments.add("--set");
+            arguments.add(key + "=" + value);
+        });
+        if (outputDir != null) {
+            arguments.add("--out");
+            arguments.add(outputDir.toString());
+        }
+        arguments.addAll(servers.toArguments());
+        arguments.addAll(report.toArgs());
+        var commandLine = CommandLines.of(new SimCommand());
+        commandLine.setOut(spec.commandLine().getOut()).setErr(spec.commandLine().getErr());
+        return commandLine.execute(arguments.toArray(String[]::new));
+    }
+}

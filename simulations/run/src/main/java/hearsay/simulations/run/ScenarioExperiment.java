@@ -1,0 +1,298 @@
+package hearsay.simulations.run;
+
+import hearsay.simulations.answer.OutcomeReport;
+import hearsay.simulations.answer.RunSummary;
+import hearsay.simulations.campaign.ExitCode;
+import hearsay.simulations.campaign.OutputDirectory;
+import hearsay.simulations.check.Metric;
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Verdict;
+import hearsay.simulations.console.Table;
+import hearsay.simulations.eventlog.EventLog;
+import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.eventlog.EventLogFormatter;
+import hearsay.simulations.eventlog.Excerpt;
+import hearsay.simulations.eventlog.NodeNames;
+import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.launch.LaunchProgress;
+import hearsay.simulations.process.ParallelTasks;
+import hearsay.simulations.realtime.ElectionCooldown;
+import hearsay.simulations.realtime.PortRangeAllocator;
+import hearsay.simulations.realtime.ProcessGroup;
+import hearsay.simulations.realtime.RealRunOutcome;
+import hearsay.simulations.realtime.RealScenarioRun;
+import hearsay.simulations.realtime.ScenarioLauncher;
+import hearsay.simulations.realtime.ScenarioProgressBar;
+import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.statistics.Sample;
+import hearsay.simulations.text.Durations;
+import hearsay.simulations.world.WorldPlan;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
+
+/// Runs a scenario on real processes: launches the nodes that it requires, runs it the requested
+/// number of times, and reports the results.
+public final class ScenarioExperiment {
+
+    private static final List<MetricId> PER_RUN_METRICS =
+            List.of(
+                    MetricId.FAILOVER,
+                    MetricId.OUTAGE,
+                    MetricId.ACKNOWLEDGED_WRITES,
+                    MetricId.LOST_WRITES);
+
+    /// Delay from the failover to the restart, which gives the clients time to find the new master.
+    private static final Duration RESTART_DELAY = Duration.ofMillis(500);
+
+    private static final int EXCERPT_LINES_BEFORE = 16;
+    private static final int EXCERPT_LINES_AFTER = 4;
+
+    private final IntFunction<Scenario> scenarios;
+    private final ScenarioLauncher launch;
+    private final PortRangeAllocator ports;
+    private final PrintWriter out;
+    private Predicate<RealScenarioRun.Progress> stopCondition = progress -> false;
+    private boolean mayEndEarly;
+
+    /// Receives each run's outcome as soon as it is known. Concurrent clusters call it from their
+    /// own threads.
+    public interface Listener {
+        /// @param run the zero-based number of the run
+        void onOutcome(int run, RealRunOutcome outcome) throws IOException;
+    }
+
+    /// @param scenarioFactory returns the scenario of each zero-based run; all must have the same
+    ///   world
+    public ScenarioExperiment(
+            IntFunction<Scenario> scenarioFactory,
+            ScenarioLauncher launch,
+            PortRangeAllocator ports,
+            PrintWriter out) {
+        this.scenarios = scenarioFactory;
+        this.launch = launch;
+        this.ports = ports;
+        this.out = out;
+    }
+
+    /// Ends each run early. See [RealScenarioRun#until].
+    public ScenarioExperiment until(Predicate<RealScenarioRun.Progress> condition) {
+        stopCondition = condition;
+        mayEndEarly = true;
+        return this;
+    }
+
+    /// Ends each run shortly after all nodes know the successor of a crashed master.
+    public ScenarioExperiment untilFailover() {
+        return until(progress -> progress.sinceFailover().compareTo(RESTART_DELAY) >= 0);
+    }
+
+    public void checkPrerequisites() {
+        launch.checkPrerequisites(scenarios.apply(0));
+    }
+
+    /// Executes all runs, prints their progress, and returns their outcomes in seed order.
+    ///
+    /// @param clusterCount number of concurrent clusters that share the runs
+    public List<RealRunOutcome> run(int runCount, long seed, int clusterCount, Listener listener)
+            throws IOException, InterruptedException {
+        if (Math.min(clusterCount, runCount) == 1)
+            return execute(runCount, seed, 1, true, listener);
+        // The clusters' output would interleave, so print only each run's result.
+        return runQuietly(
+                runCount,
+                seed,
+                clusterCount,
+                (run, outcome) -> {
+                    listener.onOutcome(run, outcome);
+                    out.println(
+                            "%s, run %s of %s, seed %s: %s"
+                                    .formatted(
+                                            launch.world(),
+                                            run + 1,
+                                            runCount,
+                                            seed + run,
+                                            summary(outcome.result())));
+                    out.flush();
+                });
+    }
+
+    /// Like [#run], but prints nothing.
+    public List<RealRunOutcome> runQuietly(
+            int runCount, long seed, int clusterCount, Listener listener)
+            throws IOException, InterruptedException {
+        return execute(runCount, seed, Math.min(clusterCount, runCount), false, listener);
+    }
+
+    private List<RealRunOutcome> execute(
+            int runCount, long seed, int clusterCount, boolean isVerbose, Listener listener)
+            throws IOException, InterruptedException {
+        var outcomes = new ConcurrentSkipListMap<Integer, RealRunOutcome>();
+        var nextRun = new AtomicInteger();
+        boolean isReusable = !RealScenarioRun.changesMembers(scenarios.apply(0));
+        ParallelTasks.forEach(
+                clusterCount,
+                Collections.nCopies(clusterCount, scenarios.apply(0).world()),
+                plan -> {
+                    int run = nextRun.getAndIncrement();
+                    while (run < runCount)
+                        try (var group = new ProcessGroup(out)) {
+                            int port = launch(group, plan, isVerbose);
+                            RealRunOutcome previous = null;
+                            do {
+                                if (previous != null) ElectionCooldown.await(previous.result());
+                                Scenario scenario = scenarios.apply(run).withFirstPort(port);
+                                var execution =
+                                        new RealScenarioRun(group, scenario, seed + run)
+                                                .until(stopCondition);
+                                String title =
+                                        "run %s of %s, seed %s"
+                                                .formatted(run + 1, runCount, seed + run);
+                                previous =
+                                        isVerbose
+                                                ? runAndPrint(execution, scenario, title)
+                                                : execution.run();
+                                outcomes.put(run, previous);
+                                listener.onOutcome(run, previous);
+                                run = nextRun.getAndIncrement();
+                            } while (run < runCount && isReusable);
+                            group.markSucceeded();
+                        }
+                });
+        return List.copyOf(outcomes.values());
+    }
+
+    /// @return the first node's port
+    private int launch(ProcessGroup group, WorldPlan plan, boolean isVerbose)
+            throws InterruptedException {
+        WorldPlan relocatedPlan = plan.withFirstPort(ports.allocate(plan));
+        String sentinels =
+                plan.sentinelPlan().isNone()
+                        ? ""
+                        : " and %s Sentinels".formatted(plan.sentinelPlan().sentinels());
+        new LaunchProgress(isVerbose ? out : new PrintWriter(Writer.nullWriter()))
+                .step(
+                        "Starting %s nodes%s (%s)"
+                                .formatted(plan.nodeCount(), sentinels, launch.world()),
+                        () -> launch.launch(group, relocatedPlan));
+        return relocatedPlan.firstPort();
+    }
+
+    private RealRunOutcome runAndPrint(RealScenarioRun execution, Scenario scenario, String title)
+            throws IOException, InterruptedException {
+        out.println(
+                "%s: %s%s, and up to %s to settle"
+                        .formatted(
+                                title,
+                                mayEndEarly ? "up to " : "",
+                                Quantities.of(scenario.duration()),
+                                Quantities.of(scenario.settleTime())));
+        out.flush();
+        RealRunOutcome outcome;
+        try (var bar = ScenarioProgressBar.of(scenario.name(), scenario.duration())) {
+            outcome = execution.withProgress(this::printFault, bar).run();
+        }
+        for (Verdict verdict : outcome.result().verdicts())
+            print(verdict, outcome.result().eventLog());
+        out.println(summary(outcome.result()));
+        out.flush();
+        return outcome;
+    }
+
+    private void printFault(EventLogEntry entry) {
+        out.println(new EventLogFormatter(new NodeNames()).formatLine(entry));
+        out.flush();
+    }
+
+    private void print(Verdict verdict, EventLog eventLog) {
+        switch (verdict) {
+            case Verdict.Satisfied satisfied -> {}
+            case Verdict.Unknown(var invariant, String reason) ->
+                    out.println("UNKNOWN  %s\n         %s".formatted(invariant.name(), reason));
+            case Verdict.Violated(var invariant, String text, long nanos, String source) -> {
+                out.println(
+                        "VIOLATED %s, at %s, %s\n         %s\n         %s"
+                                .formatted(
+                                        invariant.name(),
+                                        Durations.formatSeconds(nanos / 1e9, 3),
+                                        source,
+                                        invariant.description(),
+                                        eventLog.names().replaceIds(text)));
+                var excerpt =
+                        Excerpt.around(
+                                eventLog.entries(),
+                                nanos,
+                                EXCERPT_LINES_BEFORE,
+                                EXCERPT_LINES_AFTER);
+                out.print(new EventLogFormatter(eventLog.names()).of(excerpt));
+            }
+        }
+    }
+
+    private static String summary(RunResult result) {
+        var line = new StringBuilder();
+        long heldCount =
+                result.verdicts().stream().filter(Verdict.Satisfied.class::isInstance).count();
+        line.append("%s of %s invariants held".formatted(heldCount, result.verdicts().size()));
+        for (Metric metric : result.metrics())
+            if (PER_RUN_METRICS.contains(metric.id())) line.append("; ").append(metric);
+        return line.toString();
+    }
+
+    /// Prints the conclusion of all runs, and the statistics of each metric.
+    public void report(List<RealRunOutcome> outcomes) {
+        out.println();
+        List<RunResult> results = results(outcomes);
+        for (String sentence : OutcomeReport.of(results.stream().map(RunSummary::of).toList()))
+            out.println(sentence);
+        out.println();
+        var metrics = WorldMetrics.of(launch.world(), results);
+        var table = new Table("metric", "min", "median", "p90", "max", "runs");
+        for (MetricId id : metrics.ids()) {
+            Sample sample = Sample.of(metrics.of(id));
+            table.addRow(
+                    id.title(),
+                    formatNumber(sample.min()),
+                    formatNumber(sample.median()),
+                    formatNumber(sample.p90()),
+                    formatNumber(sample.max()),
+                    Integer.toString(sample.size()));
+        }
+        out.print(table);
+        out.flush();
+    }
+
+    private static String formatNumber(double number) {
+        return Durations.formatDecimal(number, number == Math.rint(number) ? 0 : 1);
+    }
+
+    public static List<RunResult> results(List<RealRunOutcome> outcomes) {
+        return outcomes.stream().map(RealRunOutcome::result).toList();
+    }
+
+    /// Returns a listener that writes each run's event log, in a subdirectory if there are several.
+    static Listener writingTo(Optional<Path> directory, int runCount) {
+        return (run, outcome) -> {
+            if (directory.isEmpty()) return;
+            Path outputDir =
+                    runCount == 1 ? directory.get() : directory.get().resolve("run-" + (run + 1));
+            new OutputDirectory(outputDir).write(outcome.result());
+        };
+    }
+
+    static int exitCode(List<RunResult> results) {
+        return ExitCode.of(
+                results.stream().flatMap(result -> result.verdicts().stream()).toList(),
+                results.stream().noneMatch(result -> result.coverageGaps().isEmpty()));
+    }
+}
