@@ -12,8 +12,8 @@ import java.util.Optional;
 /// The constructor throws [IllegalArgumentException] with a message for the user if the layout is
 /// impossible.
 ///
-/// @param cluster whether cluster mode is enabled; without it there is one master, whose replicas
-///   follow it with REPLICAOF
+/// @param cluster whether cluster mode is enabled; without it, replicas follow their master with
+///   REPLICAOF
 /// @param explicitNodes the nodes of a cluster whose masters differ in their slots or numbers of
 ///   replicas, on consecutive ports from `firstPort`; empty for a uniform cluster
 public record ClusterPlan(
@@ -40,9 +40,7 @@ public record ClusterPlan(
         if (masters > Slot.COUNT)
             throw new IllegalArgumentException(
                     "There are only " + Slot.COUNT + " slots: too many masters.");
-        if (!cluster && masters > 1)
-            throw new IllegalArgumentException(
-                    "Without a cluster there is one master: use --masters 1.");
+
         if (firstPort < 1 || firstPort + masters * (1L + replicasPerMaster) - 1 > MAX_PORT)
             throw new IllegalArgumentException(
                     "Ports run from 1 to " + MAX_PORT + ": choose another --port.");

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import hearsay.node.host.FreePorts;
 import hearsay.simulations.CliResult;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.fault.Topology;
 import hearsay.simulations.junit.Cluster;
 import hearsay.simulations.junit.ClusterOptions;
 import hearsay.simulations.live.LiveSite;
@@ -21,6 +22,7 @@ import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -51,12 +53,10 @@ class TargetSyntaxIT {
     static void start() throws Exception {
         testKitCluster = Cluster.start(new ClusterOptions(3, 1, 60_000, List.of()));
         cluster = new TemporaryCluster(new PrintWriter(Writer.nullWriter()));
-        cluster.up(
-                List.of(
-                        "--port=" + FIRST_PORT,
-                        "--timeout=300",
-                        "--cluster-node-timeout",
-                        "60000"));
+        cluster.launch(
+                LaunchPlan.of(Topology.cluster(3, 1, Duration.ofMinutes(1)))
+                        .firstPort(FIRST_PORT)
+                        .timeoutSeconds(300));
         site =
                 new LiveSite(
                         LaunchedClusterView.of(cluster.directory()),

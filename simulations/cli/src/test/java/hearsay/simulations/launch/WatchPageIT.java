@@ -16,6 +16,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
@@ -47,7 +48,10 @@ class WatchPageIT {
         args.addAll(List.of("--port", "" + port));
         try (Browser browser = Browser.start();
                 var cluster = new TemporaryCluster(new PrintWriter(new StringWriter()))) {
-            cluster.up(args);
+            CommandLines.run(
+                    new UpCommand(),
+                    Stream.concat(Stream.of("--dir=" + cluster.directory()), args.stream())
+                            .toList());
             try (LiveSite site = createSite(cluster)) {
                 Thread server = Thread.startVirtualThread(() -> serve(site));
                 browser.open(URI.create(site.address()));

@@ -297,9 +297,8 @@ final class MigrationExperimentCommand implements Callable<Integer> {
                         port,
                         options.get(TIMEOUT));
         if (world == WorldKind.JVMS) {
-            up.option("version", version);
-            up.option(
-                    "heap",
+            up.directive("hearsay-version", version);
+            up.heap(
                     keyCount > LARGE_HEAP_KEY_THRESHOLD
                             ? Math.max(768, keyCount / 2_000) + "m"
                             : "256m");

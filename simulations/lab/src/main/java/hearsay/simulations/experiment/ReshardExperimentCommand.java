@@ -226,8 +226,7 @@ final class ReshardExperimentCommand implements Callable<Integer> {
                         port,
                         options.get(TIMEOUT));
         if (world == WorldKind.JVMS)
-            up.option(
-                    "heap", heapSize.orElse(keyCount > LARGE_HEAP_KEY_THRESHOLD ? "768m" : "256m"));
+            up.heap(heapSize.orElse(keyCount > LARGE_HEAP_KEY_THRESHOLD ? "768m" : "256m"));
         return up.directive("enable-debug-command", "yes");
     }
 

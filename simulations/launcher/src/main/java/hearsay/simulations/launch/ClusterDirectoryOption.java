@@ -26,6 +26,10 @@ class ClusterDirectoryOption {
             description = "The cluster's directory (default: ${DEFAULT-VALUE}).")
     private Path dir = DEFAULT_DIR;
 
+    void setDirectory(Path directory) {
+        dir = directory;
+    }
+
     /// Returns true if the directory is the default one.
     boolean isDefault() {
         return dir.equals(DEFAULT_DIR);

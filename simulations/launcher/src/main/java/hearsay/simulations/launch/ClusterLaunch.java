@@ -38,6 +38,7 @@ final class ClusterLaunch {
     private final JvmAssignment assignment;
     private final ClusterPlan plan;
     private final List<List<String>> extraDirectives;
+    private final Map<Integer, List<List<String>>> directivesByPort;
     private final int timeoutSeconds;
     private final String aotCacheFile;
     private int startedProcessCount;
@@ -51,6 +52,7 @@ final class ClusterLaunch {
             Function<PlannedNode, String> hostOf,
             JvmAssignment assignment,
             List<List<String>> extraDirectives,
+            Map<Integer, List<List<String>>> directivesByPort,
             int timeoutSeconds,
             String aotCacheFile) {
         this.cluster = cluster;
@@ -58,6 +60,7 @@ final class ClusterLaunch {
         this.assignment = assignment;
         this.plan = assignment.plan();
         this.extraDirectives = extraDirectives;
+        this.directivesByPort = directivesByPort;
         this.timeoutSeconds = timeoutSeconds;
         this.aotCacheFile = aotCacheFile;
     }
@@ -78,7 +81,7 @@ final class ClusterLaunch {
             var files = new NodeFiles(cluster.directory(), assignment, hostOf);
             Optional<NodesConfGenerator> nodesConf = files.nodesConfGenerator();
             for (PlannedNode node : plan.nodes()) files.directoryOf(node).clear(false);
-            files.writeRedisConf(withLaunchTimeout(extraDirectives));
+            files.writeRedisConf(node -> withLaunchTimeout(directivesOf(node)));
             if (nodesConf.isPresent()) files.writeNodesConf(nodesConf.get());
             String nodes = plan.size() == 1 ? "1 node" : plan.size() + " nodes";
             Map<Integer, Long> logSizes = new LinkedHashMap<>();
@@ -111,10 +114,13 @@ final class ClusterLaunch {
                 if (!withLaunchTimeout(extraDirectives).equals(extraDirectives)) {
                     formation.setConfigOnAll(
                             NODE_TIMEOUT, lastValue(extraDirectives, NODE_TIMEOUT));
-                    files.writeRedisConf(extraDirectives);
+                    files.writeRedisConf(this::directivesOf);
                 }
             }
-            if (!sentinels.ports().isEmpty()) startSentinels(sentinels, pendingLaunch, progress);
+            if (!sentinels.ports().isEmpty()) {
+                files.writeRedisConf(this::directivesWithMaster);
+                startSentinels(sentinels, pendingLaunch, progress);
+            }
             lastStep.run();
             pendingLaunch.markSucceeded();
         } catch (CommandFailedException e) {
@@ -125,6 +131,25 @@ final class ClusterLaunch {
             pendingLaunch.killAll();
             Runtime.getRuntime().removeShutdownHook(cleanupHook);
         }
+    }
+
+    private List<List<String>> directivesOf(PlannedNode node) {
+        var directives = new ArrayList<>(directivesByPort.getOrDefault(node.port(), List.of()));
+        directives.addAll(extraDirectives);
+        return directives;
+    }
+
+    /// Without `replicaof` in its file, a replica would restart as a second master.
+    private List<List<String>> directivesWithMaster(PlannedNode node) {
+        var directives = directivesOf(node);
+        node.masterPort()
+                .ifPresent(port ->
+                        directives.add(
+                                List.of(
+                                        "replicaof",
+                                        hostOf.apply(plan.nodes().get(port - plan.firstPort())),
+                                        port.toString())));
+        return directives;
     }
 
     private void startSentinels(

@@ -1,57 +1,240 @@
 package hearsay.simulations.launch;
 
+import hearsay.gossip.topology.ClusterPlan;
+import hearsay.gossip.topology.ClusterPlan.PlannedNode;
+import hearsay.node.host.HeapSize;
+import hearsay.node.host.StartupException;
+import hearsay.node.proxy.OldConnections;
+import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.fault.Topology;
+import hearsay.simulations.process.SentinelProcesses;
+import hearsay.simulations.program.NodeKind;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
-/// The processes that a [TemporaryCluster] launches: a topology, and further options of `hearsay
-/// up`.
+/// The processes that a [ProcessLauncher] starts: a topology, and the settings of its processes.
 public final class LaunchPlan {
 
-    private final List<String> options = new ArrayList<>();
-    private final List<String> directives = new ArrayList<>();
+    static final String LOOPBACK = "127.0.0.1";
 
-    private LaunchPlan() {}
+    /// The primary and the reader address of a managed primary come before the nodes' ports.
+    private static final int MANAGED_ADDRESS_COUNT = 2;
+
+    final Topology topology;
+    final List<List<String>> directives = new ArrayList<>();
+    final Map<Integer, List<List<String>>> directivesByPort = new TreeMap<>();
+    final Set<Integer> redisServerPorts = new TreeSet<>();
+
+    NodeKind program = NodeKind.HEARSAY;
+    boolean isMixed;
+    Optional<Integer> jvmCount = Optional.empty();
+    String heapSize = "";
+    String aotCacheFile = "";
+    String bindAddress = LOOPBACK;
+    boolean hasOwnNetwork;
+    boolean hasTls;
+    int timeoutSeconds = 60;
+    int quorum;
+    int parallelSyncs = 1;
+    Duration failoverTimeout = Duration.ofMinutes(1);
+    OldConnections oldConnections = OldConnections.CLOSE;
+
+    private final Optional<LikeOption> original;
+    private int requestedPort = 7000;
+    private Optional<Integer> sentinelPort = Optional.empty();
+    private @Nullable ClusterPlan nodes;
+
+    /// Leaves the node timeout of a cluster to the directives.
+    ///
+    /// @param original the cluster whose masters and replicas replace those of the topology
+    LaunchPlan(Topology topology, Optional<LikeOption> original) {
+        this.topology = topology;
+        this.original = original;
+        quorum = topology.sentinels() / 2 + 1;
+    }
 
     public static LaunchPlan of(Topology topology) {
-        long millis = topology.timeout().toMillis();
-        var plan = new LaunchPlan().option("replicas", topology.replicas());
-        return switch (topology.kind()) {
-            case CLUSTER ->
-                    plan.option("masters", topology.masters())
-                            .option("cluster-node-timeout", millis);
-            case STANDALONE -> plan.option("masters", 1).option("cluster", "no");
-            case SENTINEL ->
-                    plan.option("sentinels", topology.sentinels()).option("down-after", millis);
-            case MANAGED -> plan.flag("managed").option("down-after", millis);
-        };
+        return new LaunchPlan(topology, Optional.empty()).withNodeTimeout();
     }
 
     /// Returns the plan for a copy of the cluster that a node list describes.
-    public static LaunchPlan like(String nodeList) {
-        return new LaunchPlan().option("like", nodeList);
+    ///
+    /// @param keepsOrder false to give the first ports to the masters
+    public static LaunchPlan like(
+            String nodeList, Optional<Path> places, boolean keepsOrder, Duration nodeTimeout) {
+        return new LaunchPlan(
+                        Topology.cluster(1, 0, nodeTimeout),
+                        Optional.of(new LikeOption(nodeList, places, keepsOrder)))
+                .withNodeTimeout();
     }
 
-    public LaunchPlan flag(String name) {
-        options.add("--" + name);
+    private LaunchPlan withNodeTimeout() {
+        return isCluster()
+                ? directive(ClusterLaunch.NODE_TIMEOUT, topology.timeout().toMillis())
+                : this;
+    }
+
+    public LaunchPlan program(NodeKind kind) {
+        program = kind;
         return this;
     }
 
-    public LaunchPlan option(String name, Object value) {
-        options.addAll(List.of("--" + name, value.toString()));
+    /// Puts both Hearsay nodes and redis-servers into each shard.
+    public LaunchPlan mixed(boolean mixes) {
+        isMixed = mixes;
+        return this;
+    }
+
+    /// @param port 0 for free ports
+    public LaunchPlan firstPort(int port) {
+        requestedPort = port;
+        return this;
+    }
+
+    /// @param port 0 for free ports
+    public LaunchPlan firstSentinelPort(int port) {
+        sentinelPort = Optional.of(port);
+        return this;
+    }
+
+    public LaunchPlan timeoutSeconds(int seconds) {
+        timeoutSeconds = seconds;
+        return this;
+    }
+
+    public LaunchPlan ownNetwork(boolean isOwn) {
+        hasOwnNetwork = isOwn;
+        return this;
+    }
+
+    public LaunchPlan tls(boolean usesTls) {
+        hasTls = usesTls;
+        return this;
+    }
+
+    /// @param size the heap of each JVM, such as `256m`; empty for its share of the machine
+    public LaunchPlan heap(String size) {
+        heapSize = size;
+        return this;
+    }
+
+    public LaunchPlan quorum(int count) {
+        quorum = count;
+        return this;
+    }
+
+    public LaunchPlan parallelSyncs(int count) {
+        parallelSyncs = count;
+        return this;
+    }
+
+    public LaunchPlan failoverTimeout(Duration timeout) {
+        failoverTimeout = timeout;
         return this;
     }
 
     /// Adds a redis.conf directive for all nodes.
     public LaunchPlan directive(String name, Object value) {
-        directives.addAll(List.of("--" + name, value.toString()));
+        directives.add(List.of(name, value.toString()));
         return this;
     }
 
-    List<String> toArguments() {
-        List<String> arguments = new ArrayList<>(options);
-        if (!directives.isEmpty()) arguments.add("--");
-        arguments.addAll(directives);
-        return arguments;
+    /// Adds a redis.conf directive for one node.
+    public LaunchPlan directive(int port, String name, Object value) {
+        directivesByPort
+                .computeIfAbsent(port, key -> new ArrayList<>())
+                .add(List.of(name, value.toString()));
+        return this;
+    }
+
+    /// Returns the nodes. The first call chooses their ports.
+    ClusterPlan nodes() {
+        if (nodes == null)
+            nodes =
+                    original.map(like -> like.readPlan(this::firstPortFor))
+                            .orElseGet(this::uniformNodes);
+        return nodes;
+    }
+
+    private ClusterPlan uniformNodes() {
+        try {
+            int count =
+                    new ClusterPlan(topology.masters(), topology.replicas(), 1, isCluster()).size();
+            return new ClusterPlan(
+                    topology.masters(), topology.replicas(), firstPortFor(count), isCluster());
+        } catch (IllegalArgumentException e) {
+            throw CommandFailedException.usage(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private boolean isCluster() {
+        return topology.kind() == Topology.Kind.CLUSTER;
+    }
+
+    private int firstPortFor(int portCount) {
+        if (requestedPort < 0) return requestedPort; // ClusterPlan reports it
+        return addressCount()
+                + (requestedPort == 0
+                        ? PortChecker.reserveFree(addressCount() + portCount)
+                        : requestedPort);
+    }
+
+    private int addressCount() {
+        return topology.kind() == Topology.Kind.MANAGED ? MANAGED_ADDRESS_COUNT : 0;
+    }
+
+    /// Returns the port to which clients connect first.
+    int entryPort() {
+        return nodes().firstPort() - addressCount();
+    }
+
+    int chooseFirstSentinelPort() {
+        int port =
+                sentinelPort.orElse(
+                        requestedPort == 0
+                                ? 0
+                                : nodes().firstPort() + SentinelProcesses.PORT_OFFSET);
+        return port == 0 && topology.sentinels() > 0
+                ? PortChecker.reserveFree(topology.sentinels())
+                : port;
+    }
+
+    /// Returns the ports of the redis-servers among Hearsay nodes. In a mixed cluster, every second
+    /// master is a redis-server, and so is the first replica of each remaining master.
+    Set<Integer> mixedInPorts() {
+        Set<Integer> ports = new TreeSet<>(redisServerPorts);
+        if (!isMixed) return ports;
+        for (PlannedNode node : nodes().nodes()) {
+            int shard = node.masterPort().orElse(node.port()) - nodes().firstPort();
+            int rank = (node.port() - nodes().firstPort()) / nodes().masters();
+            if ((shard + rank) % 2 == 1) ports.add(node.port());
+        }
+        return ports;
+    }
+
+    boolean isOverAkka() {
+        return directives.stream()
+                .filter(directive -> directive.getFirst().endsWith("cluster-bus"))
+                .reduce((earlier, later) -> later)
+                .map(directive -> directive.getLast().equals("akka"))
+                .orElse(false);
+    }
+
+    /// Returns the JVM options for the heap size, or none if it has not been set.
+    List<String> heapOptions() {
+        if (heapSize.isEmpty()) return List.of();
+        try {
+            return HeapSize.validatedOptions(heapSize);
+        } catch (StartupException e) {
+            throw CommandFailedException.usage(String.valueOf(e.getMessage()));
+        }
     }
 }

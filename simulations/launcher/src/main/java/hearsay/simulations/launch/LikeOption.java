@@ -45,6 +45,14 @@ final class LikeOption {
     private Deployment deployment = Deployment.cluster(List.of(), List.of());
     private final Map<String, Integer> portsById = new HashMap<>();
 
+    LikeOption() {}
+
+    LikeOption(String file, Optional<Path> places, boolean keepsOrder) {
+        this.file = Optional.of(file);
+        this.places = places;
+        this.keepsOrder = keepsOrder;
+    }
+
     boolean isPresent() {
         return file.isPresent();
     }

@@ -9,7 +9,6 @@ import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.process.PrimaryFiles;
 import hearsay.simulations.process.PrimaryProcess;
 import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -17,9 +16,6 @@ import picocli.CommandLine.ParseResult;
 
 /// The options of `up` for a managed primary, and what the commands print about one.
 final class ManagedOptions {
-
-    /// The primary and the reader address come before the nodes' ports.
-    private static final int ADDRESS_COUNT = 2;
 
     private static final int START_TIMEOUT_SECONDS = 60;
 
@@ -43,9 +39,8 @@ final class ManagedOptions {
         return managed;
     }
 
-    /// Returns the number of ports before the first node's.
-    int portOffset() {
-        return managed ? ADDRESS_COUNT : 0;
+    OldConnections oldConnections() {
+        return parseOldConnections(oldConnections.orElse("close"));
     }
 
     void validate(ParseResult parsed, long downAfterMillis) {
@@ -64,23 +59,6 @@ final class ManagedOptions {
                             .formatted(
                                     ManagedPrimary.Config.MIN_DOWN_AFTER_MILLIS, downAfterMillis));
         oldConnections.ifPresent(ManagedOptions::parseOldConnections);
-    }
-
-    /// Starts the process behind the addresses of a new cluster whose nodes are running.
-    void start(
-            Path directory, String host, int primaryPort, long downAfterMillis, int timeoutSeconds)
-            throws InterruptedException {
-        var files = new PrimaryFiles(directory);
-        var settings =
-                new PrimaryFiles.Settings(
-                        host,
-                        primaryPort,
-                        downAfterMillis,
-                        parseOldConnections(oldConnections.orElse("close")));
-        files.write(settings);
-        var primary = new PrimaryProcess(files, settings);
-        primary.start(timeoutSeconds);
-        primary.awaitHealthy(timeoutSeconds);
     }
 
     static OldConnections parseOldConnections(String text) {

@@ -33,9 +33,14 @@ record NodeFiles(
     ///
     /// @param extraDirectives directives for every node
     void writeRedisConf(List<List<String>> extraDirectives) throws IOException {
+        writeRedisConf(node -> extraDirectives);
+    }
+
+    void writeRedisConf(Function<PlannedNode, List<List<String>>> extraDirectives)
+            throws IOException {
         for (PlannedNode node : plan().nodes()) {
             ProcessDirectory directory = directoryOf(node);
-            directory.create(directives(node, directory, extraDirectives));
+            directory.create(directives(node, directory, extraDirectives.apply(node)));
         }
     }
 

@@ -7,12 +7,11 @@ import hearsay.simulations.program.LocalSystem;
 import hearsay.simulations.program.NodeKind;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
-import picocli.CommandLine;
 
 /// The processes launched by an experiment, in a temporary directory. They stop when the experiment
 /// ends. After a success everything is deleted; after a failure the logs are kept for diagnosis.
@@ -23,6 +22,7 @@ public final class TemporaryCluster implements AutoCloseable {
     private static final ReentrantLock LAUNCH_LOCK = new ReentrantLock();
 
     private final Path directory;
+    private final LaunchedCluster cluster = new LaunchedCluster();
     private final PrintWriter out;
     private final Thread shutdownHook = new Thread(this::killAll);
     private final NodeReaper reaper;
@@ -32,6 +32,7 @@ public final class TemporaryCluster implements AutoCloseable {
     public TemporaryCluster(PrintWriter out) throws IOException {
         this.out = out;
         directory = Files.createTempDirectory("hearsay-experiment");
+        cluster.setDirectory(directory);
         reaper = new NodeReaper(directory);
         Runtime.getRuntime().addShutdownHook(shutdownHook);
     }
@@ -47,42 +48,25 @@ public final class TemporaryCluster implements AutoCloseable {
 
     /// Returns the launched processes as the nemesis sees them.
     public ProcessTestbed testbed(ProcessTestbed.Completion completion) {
-        return ProcessTestbed.silent(
-                CommandLine.populateCommand(new LaunchedCluster(), "--dir", directory.toString()),
-                completion,
-                warnings -> {});
+        return ProcessTestbed.silent(cluster, completion, warnings -> {});
     }
 
     /// Launches the processes, and waits until they are healthy.
     public void launch(LaunchPlan plan) {
-        up(plan.toArguments());
-    }
-
-    /// Launches the cluster, with no output unless it fails.
-    ///
-    /// @param options the options for `hearsay up`, without `--dir`
-    void up(List<String> options) {
-        List<String> args = new ArrayList<>(List.of("--dir", directory.toString()));
-        args.addAll(options);
-        if (options.contains(NodeKind.REDIS_SERVER.toString())) {
-            run(new UpCommand(), args);
-            return;
-        }
+        var silent = new PrintWriter(Writer.nullWriter());
+        boolean startsJvms = plan.program == NodeKind.HEARSAY;
         try {
-            withLaunchLock(() -> run(new UpCommand(), args));
+            if (startsJvms) LAUNCH_LOCK.lockInterruptibly();
+            new ProcessLauncher(plan, cluster).launch(new LaunchProgress(silent));
+            if (startsJvms) AotTraining.begin(silent);
         } catch (InterruptedException e) {
             throw CommandFailedException.interrupted();
-        }
-    }
-
-    /// Runs a launch under the launch lock, for processes that would be slow if others started at
-    /// the same time.
-    public static void withLaunchLock(LaunchProgress.Step start) throws InterruptedException {
-        LAUNCH_LOCK.lockInterruptibly();
-        try {
-            start.run();
+        } catch (IOException e) {
+            throw new CommandFailedException("Cannot read or write: " + e.getMessage());
+        } catch (CommandFailedException e) {
+            throw new CommandFailedException(CommandFailedException.FAILED, e.text());
         } finally {
-            LAUNCH_LOCK.unlock();
+            if (LAUNCH_LOCK.isHeldByCurrentThread()) LAUNCH_LOCK.unlock();
         }
     }
 

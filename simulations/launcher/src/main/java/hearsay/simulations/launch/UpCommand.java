@@ -1,24 +1,20 @@
 package hearsay.simulations.launch;
 
 import hearsay.gossip.topology.ClusterPlan;
-import hearsay.gossip.topology.ClusterPlan.PlannedNode;
 import hearsay.node.host.HeapSize;
-import hearsay.node.host.StartupException;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.PasswordPrompt;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.deployment.ReportedVersion;
-import hearsay.simulations.process.AccessFile;
-import hearsay.simulations.process.ClusterCertificates;
+import hearsay.simulations.fault.Topology;
 import hearsay.simulations.process.ClusterConditions;
 import hearsay.simulations.process.ClusterOverview;
 import hearsay.simulations.process.FailoverBaseline;
 import hearsay.simulations.process.LaunchedMember;
 import hearsay.simulations.process.NodeStatus;
 import hearsay.simulations.process.PrimaryProcess;
-import hearsay.simulations.process.PrivateNetwork;
 import hearsay.simulations.process.SentinelProcesses;
 import hearsay.simulations.process.StateFile;
 import hearsay.simulations.program.NodeAccess;
@@ -27,15 +23,13 @@ import hearsay.simulations.text.ByteSizes;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.channels.FileLock;
-import java.time.Instant;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -73,18 +67,7 @@ import picocli.CommandLine.Unmatched;
         })
 public final class UpCommand implements Callable<Integer> {
 
-    private static final long MIN_JVM_MEGABYTES = 100;
-
-    /// JVMs that start together share the cores, and would spend a seventh of their start in the
-    /// optimizing compiler. With these thresholds, a method that runs for every request is still
-    /// optimized after 40,000 requests.
-    private static final List<String> LATE_C2_OPTIONS =
-            List.of(
-                    "-XX:Tier4InvocationThreshold=40000",
-                    "-XX:Tier4MinInvocationThreshold=8000",
-                    "-XX:Tier4CompileThreshold=120000");
-
-    public static final String MIXED = "mixed";
+    private static final String MIXED = "mixed";
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -118,9 +101,19 @@ public final class UpCommand implements Callable<Integer> {
                             + " ${DEFAULT-VALUE}).")
     private int requestedPort;
 
-    private int firstPort;
+    @Option(
+            names = "--bind",
+            paramLabel = "ADDRESS",
+            defaultValue = LaunchPlan.LOOPBACK,
+            description = "The address of all nodes (default: ${DEFAULT-VALUE}).")
+    private String bindAddress = LaunchPlan.LOOPBACK;
 
-    @Mixin private NetworkOptions network = new NetworkOptions();
+    @Option(
+            names = "--own-network",
+            description =
+                    "Gives each node its own address and network namespace, so that partition, loss"
+                            + " and delay act on packets, also for redis-server. Requires root on Linux.")
+    private boolean ownNetwork;
 
     @Option(
             names = "--cluster",
@@ -247,49 +240,22 @@ public final class UpCommand implements Callable<Integer> {
         if (version.printProgramVersionIfRequested(spec)) return 0;
         PrintWriter out = spec.commandLine().getOut();
         managed.validate(spec.commandLine().getParseResult(), downAfterMillis);
-        ClusterPlan plan = buildPlan();
-        firstPort = plan.firstPort();
-        boolean isMultiHost = kind.equals(LaunchedCluster.HOSTS);
-        NodeKind nodeKind =
-                isMultiHost || kind.equals(MIXED) ? NodeKind.HEARSAY : NodeKind.fromLabel(kind);
+        LaunchPlan plan = buildPlan();
+        ClusterPlan nodes = plan.nodes();
+        NodeKind nodeKind = plan.program;
         if (askPassword) rest.addAll(List.of("--requirepass", PasswordPrompt.prompt()));
-        List<List<String>> extraDirectives =
-                network.withRequiredDirectives(UpDirectives.parse(rest));
-        addVersionDirective(extraDirectives, plan, nodeKind, out);
-        Optional<NodeAccess> launcherAccess = LauncherUser.addTo(extraDirectives);
-        checkAnnouncedPorts(plan, extraDirectives);
-        if (isMultiHost) return launchOnHosts(plan, extraDirectives, launcherAccess, out);
-        JvmAssignment assignment =
-                jvmCount.map(n -> new JvmAssignment(plan, nodeKind, n))
-                        .orElseGet(() -> JvmAssignment.onePerNode(plan, nodeKind))
-                        .overAkka(isOverAkka(extraDirectives))
-                        .withRedisServerPorts(resolveRedisServerPorts(plan, nodeKind));
-        network.validate(assignment);
-        SentinelProcesses sentinelProcesses = sentinelProcesses(nodeKind);
+        plan.directives.addAll(UpDirectives.parse(rest));
+        addVersionDirective(plan.directives, nodeKind, out);
+        checkAnnouncedPorts(nodes, plan.directives);
+        if (kind.equals(LaunchedCluster.HOSTS)) return launchOnHosts(plan, out);
+        var launcher = new ProcessLauncher(plan, clusterOption);
+        JvmAssignment assignment = launcher.assignment();
         try (FileLock lock = clusterOption.lock()) {
             assert lock.isValid();
             Optional<StateFile> stoppedCluster = findStoppedCluster();
             if (stoppedCluster.isPresent()) return resume(stoppedCluster.get(), out);
             checkNoCluster();
-            checkMemory(assignment);
-            List<Integer> allPorts = ports(plan, sentinelProcesses);
-            PrivateNetwork.deleteFrom(clusterOption.directory());
-            PrimaryProcess.deleteFrom(clusterOption.directory(), false);
-            if (network.isPrivate()) network.reserve(clusterOption.directory(), allPorts);
-            else checkPortsFree(assignment, sentinelProcesses);
-            prepareAccess(launcherAccess, allPorts);
-            new ClusterLaunch(
-                            clusterOption,
-                            node -> network.hostOf(node.port()),
-                            assignment,
-                            extraDirectives,
-                            timeoutSeconds,
-                            aotCacheFile)
-                    .launch(
-                            jvmOptions(assignment),
-                            sentinelProcesses,
-                            new LaunchProgress(out),
-                            () -> startManagedPrimary(out));
+            launcher.launch(new LaunchProgress(out));
         }
         ClusterOverview overview = overview();
         out.println();
@@ -297,16 +263,16 @@ public final class UpCommand implements Callable<Integer> {
         if (likeOption.isPresent())
             out.println(likeOption.describeKillCommands(clusterOption.dirOption()));
         PortChecker.ephemeralWarning(assignment).ifPresent(out::println);
-        var redisCli = new RedisCliCommand(clusterOption, network::hostOf);
+        var redisCli = new RedisCliCommand(clusterOption, launcher::hostOf);
         out.println(
                 "Connect:     "
                         + redisCli.forNodes(
-                                firstPort - managed.portOffset(), plan.cluster(), extraDirectives));
+                                plan.entryPort(), nodes.cluster(), launcher.directives()));
         if (sentinelCount > 0)
             out.println(
                     "Sentinel:    %s SENTINEL get-master-addr-by-name %s"
                             .formatted(
-                                    redisCli.forSentinel(sentinelProcesses.firstPort()),
+                                    redisCli.forSentinel(launcher.firstSentinelPort()),
                                     SentinelProcesses.MASTER_NAME));
         out.println("Watch it:    " + ProgramName.NAME + " watch" + clusterOption.dirOption());
         out.println("End it:      " + ProgramName.NAME + " down" + clusterOption.dirOption());
@@ -316,44 +282,24 @@ public final class UpCommand implements Callable<Integer> {
         return 0;
     }
 
-    private void startManagedPrimary(PrintWriter out) throws InterruptedException {
-        if (!managed.isPresent()) return;
-        new LaunchProgress(out)
-                .step(
-                        "Starting the primary and reader addresses",
-                        () ->
-                                managed.start(
-                                        clusterOption.directory(),
-                                        network.hostOf(firstPort),
-                                        firstPort - managed.portOffset(),
-                                        downAfterMillis,
-                                        timeoutSeconds));
-    }
-
-    private int launchOnHosts(
-            ClusterPlan plan,
-            List<List<String>> extraDirectives,
-            Optional<NodeAccess> launcherAccess,
-            PrintWriter out)
+    private int launchOnHosts(LaunchPlan plan, PrintWriter out)
             throws IOException, InterruptedException {
         for (String name : LOCAL_ONLY_OPTIONS)
             if (spec.commandLine().getParseResult().hasMatchedOption(name))
                 throw CommandFailedException.usage(
                         "%s cannot be used with --on hosts. Remove it.".formatted(name));
-        if (!plan.cluster() || isOverAkka(extraDirectives))
+        if (!plan.nodes().cluster() || plan.isOverAkka())
             throw CommandFailedException.usage(
                     "--on hosts supports only clusters on the Redis cluster bus. Remove --cluster and --cluster-bus.");
-        new MultiHostUpAction(plan, extraDirectives, out)
-                .run(launcherAccess, tls, heapOptions(), timeoutSeconds);
+        Optional<NodeAccess> launcherAccess = LauncherUser.addTo(plan.directives);
+        new MultiHostUpAction(plan.nodes(), plan.directives, out)
+                .run(launcherAccess, tls, plan.heapOptions(), timeoutSeconds);
         if (likeOption.isPresent()) out.println(likeOption.describeKillCommands(" --on hosts"));
         return 0;
     }
 
     private void addVersionDirective(
-            List<List<String>> extraDirectives,
-            ClusterPlan plan,
-            NodeKind nodeKind,
-            PrintWriter out) {
+            List<List<String>> extraDirectives, NodeKind nodeKind, PrintWriter out) {
         Optional<List<String>> directive = version.directive();
         boolean hasRedisServer =
                 nodeKind != NodeKind.HEARSAY || kind.equals(MIXED) || !redisServerPorts.isEmpty();
@@ -373,35 +319,6 @@ public final class UpCommand implements Callable<Integer> {
         extraDirectives.add(directive.get());
     }
 
-    /// Writes the certificates that the nodes' configuration refers to, and the credentials that
-    /// the launcher uses later.
-    private void prepareAccess(Optional<NodeAccess> launcherAccess, List<Integer> ports)
-            throws IOException {
-        AccessFile.delete(clusterOption.directory());
-        launcherAccess.ifPresent(access -> AccessFile.write(clusterOption.directory(), access));
-        ClusterCertificates.delete(clusterOption.directory());
-        if (!tls) return;
-        List<String> hosts = ports.stream().map(network::hostOf).distinct().toList();
-        ClusterCertificates.create(clusterOption.directory(), hosts, Instant.now());
-    }
-
-    private static List<Integer> ports(ClusterPlan plan, SentinelProcesses sentinelProcesses) {
-        return Stream.concat(
-                        plan.nodes().stream().map(PlannedNode::port),
-                        sentinelProcesses.ports().stream())
-                .toList();
-    }
-
-    private void checkPortsFree(JvmAssignment assignment, SentinelProcesses sentinelProcesses) {
-        var ports =
-                new PortChecker(
-                        network.hostOf(firstPort), clusterOption.dirOption(), assignment.plan());
-        ports.checkFree(assignment);
-        for (int port = firstPort - managed.portOffset(); port < firstPort; port++)
-            ports.checkFree(port, "");
-        for (int candidatePort : sentinelProcesses.ports()) ports.checkFree(candidatePort, "");
-    }
-
     private static String memorySummary(int jvmCount) {
         double bytes = HeapSize.maxHeapBytes(jvmCount);
         String total =
@@ -412,13 +329,36 @@ public final class UpCommand implements Callable<Integer> {
                 .formatted(ByteSizes.format(bytes), total);
     }
 
-    private ClusterPlan buildPlan() throws IOException {
+    private LaunchPlan buildPlan() {
+        boolean isHearsay = kind.equals(LaunchedCluster.HOSTS) || kind.equals(MIXED);
+        var plan =
+                new LaunchPlan(topology(), Optional.of(likeOption).filter(LikeOption::isPresent))
+                        .program(isHearsay ? NodeKind.HEARSAY : NodeKind.fromLabel(kind))
+                        .mixed(kind.equals(MIXED))
+                        .firstPort(requestedPort)
+                        .timeoutSeconds(timeoutSeconds)
+                        .ownNetwork(ownNetwork)
+                        .tls(tls)
+                        .heap(heapSize)
+                        .failoverTimeout(Duration.ofMillis(failoverTimeoutMillis));
+        if (!redisServerPorts.isEmpty() && plan.program != NodeKind.HEARSAY)
+            throw CommandFailedException.usage(
+                    "With --on " + kind + " all nodes are redis-servers. Remove --real-ports.");
+        sentinelPort.ifPresent(plan::firstSentinelPort);
+        plan.redisServerPorts.addAll(redisServerPorts);
+        plan.jvmCount = jvmCount;
+        plan.bindAddress = bindAddress;
+        plan.aotCacheFile = aotCacheFile;
+        plan.oldConnections = managed.oldConnections();
+        return plan;
+    }
+
+    private Topology topology() {
         boolean hasSentinels = sentinelCount > 0;
         if (likeOption.isPresent()) {
             if (hasSentinels || masterCount.isPresent() || clusterMode.equals(Optional.of("no")))
                 throw CommandFailedException.usage(
                         "--like determines the masters and replicas. Remove --masters, --sentinels and --cluster.");
-            return likeOption.readPlan(this::firstPortFor);
         }
         if (hasSentinels && clusterMode.equals(Optional.of("yes")))
             throw CommandFailedException.usage(
@@ -428,53 +368,19 @@ public final class UpCommand implements Callable<Integer> {
                     "--sentinels runs each node in its own process. Remove --jvms.");
         boolean clustered =
                 parseYesNo(clusterMode.orElse(hasSentinels || managed.isPresent() ? "no" : "yes"));
-        try {
-            int masters = masterCount.orElse(clustered ? 3 : 1);
-            int nodeCount = new ClusterPlan(masters, replicasPerMaster, 1, clustered).size();
-            return new ClusterPlan(masters, replicasPerMaster, firstPortFor(nodeCount), clustered);
-        } catch (IllegalArgumentException e) {
-            throw CommandFailedException.usage(String.valueOf(e.getMessage()));
-        }
-    }
-
-    private int firstPortFor(int portCount) {
-        int offset = managed.portOffset();
-        if (requestedPort < 0) return requestedPort; // ClusterPlan reports it
-        return offset
-                + (requestedPort == 0
-                        ? PortChecker.reserveFree(offset + portCount)
-                        : requestedPort);
-    }
-
-    private int firstSentinelPort() {
-        int port =
-                sentinelPort.orElse(
-                        requestedPort == 0 ? 0 : firstPort + SentinelProcesses.PORT_OFFSET);
-        return port == 0 && sentinelCount > 0 ? PortChecker.reserveFree(sentinelCount) : port;
-    }
-
-    /// Returns the ports of the redis-server nodes. In a mixed cluster, every second master is a
-    /// redis-server, and so is the first replica of each remaining master.
-    private Set<Integer> resolveRedisServerPorts(ClusterPlan plan, NodeKind nodeKind) {
-        if (!redisServerPorts.isEmpty() && nodeKind != NodeKind.HEARSAY)
+        int masters = masterCount.orElse(clustered ? 3 : 1);
+        if (!clustered && masters > 1)
             throw CommandFailedException.usage(
-                    "With --on " + kind + " all nodes are redis-servers. Remove --real-ports.");
-        if (!kind.equals(MIXED)) return new TreeSet<>(redisServerPorts);
-        Set<Integer> ports = new TreeSet<>(redisServerPorts);
-        for (PlannedNode node : plan.nodes()) {
-            int shard = node.masterPort().orElse(node.port()) - plan.firstPort();
-            int rank = (node.port() - plan.firstPort()) / plan.masters();
-            if ((shard + rank) % 2 == 1) ports.add(node.port());
-        }
-        return ports;
-    }
-
-    private static boolean isOverAkka(List<List<String>> extraDirectives) {
-        return extraDirectives.stream()
-                .filter(directive -> directive.getFirst().endsWith("cluster-bus"))
-                .reduce((earlier, later) -> later)
-                .map(directive -> directive.getLast().equals("akka"))
-                .orElse(false);
+                    "Without a cluster there is one master: use --masters 1.");
+        Topology.Kind shape = clustered ? Topology.Kind.CLUSTER : Topology.Kind.STANDALONE;
+        if (hasSentinels) shape = Topology.Kind.SENTINEL;
+        if (managed.isPresent()) shape = Topology.Kind.MANAGED;
+        return new Topology(
+                shape,
+                masters,
+                replicasPerMaster,
+                sentinelCount,
+                Duration.ofMillis(downAfterMillis));
     }
 
     private static void checkAnnouncedPorts(ClusterPlan plan, List<List<String>> extraDirectives) {
@@ -486,19 +392,6 @@ public final class UpCommand implements Callable<Integer> {
                         "'--%s' would be the same for all %s nodes, and no two can announce one port. Set it for each: redis-cli -p PORT CONFIG SET %s ..."
                                 .formatted(name, plan.size(), name));
         }
-    }
-
-    private SentinelProcesses sentinelProcesses(NodeKind nodeKind) {
-        return new SentinelProcesses(
-                clusterOption.directory(),
-                network::hostOf,
-                nodeKind.sentinel(),
-                firstSentinelPort(),
-                sentinelCount,
-                firstPort,
-                replicasPerMaster,
-                downAfterMillis,
-                failoverTimeoutMillis);
     }
 
     private static boolean parseYesNo(String value) {
@@ -611,36 +504,5 @@ public final class UpCommand implements Callable<Integer> {
                                 clusterOption.dirOption(),
                                 members.getLast().port() + 1,
                                 ProgramName.NAME));
-    }
-
-    /// Checks for at least 100 MB of memory per JVM. A freshly started node was measured at 150 MB,
-    /// so with less they cannot all run.
-    private static void checkMemory(JvmAssignment assignment) {
-        if (assignment.kind() != NodeKind.HEARSAY) return;
-        long megabytes = HeapSize.machineMemoryBytes() >> 20;
-        if (assignment.jvmCount() * MIN_JVM_MEGABYTES <= megabytes) return;
-        throw new CommandFailedException(
-                "%s JVMs need more memory than the %s MB of this machine. Use fewer JVMs: --jvms %s."
-                        .formatted(
-                                assignment.jvmCount(),
-                                megabytes,
-                                Math.max(1, megabytes / (2 * MIN_JVM_MEGABYTES))));
-    }
-
-    private List<String> jvmOptions(JvmAssignment assignment) {
-        List<String> options = new ArrayList<>(LATE_C2_OPTIONS);
-        if (heapSize.isEmpty()) options.add(HeapSize.ramPercentOption(assignment.jvmCount()));
-        options.addAll(heapOptions());
-        return options;
-    }
-
-    /// Returns the JVM options for `--heap`, or an empty list if it was not given.
-    private List<String> heapOptions() {
-        if (heapSize.isEmpty()) return List.of();
-        try {
-            return HeapSize.validatedOptions(heapSize);
-        } catch (StartupException e) {
-            throw CommandFailedException.usage(String.valueOf(e.getMessage()));
-        }
     }
 }

@@ -54,7 +54,7 @@ final class UpDirectives {
         for (String arg : args) {
             if (arg.startsWith("--")) {
                 String name = arg.substring(2);
-                check(name);
+
                 directives.add(new ArrayList<>(List.of(name)));
             } else if (directives.isEmpty()) {
                 throw CommandFailedException.usage(
@@ -63,7 +63,15 @@ final class UpDirectives {
                 directives.getLast().add(arg);
             }
         }
+        return complete(directives);
+    }
+
+    /// Checks directives, and returns them with the login that replicas need.
+    static List<List<String>> complete(List<List<String>> given) {
+        List<List<String>> directives = new ArrayList<>();
+        for (List<String> directive : given) directives.add(new ArrayList<>(directive));
         for (List<String> directive : directives) {
+            check(directive.getFirst());
             if (directive.getFirst().equals(USER)) splitRules(directive);
             if (directive.size() == 1)
                 throw CommandFailedException.usage(

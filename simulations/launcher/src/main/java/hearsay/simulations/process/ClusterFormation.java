@@ -164,7 +164,7 @@ public final class ClusterFormation implements AutoCloseable {
                 call(
                         planned.port(),
                         "REPLICAOF",
-                        members.getFirst().host(),
+                        members.get(master - plan.firstPort()).host(),
                         Integer.toString(master));
         }
     }

@@ -1,29 +1,32 @@
 package hearsay.simulations.process;
 
+import hearsay.gossip.topology.ClusterPlan;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.program.NodeKind;
+import hearsay.simulations.world.SentinelPlan;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/// The Sentinels of `hearsay up --sentinels`. Writes their files, starts them, and waits until each
-/// has discovered the replicas and the other Sentinels.
+/// The Sentinels of a launch. Writes their files, starts them, and waits until each has discovered
+/// the replicas and the other Sentinels.
 ///
 /// @param hostOf returns the address of each node and Sentinel, by port
 /// @param firstPort the first Sentinel's port; the others follow consecutively
-/// @param masterPort the port of the master that they initially monitor
+/// @param nodes the nodes whose masters they monitor
 public record SentinelProcesses(
         Path directory,
         IntFunction<String> hostOf,
         NodeKind kind,
         int firstPort,
         int count,
-        int masterPort,
-        int replicaCount,
+        ClusterPlan nodes,
+        int quorum,
+        int parallelSyncs,
         long downAfterMillis,
         long failoverTimeoutMillis) {
 
@@ -35,6 +38,7 @@ public record SentinelProcesses(
 
     private static final int MAX_PORT = 65_535;
     private static final int POLL_MILLIS = 50;
+    private static final int REPLY_TIMEOUT_MILLIS = 2_000;
 
     public SentinelProcesses {
         if (count < 0)
@@ -53,11 +57,6 @@ public record SentinelProcesses(
 
     public List<Integer> ports() {
         return IntStream.range(firstPort, firstPort + count).boxed().toList();
-    }
-
-    /// Returns the number of Sentinels that must agree that the master is down.
-    int quorum() {
-        return count / 2 + 1;
     }
 
     /// Writes each Sentinel's configuration.
@@ -100,14 +99,20 @@ public record SentinelProcesses(
     }
 
     private boolean hasDiscoveredAll(LaunchedMember member) {
-        Optional<SentinelStatus> status =
-                NodeStatus.of(member, directory, false)
-                        .report()
-                        .flatMap(NodeStatus.NodeReport::sentinelStatus);
-        return status.isPresent()
-                && status.get().status().equals("ok")
-                && status.get().replicaCount() == replicaCount
-                && status.get().sentinelCount() == count;
+        try (var sentinel = member.connect(directory, REPLY_TIMEOUT_MILLIS)) {
+            Map<String, String> info = sentinel.callForFields("INFO", "sentinel");
+            return IntStream.range(0, nodes.masters())
+                    .allMatch(index ->
+                            SentinelStatus.of(info, index).filter(this::isComplete).isPresent());
+        } catch (IOException notReady) {
+            return false;
+        }
+    }
+
+    private boolean isComplete(SentinelStatus master) {
+        return master.status().equals("ok")
+                && master.replicaCount() == nodes.replicasPerMaster()
+                && master.sentinelCount() == count;
     }
 
     private ProcessDirectory directoryOf(int nodePort) {
@@ -120,26 +125,35 @@ public record SentinelProcesses(
         directives.add(List.of("bind", hostOf.apply(nodePort)));
         directives.add(List.of("dir", nodeDirectory.path().toString()));
         directives.add(List.of("pidfile", nodeDirectory.path().resolve("pid").toString()));
+        for (int index = 0; index < nodes.masters(); index++)
+            directives.addAll(monitor(SentinelPlan.masterName(index), nodes.firstPort() + index));
+        return directives;
+    }
+
+    private List<List<String>> monitor(String master, int masterPort) {
+        List<List<String>> directives = new ArrayList<>();
         directives.add(
                 sentinel(
                         "monitor",
+                        master,
                         hostOf.apply(masterPort),
                         Integer.toString(masterPort),
-                        Integer.toString(quorum())));
-        directives.add(sentinel("down-after-milliseconds", Long.toString(downAfterMillis)));
-        directives.add(sentinel("failover-timeout", Long.toString(failoverTimeoutMillis)));
+                        Integer.toString(quorum)));
+        directives.add(sentinel("down-after-milliseconds", master, Long.toString(downAfterMillis)));
+        directives.add(sentinel("failover-timeout", master, Long.toString(failoverTimeoutMillis)));
+        directives.add(sentinel("parallel-syncs", master, Integer.toString(parallelSyncs)));
         directoryOf(masterPort)
                 .credentials()
                 .ifPresent(credentials -> {
                     if (!credentials.user().isEmpty())
-                        directives.add(sentinel("auth-user", credentials.user()));
-                    directives.add(sentinel("auth-pass", credentials.password()));
+                        directives.add(sentinel("auth-user", master, credentials.user()));
+                    directives.add(sentinel("auth-pass", master, credentials.password()));
                 });
         return directives;
     }
 
-    private static List<String> sentinel(String name, String... values) {
-        List<String> args = new ArrayList<>(List.of("sentinel", name, MASTER_NAME));
+    private static List<String> sentinel(String name, String master, String... values) {
+        List<String> args = new ArrayList<>(List.of("sentinel", name, master));
         args.addAll(List.of(values));
         return args;
     }

@@ -50,11 +50,6 @@ public final class ProcessGroup implements AutoCloseable {
     /// Launches the processes and waits until they are healthy.
     public void launch(LaunchPlan plan) {
         cluster.launch(plan);
-        adoptLaunchedProcesses();
-    }
-
-    /// Takes control of the processes that a [PendingLaunch] has started in [#directory].
-    void adoptLaunchedProcesses() {
         access = members().getFirst().access(directory());
     }
 

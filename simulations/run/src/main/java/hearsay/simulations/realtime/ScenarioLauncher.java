@@ -6,12 +6,12 @@ import hearsay.simulations.launch.LaunchPlan;
 import hearsay.simulations.packets.NetworkPrivileges;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.story.BadStory;
+import hearsay.simulations.world.SentinelPlan;
 import hearsay.simulations.world.WorldPlan;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -78,10 +78,7 @@ public record ScenarioLauncher(
         var directives = new TreeMap<>(plan.directives());
         if (world.usesRedisServer())
             directives.keySet().removeIf(RealProcessSupport::isHearsayDirective);
-        if (plan.sentinelPlan().isNone()) group.launch(clusterArguments(group, plan, directives));
-        else
-            new SentinelLauncher(group, plan, world.nodeKind(), directives)
-                    .run(Duration.ofSeconds(timeoutSeconds));
+        group.launch(launchPlan(group, plan, directives));
     }
 
     private static LaunchPlan topologyOf(WorldPlan plan, Path directory) {
@@ -89,27 +86,38 @@ public record ScenarioLauncher(
         try {
             Path nodeList =
                     Files.writeString(directory.resolve("like.txt"), NodeListWriter.format(plan));
-            return LaunchPlan.like(nodeList.toString())
-                    .flag("in-file-order")
-                    .option("cluster-node-timeout", plan.nodeTimeout().toMillis());
+            return LaunchPlan.like(nodeList.toString(), Optional.empty(), true, plan.nodeTimeout());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private LaunchPlan clusterArguments(
+    private LaunchPlan launchPlan(
             ProcessGroup group, WorldPlan plan, Map<String, String> directives) {
         var up =
                 world.configure(
                         topologyOf(plan, group.directory()), plan.firstPort(), timeoutSeconds);
-        if (tls) up.flag("tls");
+        up.tls(tls);
         if (login) up.directive("requirepass", randomPassword());
         // On a private network, digest requests come from this machine but not through its
         // loopback device.
         up.directive("enable-debug-command", world.hasPrivateNetwork() ? "yes" : "local");
         directives.forEach(up::directive);
+        if (!plan.isCluster()) return withSentinels(up, plan);
         // Redis logs failure suspicions only at debug level.
         return up.directive("loglevel", "debug");
+    }
+
+    private static LaunchPlan withSentinels(LaunchPlan up, WorldPlan plan) {
+        SentinelPlan sentinels = plan.sentinelPlan();
+        for (int node = 0; node < plan.nodeCount(); node++)
+            up.directive(
+                    plan.firstPort() + node,
+                    "replica-priority",
+                    sentinels.priority(node - plan.masters()));
+        return up.quorum(sentinels.quorum())
+                .parallelSyncs(sentinels.parallelSyncs())
+                .failoverTimeout(sentinels.failoverTimeout());
     }
 
     private static String randomPassword() {

@@ -3,7 +3,6 @@ package hearsay.simulations.realtime;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.fault.Topology;
 import hearsay.simulations.launch.LaunchPlan;
-import hearsay.simulations.launch.UpCommand;
 import hearsay.simulations.program.LocalSystem;
 import hearsay.simulations.program.NodeKind;
 import java.util.Optional;
@@ -76,10 +75,11 @@ public enum WorldKind {
 
     /// Adds to a plan the options that launch it in this world, and returns it.
     public LaunchPlan configure(LaunchPlan plan, int firstPort, int timeoutSeconds) {
-        plan.option("on", this == MIXED ? UpCommand.MIXED : nodeKind())
-                .option("port", firstPort)
-                .option("timeout", timeoutSeconds);
-        return hasPrivateNetwork() ? plan.flag("own-network") : plan;
+        return plan.program(nodeKind())
+                .mixed(this == MIXED)
+                .firstPort(firstPort)
+                .timeoutSeconds(timeoutSeconds)
+                .ownNetwork(hasPrivateNetwork());
     }
 
     public LaunchPlan plan(Topology topology, int firstPort, int timeoutSeconds) {

@@ -16,6 +16,7 @@ import hearsay.simulations.fault.Topology;
 import hearsay.simulations.launch.LaunchPlan;
 import hearsay.simulations.launch.ProcessTestbed;
 import hearsay.simulations.launch.TemporaryCluster;
+import hearsay.simulations.program.NodeKind;
 import hearsay.simulations.testbed.Effect;
 import hearsay.simulations.testbed.LiveRoles;
 import hearsay.simulations.testbed.LiveTestbed;
@@ -111,12 +112,12 @@ public final class ProxiedTestbed implements LiveTestbed {
         boolean isManaged = topology.kind() == Topology.Kind.MANAGED;
         var plan =
                 LaunchPlan.of(isManaged ? Topology.standalone(topology.replicas()) : topology)
-                        .option("on", "redis-server")
-                        .option("port", 0)
-                        .option("failover-timeout", 10 * topology.timeout().toMillis())
-                        .option("repl-ping-replica-period", 1)
-                        .option("cluster-replica-validity-factor", 0);
-        for (String user : users) plan.option("user", user);
+                        .program(NodeKind.REDIS_SERVER)
+                        .firstPort(0)
+                        .failoverTimeout(topology.timeout().multipliedBy(10))
+                        .directive("repl-ping-replica-period", 1)
+                        .directive("cluster-replica-validity-factor", 0);
+        for (String user : users) plan.directive("user", user);
         return plan;
     }
 

@@ -22,6 +22,7 @@ import hearsay.simulations.run.option.ExperimentOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -169,9 +170,14 @@ public final class ReviewExperimentCommand implements Callable<Integer> {
         int nodeTimeoutMillis = options.get(NODE_TIMEOUT);
         var upArgs =
                 WorldKind.REDIS_SERVER.configure(
-                        LaunchPlan.like(clusterFile), firstPort, options.get(TIMEOUT));
-        upArgs.directive("cluster-node-timeout", nodeTimeoutMillis);
-        placesFile.ifPresent(path -> upArgs.option("places", path));
+                        LaunchPlan.like(
+                                clusterFile,
+                                placesFile,
+                                false,
+                                Duration.ofMillis(nodeTimeoutMillis)),
+                        firstPort,
+                        options.get(TIMEOUT));
+
         try (var cluster = new ProcessGroup(out)) {
             cluster.launch(upArgs);
             // Fail at a random point in the heartbeat cycle, as a real failure would.

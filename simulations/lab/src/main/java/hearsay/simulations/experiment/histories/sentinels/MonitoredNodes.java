@@ -58,8 +58,7 @@ final class MonitoredNodes extends ComparedNodes {
                         TargetProcess.MONITORED_NODES.size() - 1,
                         TargetProcess.SENTINELS.size(),
                         LAUNCH_DOWN_AFTER);
-        return LaunchPlan.of(topology)
-                .option("sentinel-port", portOf(TargetProcess.sentinel(0).index()));
+        return LaunchPlan.of(topology).firstSentinelPort(portOf(TargetProcess.sentinel(0).index()));
     }
 
     @Override
