@@ -73,6 +73,22 @@ public final class Nemesis {
         }
     }
 
+    /// Orders a failover, for a caller that waits for its result itself. Unlike [#inject], this
+    /// does not need to know the master.
+    ///
+    /// @param port the replica to promote in a cluster, and otherwise the master
+    /// @throws IllegalStateException if the order is refused
+    public void orderFailover(Fault failover, int port) throws InterruptedException {
+        var steps = new AwaitedSteps((LiveTestbed) testbed);
+        try {
+            // A failover makes no random choice.
+            apply(failover, Target.of(List.of(port)), () -> 0, steps);
+            steps.finish();
+        } catch (AwaitedSteps.Interrupted e) {
+            throw new InterruptedException();
+        }
+    }
+
     public NodeControl control() {
         return new NodeControl(testbed, processes);
     }
@@ -229,7 +245,7 @@ public final class Nemesis {
                 yield Effect.done(() -> count, "no traffic of its nodes was being held");
             }
             case Fault.Client(var rule) -> testbed.addClientFault(rule, target);
-            case Fault.Heal(var what) -> heal(what, ports, steps);
+            case Fault.Heal(var what) -> heal(what, target, steps);
             case Fault.ManualFailover(var kind) -> operator.failOver(ports, kind, steps);
             case Fault.ManagedFailover(var oldConnections) ->
                     operator.failOverManaged(ports, Optional.of(oldConnections), steps);
@@ -246,7 +262,8 @@ public final class Nemesis {
         return ((ScenarioTestbed) testbed).platform().orElseThrow();
     }
 
-    private Effect heal(Fault.Heal.What what, List<Integer> ports, Steps steps) {
+    private Effect heal(Fault.Heal.What what, Target target, Steps steps) {
+        List<Integer> ports = target.ports();
         boolean isEverything = what == Fault.Heal.What.EVERYTHING;
         Predicate<Injection> matches =
                 each ->
@@ -257,6 +274,9 @@ public final class Nemesis {
             heal(matches.and(each -> !(each.fault() instanceof Fault.OnProcesses)));
         heal(matches);
         if (isEverything || what == Fault.Heal.What.PROCESSES) ensureRunning(ports);
+        // This comes last, because a paused node would keep its client faults.
+        if (target.isEverywhere() && (isEverything || what == Fault.Heal.What.NETWORK))
+            steps.await(LiveTestbed::healInheritedFaults);
         return Effect.done();
     }
 

@@ -3,6 +3,9 @@ package hearsay.simulations.nemesis;
 import hearsay.simulations.fault.Fault.Partition;
 import hearsay.simulations.testbed.Cut;
 import hearsay.simulations.testbed.Effect;
+import hearsay.simulations.testbed.LinkCondition;
+import hearsay.simulations.testbed.Processes;
+import hearsay.simulations.testbed.Target;
 import hearsay.simulations.testbed.Testbed;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -65,5 +68,20 @@ public final class NodeControl {
             cuts.add(testbed.network().orElseThrow().cut(cut));
         }
         return cuts.isEmpty() ? Effect.none("it has only one side") : Effect.all(cuts);
+    }
+
+    /// Gives the traffic of the targets a latency or a packet loss.
+    ///
+    /// @param isOneWay true for only what they send
+    public Effect impair(Target target, LinkCondition condition, boolean isOneWay) {
+        var network = testbed.network().orElseThrow();
+        return isOneWay
+                ? network.impairOutbound(target, condition)
+                : network.impair(target, condition);
+    }
+
+    /// See [Processes#shutDown].
+    public void shutDown(List<Integer> ports) {
+        testbed.processes().shutDown(ports);
     }
 }

@@ -236,7 +236,8 @@ final class OperatorActions {
                 "needs a managed primary; expected no such option");
         var completed = new AtomicLong();
         int master = testbed.roles().ownerOf(0).map(LiveTargetResolver.Node::port).orElse(0);
-        if (ports.contains(master))
+        // A waiting caller has looked up the master, and gets the refusal of the service itself.
+        if (steps.isAwaited() || ports.contains(master))
             operator.replaceManagedMaster(oldConnections, completed::incrementAndGet);
         else
             testbed.log(

@@ -22,4 +22,7 @@ public interface LiveTestbed extends Testbed {
     default Effect loseWrites(int master) {
         throw new IllegalStateException(runtime() + " cannot lose writes");
     }
+
+    /// Ends the network and client faults that earlier commands have left, which no nemesis knows.
+    default void healInheritedFaults() throws InterruptedException {}
 }

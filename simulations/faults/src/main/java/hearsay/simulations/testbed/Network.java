@@ -13,4 +13,9 @@ public interface Network {
 
     /// Resets connections, and counts them. Needs [Capability#LINK_RESETS].
     Effect reset(Target target);
+
+    /// Impairs only what the targets send.
+    default Effect impairOutbound(Target target, LinkCondition condition) {
+        throw new IllegalStateException("this network impairs only both directions");
+    }
 }

@@ -1,5 +1,7 @@
 package hearsay.simulations.testbed;
 
+import java.util.List;
+
 /// The processes of a testbed, and their files. The nemesis calls a method only for a process in a
 /// state that it applies to.
 public interface Processes {
@@ -33,4 +35,9 @@ public interface Processes {
     void replaceDisk(int port);
 
     Effect loseFile(int port, String name);
+
+    /// Stops several nodes in an orderly way. Launched processes have exited when this returns.
+    default void shutDown(List<Integer> ports) {
+        ports.stream().filter(this::isUp).forEach(this::terminate);
+    }
 }

@@ -1,7 +1,7 @@
 package hearsay.simulations.launch;
 
 import hearsay.simulations.fault.Latency;
-import hearsay.simulations.packets.PacketConditions;
+import hearsay.simulations.testbed.LinkCondition;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -32,7 +32,7 @@ public final class DelayCommand extends LinkConditionCommand {
     private String delayText = "";
 
     @Override
-    PacketConditions applyTo(PacketConditions current) {
-        return current.withLatency(Latency.parse(delayText));
+    LinkCondition condition() {
+        return new LinkCondition.Delay(Latency.parse(delayText));
     }
 }

@@ -5,6 +5,9 @@ import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.ProgramName;
+import hearsay.simulations.fault.Fault;
+import hearsay.simulations.fault.Fault.ManualFailover.Kind;
+import hearsay.simulations.nemesis.Nemesis;
 import hearsay.simulations.process.ClusterOverview;
 import hearsay.simulations.process.ClusterOverview.Row;
 import hearsay.simulations.process.FailoverBaseline;
@@ -12,9 +15,7 @@ import hearsay.simulations.process.LaunchedMember;
 import hearsay.simulations.process.NodeSelector;
 import hearsay.simulations.process.NodeStatus;
 import hearsay.simulations.process.PrimaryProcess;
-import hearsay.simulations.process.SentinelProcesses;
 import hearsay.simulations.process.StateFile;
-import hearsay.simulations.program.RespConnection;
 import hearsay.simulations.text.Durations;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -52,7 +53,6 @@ import picocli.CommandLine.Spec;
         })
 public final class FailoverCommand implements Callable<Integer> {
 
-    private static final int REPLY_TIMEOUT_MILLIS = 2_000;
     private static final int POLL_MILLIS = 20;
 
     /// Timeout for the failover. Redis aborts a manual failover after 5 s, and Sentinels also wait
@@ -144,7 +144,10 @@ public final class FailoverCommand implements Callable<Integer> {
                         .orElse(primary.settings().oldConnections());
         try (FileLock lock = cluster.lock()) {
             assert lock.isValid();
-            return primary.failover(fate, (int) TimeUnit.NANOSECONDS.toSeconds(TIMEOUT_NANOS));
+            order(
+                    new Fault.ManagedFailover(fate),
+                    PrimaryProcess.masterPortIn(cluster.directory()));
+            return PrimaryProcess.masterPortIn(cluster.directory());
         }
     }
 
@@ -156,10 +159,9 @@ public final class FailoverCommand implements Callable<Integer> {
             throw new CommandFailedException(
                     "%s is %s.".formatted(member.port(), replica.health()));
         try {
-            if (takeover) callNode(member, "CLUSTER", "FAILOVER", "TAKEOVER");
-            else if (force) callNode(member, "CLUSTER", "FAILOVER", "FORCE");
-            else callNode(member, "CLUSTER", "FAILOVER");
-        } catch (RespConnection.ErrorReplyException error) {
+            Kind kind = force ? Kind.FORCE : Kind.NORMAL;
+            order(new Fault.ManualFailover(takeover ? Kind.TAKEOVER : kind), member.port());
+        } catch (IllegalStateException error) {
             throw new CommandFailedException(explain(error, replica));
         }
         await(
@@ -184,7 +186,7 @@ public final class FailoverCommand implements Callable<Integer> {
                                         .formatted(master.member().port())));
     }
 
-    private static String explain(RespConnection.ErrorReplyException error, Row replica) {
+    private static String explain(IllegalStateException error, Row replica) {
         String message = String.valueOf(error.getMessage());
         if (!message.contains("Master is down")) return message;
         return "Its master %s is down or unreachable and cannot hand over. Use --force to fail over without it."
@@ -204,11 +206,9 @@ public final class FailoverCommand implements Callable<Integer> {
                                                 + " REPLICAOF to each node."));
         int oldMasterPort = sentinel.masterPort();
         try {
-            callNode(sentinel.member(), "SENTINEL", "FAILOVER", SentinelProcesses.MASTER_NAME);
-        } catch (RespConnection.ErrorReplyException error) {
-            throw new CommandFailedException(
-                    "Sentinel %s refused: %s"
-                            .formatted(sentinel.member().port(), error.getMessage()));
+            order(new Fault.ManualFailover(Kind.NORMAL), oldMasterPort);
+        } catch (IllegalStateException error) {
+            throw new CommandFailedException("Sentinel " + error.getMessage());
         }
         await(
                 () -> reportedMasterPort(sentinel.member()) != oldMasterPort,
@@ -241,9 +241,10 @@ public final class FailoverCommand implements Callable<Integer> {
                 .orElse(0);
     }
 
-    private void callNode(LaunchedMember member, String... args) throws IOException {
-        try (RespConnection node = member.connect(cluster.directory(), REPLY_TIMEOUT_MILLIS)) {
-            node.call(args);
-        }
+    private void order(Fault failover, int port) throws InterruptedException {
+        new Nemesis(
+                        ProcessTestbed.silent(
+                                cluster, ProcessTestbed.Completion.AWAITED, warnings -> {}))
+                .orderFailover(failover, port);
     }
 }

@@ -88,14 +88,7 @@ final class FaultInjector {
                 || fault instanceof Fault.Restart
                 || fault instanceof Fault.RollingRestart)
             target.ports().forEach(testbed::requireOwnProcess);
-        if (fault instanceof Fault.Heal) {
-            // A paused node would keep its client faults.
-            if (fault.equals(new Fault.Heal(Fault.Heal.What.EVERYTHING)))
-                nemesis.inject(
-                        new Fault.Heal(Fault.Heal.What.PROCESSES), target, new SplittableRandom());
-            if (healsNetwork(fault)) HealCommand.heal(cluster, out);
-            return;
-        }
+        if (fault instanceof Fault.Heal) return;
         var unused = cluster.updateFaultLedger();
         ClusterOverview overview = testbed.overview();
         cluster.expectFailover(

@@ -1,19 +1,14 @@
 package hearsay.simulations.launch;
 
-import hearsay.node.fault.ClientFaults;
-import hearsay.node.fault.FaultControl;
 import hearsay.simulations.console.JsonOption;
-import hearsay.simulations.console.JsonReport;
-import hearsay.simulations.process.ArmedFaults;
-import hearsay.simulations.process.FaultEndpoint;
-import hearsay.simulations.process.PrivateNetwork;
-import hearsay.simulations.process.StateFile;
+import hearsay.simulations.fault.Fault;
+import hearsay.simulations.nemesis.Nemesis;
+import hearsay.simulations.testbed.Target;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.channels.FileLock;
 import java.util.List;
-import java.util.Optional;
-import java.util.TreeSet;
+import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,47 +32,19 @@ public final class HealCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         try (FileLock lock = cluster.lock()) {
             assert lock.isValid();
-            heal(cluster, out);
+            var testbed =
+                    new ProcessTestbed(
+                            cluster,
+                            ProcessTestbed.Completion.AWAITED,
+                            out,
+                            warnings -> ClusterJson.warn(out, warnings));
+            new Nemesis(testbed)
+                    .inject(
+                            new Fault.Heal(Fault.Heal.What.NETWORK),
+                            new Target(true, testbed.ports(), List.of()),
+                            new SplittableRandom());
         }
         out.flush();
         return 0;
-    }
-
-    /// The caller must hold the cluster's lock.
-    static void heal(LaunchedCluster cluster, PrintWriter out)
-            throws IOException, InterruptedException {
-        ClusterJson.putCuts(out, List.of());
-        boolean hadFaults = removeClientFaults(cluster, out);
-        ManagedOptions.startIfStopped(cluster, out);
-        Optional<PrivateNetwork> network = PrivateNetwork.of(cluster.directory());
-        if (network.isPresent() && !network.get().isHealthy()) {
-            network.get().heal();
-            out.println("All nodes reach each other again, without packet loss or delay.");
-            return;
-        }
-        StateFile state = cluster.state();
-        if (cluster.activeCuts(state).isEmpty()) {
-            if (!hadFaults) out.println("There is no partition.");
-            return;
-        }
-        ClusterJson.warn(out, cluster.setCuts(new TreeSet<>(), state));
-        out.println("All nodes reach each other again.");
-    }
-
-    private static boolean removeClientFaults(LaunchedCluster cluster, PrintWriter out)
-            throws IOException {
-        ArmedFaults armed = cluster.updateFaultLedger();
-        JsonReport.put(out, "removed", armed.toJson());
-        if (armed.faults().isEmpty() && armed.warnings().isEmpty()) return false;
-        List<FaultEndpoint> endpoints = FaultEndpoint.of(cluster.state(), cluster.directory());
-        List<String> failures = FaultEndpoint.callAll(endpoints, FaultControl.clearRequest());
-        for (ClientFaults.Status fault : armed.faults())
-            out.println(ArmedFaults.describeRemoval(fault));
-        ClusterJson.warn(
-                out,
-                failures.stream()
-                        .map(failure -> failure + " It keeps its client faults.")
-                        .toList());
-        return true;
     }
 }

@@ -86,12 +86,21 @@ final class LaunchedNetwork implements Network {
 
     /// Unless the target is a link, the traffic of its clients is impaired too.
     @Override
-    public synchronized Effect impair(Target target, LinkCondition condition) {
+    public Effect impair(Target target, LinkCondition condition) {
+        return impair(target, condition, false);
+    }
+
+    @Override
+    public Effect impairOutbound(Target target, LinkCondition condition) {
+        return impair(target, condition, true);
+    }
+
+    private synchronized Effect impair(Target target, LinkCondition condition, boolean isOneWay) {
         var plan = privateNetwork().plan();
         var links =
                 target.isLink()
-                        ? DirectedLink.on(target.route(), testbed.ports())
-                        : plan.linksOf(target.ports(), false);
+                        ? DirectedLink.between(target.ports(), target.others(), isOneWay)
+                        : plan.linksOf(target.ports(), isOneWay);
         links.forEach(link -> originals.putIfAbsent(link, plan.conditionsOf(link)));
         var impairment = new Impairment(impairmentCount++, links, condition);
         impairments.add(impairment);

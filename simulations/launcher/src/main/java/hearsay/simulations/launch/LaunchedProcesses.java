@@ -35,6 +35,9 @@ final class LaunchedProcesses implements Processes {
 
     @Override
     public boolean isUp(int port) {
+        if (!testbed.member(port).machine().isEmpty())
+            return testbed.cluster().runningMembers().stream()
+                    .anyMatch(member -> member.port() == port);
         return liveProcess(identityOf(port)).isPresent();
     }
 
@@ -80,6 +83,21 @@ final class LaunchedProcesses implements Processes {
     @Override
     public void terminate(int port) {
         signal(port, Signal.TERM);
+    }
+
+    @Override
+    public void shutDown(List<Integer> ports) {
+        try {
+            new NodeTerminator(testbed.cluster().directory(), testbed.out())
+                    .keepingData()
+                    .stop(
+                            ports.stream()
+                                    .flatMap(port -> nodesInProcessOf(port).stream())
+                                    .distinct()
+                                    .toList());
+        } catch (InterruptedException e) {
+            throw CommandFailedException.interrupted();
+        }
     }
 
     @Override

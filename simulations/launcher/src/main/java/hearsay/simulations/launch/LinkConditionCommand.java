@@ -4,18 +4,19 @@ import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.ProgramName;
-import hearsay.simulations.packets.DirectedLink;
-import hearsay.simulations.packets.NetworkPlan;
+import hearsay.simulations.nemesis.NodeControl;
 import hearsay.simulations.packets.NetworkPlanFormatter;
 import hearsay.simulations.packets.PacketConditions;
 import hearsay.simulations.process.NodeSelector;
 import hearsay.simulations.process.PrivateNetwork;
 import hearsay.simulations.process.StateFile;
+import hearsay.simulations.testbed.LinkCondition;
+import hearsay.simulations.testbed.Target;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.channels.FileLock;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedSet;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -46,7 +47,7 @@ abstract class LinkConditionCommand implements Callable<Integer> {
     private boolean oneWay;
 
     /// @throws IllegalArgumentException if the user's value is invalid
-    abstract PacketConditions applyTo(PacketConditions current);
+    abstract LinkCondition condition();
 
     @Override
     public final Integer call() throws IOException {
@@ -55,17 +56,22 @@ abstract class LinkConditionCommand implements Callable<Integer> {
         try (FileLock lock = cluster.lock()) {
             assert lock.isValid();
             StateFile state = cluster.state();
-            PrivateNetwork network =
-                    PrivateNetwork.of(cluster.directory())
-                            .orElseThrow(() ->
-                                    new CommandFailedException(
-                                            """
-                                            This cluster shares the machine's network, so its packets cannot be dropped or delayed.
-                                            Launch one with its own network: %s up --own-network\
-                                            """
-                                                    .formatted(ProgramName.NAME)));
-            network.setConditions(directions(network, state), this::applyTo);
-            List<String> sentences = NetworkPlanFormatter.describe(network.plan());
+            if (PrivateNetwork.of(cluster.directory()).isEmpty())
+                throw new CommandFailedException(
+                        """
+                        This cluster shares the machine's network, so its packets cannot be dropped or delayed.
+                        Launch one with its own network: %s up --own-network\
+                        """
+                                .formatted(ProgramName.NAME));
+            var testbed =
+                    ProcessTestbed.silent(
+                            cluster, ProcessTestbed.Completion.AWAITED, warnings -> {});
+            for (Target target : targets(state, testbed.ports()))
+                NodeControl.of(testbed)
+                        .impair(target, condition(), oneWay && !target.isEverywhere());
+            List<String> sentences =
+                    NetworkPlanFormatter.describe(
+                            PrivateNetwork.of(cluster.directory()).orElseThrow().plan());
             for (String sentence : sentences) out.println(sentence);
             JsonReport.put(out, "network", sentences);
             out.println(
@@ -79,17 +85,20 @@ abstract class LinkConditionCommand implements Callable<Integer> {
 
     private void validate() {
         try {
-            applyTo(PacketConditions.NONE);
+            PacketConditions.NONE.with(condition());
         } catch (IllegalArgumentException e) {
             throw new CommandFailedException(String.valueOf(e.getMessage()));
         }
     }
 
-    private SortedSet<DirectedLink> directions(PrivateNetwork network, StateFile state) {
-        NetworkPlan plan = network.plan();
-        if (nodes.isEmpty()) return plan.linksOf(plan.octets().keySet(), false);
+    private List<Target> targets(StateFile state, List<Integer> allPorts) {
+        if (nodes.isEmpty()) return List.of(new Target(true, allPorts, List.of()));
         var sides = new NodeSelector(cluster.overview(state)).resolveSides(nodes);
-        if (sides.size() == 1) return plan.linksOf(sides.getFirst(), oneWay);
-        return DirectedLink.between(sides, oneWay);
+        if (sides.size() == 1) return List.of(Target.of(List.copyOf(sides.getFirst())));
+        List<Target> links = new ArrayList<>();
+        for (int i = 0; i < sides.size(); i++)
+            for (var other : sides.subList(i + 1, sides.size()))
+                links.add(new Target(false, List.copyOf(sides.get(i)), List.copyOf(other)));
+        return links;
     }
 }

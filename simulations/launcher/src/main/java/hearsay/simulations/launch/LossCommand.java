@@ -1,7 +1,7 @@
 package hearsay.simulations.launch;
 
 import hearsay.simulations.fault.Quantities;
-import hearsay.simulations.packets.PacketConditions;
+import hearsay.simulations.testbed.LinkCondition;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -31,7 +31,7 @@ public final class LossCommand extends LinkConditionCommand {
     private String lossRate = "";
 
     @Override
-    PacketConditions applyTo(PacketConditions current) {
-        return current.withLoss(Quantities.parseFraction(lossRate));
+    LinkCondition condition() {
+        return new LinkCondition.Loss(Quantities.parseFraction(lossRate));
     }
 }

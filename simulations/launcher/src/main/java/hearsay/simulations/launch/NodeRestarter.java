@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /// Restarts nodes in their directories, with their data, and waits until they answer.
 final class NodeRestarter {
@@ -25,6 +26,16 @@ final class NodeRestarter {
     static List<LaunchedMember> restart(
             ClusterDirectoryOption cluster, List<List<LaunchedMember>> groups, int timeoutSeconds)
             throws InterruptedException {
+        return restart(cluster, groups, timeoutSeconds, group -> spawn(cluster, group));
+    }
+
+    /// @param starter starts the process of a group
+    static List<LaunchedMember> restart(
+            ClusterDirectoryOption cluster,
+            List<List<LaunchedMember>> groups,
+            int timeoutSeconds,
+            Consumer<List<LaunchedMember>> starter)
+            throws InterruptedException {
         Map<Integer, Long> logSizes = new LinkedHashMap<>();
         List<LaunchedMember> restarted = new ArrayList<>();
         for (List<LaunchedMember> group : groups) {
@@ -32,7 +43,11 @@ final class NodeRestarter {
                 logSizes.put(
                         old.port(),
                         new ProcessDirectory(old.directory(cluster.directory())).logSize());
-            restarted.addAll(spawn(cluster, group));
+            starter.accept(group);
+            List<Integer> ports = group.stream().map(LaunchedMember::port).toList();
+            cluster.state().members().stream()
+                    .filter(member -> ports.contains(member.port()))
+                    .forEach(restarted::add);
         }
         try (var formation =
                 new ClusterFormation(

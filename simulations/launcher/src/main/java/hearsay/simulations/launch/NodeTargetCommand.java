@@ -87,6 +87,15 @@ abstract class NodeTargetCommand implements Callable<Integer> {
                 warnings -> warnings.forEach(out()::println));
     }
 
+    /// Returns a testbed that also prints what it does.
+    ProcessTestbed printingTestbed() {
+        return new ProcessTestbed(
+                cluster,
+                ProcessTestbed.Completion.IMMEDIATE,
+                out(),
+                warnings -> warnings.forEach(out()::println));
+    }
+
     abstract void execute(
             List<TargetProcess> targets, ClusterDirectoryOption cluster, PrintWriter out)
             throws Exception;

@@ -211,6 +211,15 @@ public final class ProcessTestbed implements LiveTestbed {
         return successor;
     }
 
+    @Override
+    public void healInheritedFaults() throws InterruptedException {
+        try {
+            InheritedFaults.heal(cluster, out);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     private Optional<Integer> ownerOf(int slot) {
         return roles().ownerOf(slot).map(node -> node.port());
     }

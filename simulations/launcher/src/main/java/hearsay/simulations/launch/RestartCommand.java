@@ -1,7 +1,7 @@
 package hearsay.simulations.launch;
 
+import hearsay.simulations.nemesis.NodeControl;
 import hearsay.simulations.process.LaunchedMember;
-import hearsay.simulations.process.NodeTerminator;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.channels.FileLock;
@@ -40,15 +40,15 @@ public final class RestartCommand extends NodeTargetCommand {
             throws IOException, InterruptedException {
         try (FileLock lock = cluster.lock()) {
             assert lock.isValid();
-            new NodeTerminator(cluster.directory(), out)
-                    .keepingData()
-                    .stop(targets.stream().flatMap(t -> t.members().stream()).toList());
+            NodeControl.of(printingTestbed())
+                    .shutDown(targets.stream().map(TargetProcess::port).toList());
             NodeRestarter.renewCertificates(cluster, out);
             List<LaunchedMember> restarted =
                     NodeRestarter.restart(
                             cluster,
                             targets.stream().map(TargetProcess::members).toList(),
-                            timeoutSeconds);
+                            timeoutSeconds,
+                            group -> NodeControl.of(testbed()).start(group.getFirst().port()));
             for (LaunchedMember member : restarted)
                 out.println("Restarted %s, pid %s".formatted(member.port(), member.pid()));
             ManagedOptions.startIfStopped(cluster, out);

@@ -109,6 +109,16 @@ public final class GroupNemesis implements AutoCloseable {
         return injected;
     }
 
+    /// See [Nemesis#orderFailover].
+    void orderFailover(int replica, Fault.ManualFailover.Kind kind) {
+        try {
+            nemesis.orderFailover(new Fault.ManualFailover(kind), replica);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted during a failover", e);
+        }
+    }
+
     private void expire(Injected fault) {
         try {
             fault.end();

@@ -5,6 +5,7 @@ import hearsay.gossip.migration.MigrationDialect;
 import hearsay.gossip.model.SlotSet;
 import hearsay.gossip.routing.HashSlot;
 import hearsay.node.version.ServerVersion;
+import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.LiveTargetResolver;
 import hearsay.simulations.fault.TargetSelector.Role;
 import hearsay.simulations.hosting.ClusterGroup;
@@ -135,8 +136,7 @@ public final class HostedCluster extends Group implements ClusterGroup {
         var master = snapshot(successor).master().orElseThrow();
         SlotSet slots = snapshot(master).slots();
         if (slots.isEmpty()) throw new IllegalStateException(master + " serves no slots");
-        awaitKnownAsReplica(replicaPort);
-        operator().callOrThrow(successor, "CLUSTER", "FAILOVER");
+        nemesis().orderFailover(replicaPort, Fault.ManualFailover.Kind.NORMAL);
         awaitOwner(slots.ranges().getFirst().first(), replicaPort);
         recordOrderedFailover(replicaPort);
     }
@@ -174,7 +174,7 @@ public final class HostedCluster extends Group implements ClusterGroup {
         int successor = master(slot);
         if (successor == master.port()) {
             successor = select("best replica of slot " + slot)[0];
-            operator().callOrThrow(node(successor), "CLUSTER", "FAILOVER", "TAKEOVER");
+            nemesis().orderFailover(successor, Fault.ManualFailover.Kind.TAKEOVER);
         }
         awaitOwner(slot, successor);
         return node(successor);
