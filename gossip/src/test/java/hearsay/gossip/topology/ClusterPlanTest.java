@@ -56,8 +56,8 @@ class ClusterPlanTest {
     void standalone_plan_has_one_master_and_no_slots() {
         assertThat(new ClusterPlan(1, 2, 7000, false).nodes())
                 .allSatisfy(node -> assertThat(node.slots()).isEqualTo(SlotSet.EMPTY));
-        assertThatThrownBy(() -> new ClusterPlan(2, 0, 7000, false))
-                .isInstanceOf(IllegalArgumentException.class);
+        assertThat(new ClusterPlan(2, 1, 7000, false).nodes().getLast().masterPort())
+                .contains(7001);
     }
 
     @Test

@@ -167,6 +167,11 @@ public final class Replication implements TurnComponent.Sending {
         return stream.offset();
     }
 
+    /// Returns the ID of the replication stream.
+    public String id() {
+        return stream.history().id();
+    }
+
     /// Returns the offset to report to other nodes. It is 0 for a replica that was refused a
     /// partial resync and is still waiting for the full data, so that it cannot outrank replicas
     /// that have it.

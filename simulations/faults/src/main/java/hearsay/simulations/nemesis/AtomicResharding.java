@@ -37,7 +37,7 @@ final class AtomicResharding extends SlotMigration {
 
     /// @param rng chooses the state for `hold-in = any`
     void begin(RandomGenerator rng) {
-        log("slots " + spec.slots() + " are to be moved here atomically");
+        logStart("slots " + spec.slots() + " are to be moved here atomically");
         spec.hold().ifPresent(hold -> hold(hold, rng));
         migrateNext();
     }

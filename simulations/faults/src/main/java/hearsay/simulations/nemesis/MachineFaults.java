@@ -3,6 +3,7 @@ package hearsay.simulations.nemesis;
 import hearsay.simulations.fault.Latency;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.testbed.Effect;
+import hearsay.simulations.testbed.Fact;
 import hearsay.simulations.testbed.FaultEvent;
 import hearsay.simulations.testbed.Machines;
 import hearsay.simulations.testbed.Testbed;
@@ -23,6 +24,7 @@ final class MachineFaults {
         return logged(
                 ports,
                 "the clock is set by " + Quantities.of(step),
+                Fact.Kind.CLOCK_CHANGED,
                 port -> onClock(port, step.isZero(), machines().jumpClock(port, step)));
     }
 
@@ -30,6 +32,7 @@ final class MachineFaults {
         return logged(
                 ports,
                 "the clock is %s ppm too fast".formatted(partsPerMillion),
+                Fact.Kind.CLOCK_CHANGED,
                 port ->
                         onClock(
                                 port,
@@ -65,6 +68,7 @@ final class MachineFaults {
         return logged(
                 ports,
                 "the file " + file + " is unreadable",
+                Fact.Kind.FILE_UNREADABLE,
                 port -> machines().makeUnreadable(port, file));
     }
 
@@ -72,6 +76,7 @@ final class MachineFaults {
         return logged(
                 ports,
                 "the file " + file + " is lost",
+                Fact.Kind.FILES_LOST,
                 port -> testbed.processes().loseFile(port, file));
     }
 
@@ -80,10 +85,15 @@ final class MachineFaults {
     }
 
     private Effect logged(List<Integer> ports, String text, Function<Integer, Effect> fault) {
+        return logged(ports, text, Fact.Kind.NONE, fault);
+    }
+
+    private Effect logged(
+            List<Integer> ports, String text, Fact fact, Function<Integer, Effect> fault) {
         return Effect.onEach(
                 ports,
                 port -> {
-                    testbed.log(FaultEvent.of(port, FaultEvent.Type.FAULT, text));
+                    testbed.log(FaultEvent.of(port, FaultEvent.Type.FAULT, text).with(fact));
                     Effect effect = fault.apply(port);
                     return effect.withUndo(() -> {
                         testbed.log(FaultEvent.of(port, FaultEvent.Type.FAULT, "over: " + text));

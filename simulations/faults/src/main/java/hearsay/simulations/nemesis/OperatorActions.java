@@ -110,7 +110,10 @@ final class OperatorActions {
                             && SHUTDOWN.matcher(command).lookingAt()) return;
                     testbed.log(
                             FaultEvent.of(
-                                    port, FaultEvent.Type.FAULT, command + ": " + outcome.text()));
+                                            port,
+                                            FaultEvent.Type.FAULT,
+                                            command + ": " + outcome.text())
+                                    .with(CommandFacts.of(command, outcome)));
                     then.accept(outcome);
                 });
     }

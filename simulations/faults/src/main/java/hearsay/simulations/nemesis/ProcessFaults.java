@@ -2,6 +2,7 @@ package hearsay.simulations.nemesis;
 
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.testbed.Effect;
+import hearsay.simulations.testbed.Fact;
 import hearsay.simulations.testbed.FaultEvent;
 import hearsay.simulations.testbed.Processes;
 import hearsay.simulations.testbed.ScenarioTestbed;
@@ -88,7 +89,9 @@ final class ProcessFaults {
         }
         crash(port);
         if (!spec.withDisk()) {
-            log(port, FaultEvent.Type.FAULT, "the disk is lost");
+            testbed.log(
+                    FaultEvent.of(port, FaultEvent.Type.FAULT, "the disk is lost")
+                            .with(Fact.Kind.FILES_LOST));
             processes.replaceDisk(port);
         }
         start(port);
@@ -97,7 +100,12 @@ final class ProcessFaults {
 
     Effect restore(int port, ScenarioTestbed.Platform platform) {
         crash(port);
-        log(port, FaultEvent.Type.FAULT, "the initial files are restored, and all else is lost");
+        testbed.log(
+                FaultEvent.of(
+                                port,
+                                FaultEvent.Type.FAULT,
+                                "the initial files are restored, and all else is lost")
+                        .with(Fact.Kind.FILES_RESTORED));
         platform.restoreInitialFiles(port);
         start(port);
         return Effect.done();

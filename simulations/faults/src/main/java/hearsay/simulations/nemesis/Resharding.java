@@ -31,7 +31,7 @@ final class Resharding extends SlotMigration {
     }
 
     void begin() {
-        log("slots " + spec.slots() + " are to be moved here");
+        logStart("slots " + spec.slots() + " are to be moved here");
         migrateNext();
     }
 

@@ -2,6 +2,7 @@ package hearsay.simulations.nemesis;
 
 import hearsay.client.connection.Reply;
 import hearsay.simulations.fault.Fault;
+import hearsay.simulations.testbed.Fact;
 import hearsay.simulations.testbed.FaultEvent;
 import hearsay.simulations.testbed.Operator;
 import hearsay.simulations.testbed.Testbed;
@@ -97,5 +98,11 @@ abstract class SlotMigration {
 
     final void log(String text) {
         testbed.log(FaultEvent.of(destination, logType, text));
+    }
+
+    final void logStart(String text) {
+        testbed.log(
+                FaultEvent.of(destination, logType, text)
+                        .with(new Fact.SlotsMoving(spec.first(), spec.last())));
     }
 }

@@ -5,11 +5,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/// An entry that the nemesis writes to the event log. In a simulation its text is hashed.
+/// An entry that the nemesis writes to the event log.
 ///
 /// @param port the node that it is about; empty for the whole world
 public record FaultEvent(
-        Optional<Integer> port, Type type, String text, Map<String, Object> details) {
+        Optional<Integer> port, Type type, String text, Map<String, Object> details, Fact fact) {
 
     /// The name of the detail that lists the affected nodes.
     public static final String NODES = "nodes";
@@ -34,15 +34,20 @@ public record FaultEvent(
     }
 
     public static FaultEvent of(int port, Type type, String text) {
-        return new FaultEvent(Optional.of(port), type, text, Map.of());
+        return new FaultEvent(Optional.of(port), type, text, Map.of(), Fact.Kind.NONE);
     }
 
     public static FaultEvent ofWorld(Type type, String text, List<Integer> nodes) {
-        return new FaultEvent(Optional.empty(), type, text, Map.of(NODES, Target.names(nodes)));
+        return new FaultEvent(
+                Optional.empty(), type, text, Map.of(NODES, Target.names(nodes)), Fact.Kind.NONE);
     }
 
     /// Returns a copy whose only detail is the given one.
     public FaultEvent withDetail(String name, Object value) {
-        return new FaultEvent(port, type, text, Map.of(name, value));
+        return new FaultEvent(port, type, text, Map.of(name, value), fact);
+    }
+
+    public FaultEvent with(Fact newFact) {
+        return new FaultEvent(port, type, text, details, newFact);
     }
 }

@@ -164,7 +164,7 @@ public final class EventLog {
 
     /// Records an action of the nemesis.
     public void note(FaultEvent event) {
-        var content = WorldEvent.of(event.type().word(), event.text());
+        var content = WorldEvent.of(event.type().word(), event.text()).with(event.fact());
         for (var detail : event.details().entrySet())
             content = content.withDetail(detail.getKey(), detail.getValue());
         note(event.port().map(String::valueOf).orElse(EventLogEntry.WORLD), content);

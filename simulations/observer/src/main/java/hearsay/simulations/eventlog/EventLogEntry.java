@@ -2,6 +2,8 @@ package hearsay.simulations.eventlog;
 
 import hearsay.gossip.model.NodeId;
 import hearsay.node.port.Log;
+import hearsay.simulations.serverlog.ServerEvent;
+import hearsay.simulations.testbed.Fact;
 import hearsay.simulations.testbed.ScenarioTestbed;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +33,26 @@ public record EventLogEntry(long nanos, String source, Log.Level level, EntryCon
 
     public boolean is(String type) {
         return type().equals(type);
+    }
+
+    public Fact fact() {
+        return content instanceof WorldEvent event ? event.fact() : Fact.Kind.NONE;
+    }
+
+    public boolean is(Fact.Kind kind) {
+        return fact().equals(kind);
+    }
+
+    /// Returns the meaning of a line in a server's log.
+    public ServerEvent serverEvent() {
+        return content instanceof LogLine(String line)
+                ? ServerEvent.parse(line)
+                : ServerEvent.OTHER;
+    }
+
+    /// Returns whether a running replica has become a master.
+    public boolean isPromotion() {
+        return is(WorldEvent.BECOMES_MASTER) && !is(Fact.Kind.INITIAL_ROLE);
     }
 
     public boolean isFrom(String node) {

@@ -2,6 +2,7 @@ package hearsay.simulations.eventlog;
 
 import hearsay.gossip.eventlog.ClusterLogEvent;
 import hearsay.node.port.Log;
+import hearsay.simulations.testbed.Fact;
 
 /// A node's log, which writes to the world's event log.
 final class NodeEventLog implements Log {
@@ -35,12 +36,13 @@ final class NodeEventLog implements Log {
     public void setRole(char newRole) {
         if (newRole == role) return;
         String prefix = role == STARTING ? "starts as a " : "is a ";
+        Fact fact = role == STARTING ? Fact.Kind.INITIAL_ROLE : Fact.Kind.NONE;
         role = newRole;
         if (newRole == STARTING) return;
         eventLog.note(
                 node,
                 newRole == REPLICA
-                        ? WorldEvent.of(WorldEvent.BECOMES_REPLICA, prefix + "replica")
-                        : WorldEvent.of(WorldEvent.BECOMES_MASTER, prefix + "master"));
+                        ? WorldEvent.of(WorldEvent.BECOMES_REPLICA, prefix + "replica").with(fact)
+                        : WorldEvent.of(WorldEvent.BECOMES_MASTER, prefix + "master").with(fact));
     }
 }

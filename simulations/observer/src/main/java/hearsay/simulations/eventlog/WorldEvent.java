@@ -1,11 +1,13 @@
 package hearsay.simulations.eventlog;
 
+import hearsay.simulations.testbed.Fact;
 import java.util.ArrayList;
 import java.util.List;
 
 /// A log entry that does not come from a node's protocol: a fault applied to a node, or a client's
 /// observation.
-public record WorldEvent(String type, String text, List<Detail> details) implements EntryContent {
+public record WorldEvent(String type, String text, List<Detail> details, Fact fact)
+        implements EntryContent {
 
     /// Event types for what happens to nodes, disks and the network. All writers and readers of the
     /// event log use these, from fault injection to visualizations.
@@ -106,13 +108,17 @@ public record WorldEvent(String type, String text, List<Detail> details) impleme
     }
 
     public static WorldEvent of(String type, String text) {
-        return new WorldEvent(type, text, List.of());
+        return new WorldEvent(type, text, List.of(), Fact.Kind.NONE);
     }
 
     /// Returns a copy with one more detail.
     public WorldEvent withDetail(String name, Object value) {
         List<Detail> updated = new ArrayList<>(details);
         updated.add(new Detail(name, value));
-        return new WorldEvent(type, text, List.copyOf(updated));
+        return new WorldEvent(type, text, List.copyOf(updated), fact);
+    }
+
+    public WorldEvent with(Fact newFact) {
+        return new WorldEvent(type, text, details, newFact);
     }
 }

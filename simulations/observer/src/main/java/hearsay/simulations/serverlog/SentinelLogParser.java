@@ -1,6 +1,5 @@
 package hearsay.simulations.serverlog;
 
-import hearsay.sentinel.model.InstanceAddress;
 import hearsay.sentinel.model.Milestone;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,9 +23,9 @@ public final class SentinelLogParser {
 
     private static final String OWN_ID = "Sentinel ID is ";
     private static final String FORCED = "Executing user requested FAILOVER of ";
-    private static final String ABORTED = "-failover-abort-";
+
     private static final Pattern PEER_VOTE =
-            Pattern.compile("(\\w{40}) voted for (\\w{40}) (\\d+)");
+            Pattern.compile("(\\w{40}) voted for (\\w{40}) (\\d{1,18})");
 
     private record Ballot(String leader, long epoch) {}
 
@@ -51,43 +50,40 @@ public final class SentinelLogParser {
         if (message.startsWith(OWN_ID)) ownId = message.substring(OWN_ID.length());
         if (message.startsWith(FORCED)) isNextFailoverForced = true;
         Matcher vote = PEER_VOTE.matcher(message);
-        try {
-            if (vote.matches()) recordVote(vote.group(1), vote.group(2), vote.group(3));
-            return Optional.ofNullable(parseEvent(message.split(" ", -1)));
-        } catch (IndexOutOfBoundsException | NumberFormatException truncated) {
-            return Optional.empty();
-        }
+        if (vote.matches()) recordVote(vote.group(1), vote.group(2), Long.parseLong(vote.group(3)));
+        return SentinelLine.read(message, this::parseEvent);
     }
 
-    /// Parses an event about a master, `+try-failover master NAME IP PORT`, or about a replica,
-    /// `+promoted-slave slave IP:PORT IP PORT @ NAME IP PORT`.
-    private @Nullable Milestone parseEvent(String[] words) {
-        switch (words[0]) {
-            case "+monitor" -> quorums.put(words[2], Integer.parseInt(words[6]));
-            case "+new-epoch" -> currentEpoch = Long.parseLong(words[1]);
-            case "+try-failover" -> beginFailover(words[2]);
-            case "+vote-for-leader" -> recordVote(ownId, words[1], words[2]);
+    private @Nullable Milestone parseEvent(SentinelLine line) {
+        switch (line.type()) {
+            case "+monitor" -> quorums.put(line.masterName(), line.quorum());
+            case "+new-epoch" -> currentEpoch = line.epoch();
+            case "+try-failover" -> beginFailover(line.masterName());
+            case "+vote-for-leader" -> recordVote(ownId, line.leader(), line.epoch());
             default -> {}
         }
-        return switch (words[0]) {
+        return switch (line.type()) {
             case "+vote-for-leader" ->
                     quorums.size() == 1
-                            ? new Milestone.Voted(
-                                    quorums.firstKey(), Long.parseLong(words[2]), words[1])
+                            ? new Milestone.Voted(quorums.firstKey(), line.epoch(), line.leader())
                             : null;
-            case "+elected-leader" -> elected(words[2]);
+            case "+elected-leader" -> elected(line.masterName());
             case "+failover-state-wait-promotion" ->
                     new Milestone.PromotionRequested(
-                            words[6], epochOf(words[6]), address(words, 3));
+                            line.masterName(), epochOf(line.masterName()), line.instance());
             case "+promoted-slave" ->
-                    new Milestone.Promoted(words[6], epochOf(words[6]), address(words, 3));
+                    new Milestone.Promoted(
+                            line.masterName(), epochOf(line.masterName()), line.instance());
             case "+switch-master" ->
                     new Milestone.Switched(
-                            words[1], currentEpoch, address(words, 2), address(words, 4));
-            case String type when type.startsWith(ABORTED) ->
-                    new Milestone.Aborted(
-                            words[2], epochOf(words[2]), type.substring(ABORTED.length()));
-            default -> null;
+                            line.masterName(), currentEpoch, line.master(), line.instance());
+            default ->
+                    line.isAbort()
+                            ? new Milestone.Aborted(
+                                    line.masterName(),
+                                    epochOf(line.masterName()),
+                                    line.abortReason())
+                            : null;
         };
     }
 
@@ -98,9 +94,8 @@ public final class SentinelLogParser {
         isNextFailoverForced = false;
     }
 
-    private void recordVote(String voter, String leader, String epoch) {
-        voters.computeIfAbsent(new Ballot(leader, Long.parseLong(epoch)), key -> new HashSet<>())
-                .add(voter);
+    private void recordVote(String voter, String leader, long epoch) {
+        voters.computeIfAbsent(new Ballot(leader, epoch), key -> new HashSet<>()).add(voter);
     }
 
     private Milestone elected(String master) {
@@ -116,9 +111,5 @@ public final class SentinelLogParser {
 
     private long epochOf(String master) {
         return failoverEpochs.getOrDefault(master, currentEpoch);
-    }
-
-    private static InstanceAddress address(String[] words, int first) {
-        return InstanceAddress.of(words[first], Integer.parseInt(words[first + 1]));
     }
 }

@@ -11,7 +11,12 @@ import java.util.Map;
 /// @param flushNanos time after which the operating system flushes to disk on its own
 /// @param pauses true if there is no guarantee during a rewrite or snapshot
 ///   (`no-appendfsync-on-rewrite`)
-public record Durability(PersistenceMode mode, long flushNanos, boolean pauses) {
+public record Durability(
+        PersistenceMode mode, long flushNanos, boolean pauses, boolean hasReplicas) {
+
+    public Durability(PersistenceMode mode, long flushNanos, boolean pauses) {
+        this(mode, flushNanos, pauses, false);
+    }
 
     /// The persistence mode.
     public enum PersistenceMode {
@@ -28,7 +33,8 @@ public record Durability(PersistenceMode mode, long flushNanos, boolean pauses) 
     private static final long SECOND_NANOS = 1_000_000_000;
 
     /// Returns the durability of a node with these redis.conf directives.
-    public static Durability of(Map<String, String> directives, Duration flush) {
+    public static Durability of(
+            Map<String, String> directives, Duration flush, boolean hasReplicas) {
         boolean noFsyncOnRewrite =
                 isYes(directives.getOrDefault("no-appendfsync-on-rewrite", "no"));
         long flushIntervalNanos = flush.toNanos();
@@ -36,7 +42,8 @@ public record Durability(PersistenceMode mode, long flushNanos, boolean pauses) 
             var savePoints = directives.getOrDefault("save", "");
             return savePoints.isBlank()
                     ? NONE
-                    : new Durability(PersistenceMode.SNAPSHOTS, flushIntervalNanos, false);
+                    : new Durability(
+                            PersistenceMode.SNAPSHOTS, flushIntervalNanos, false, hasReplicas);
         }
         var fsyncPolicy =
                 directives.getOrDefault("appendfsync", "everysec").toLowerCase(Locale.ROOT);
@@ -47,7 +54,8 @@ public record Durability(PersistenceMode mode, long flushNanos, boolean pauses) 
                     default -> PersistenceMode.SYNCED_BY_OS;
                 },
                 flushIntervalNanos,
-                noFsyncOnRewrite);
+                noFsyncOnRewrite,
+                hasReplicas);
     }
 
     private static boolean isYes(String value) {

@@ -33,20 +33,14 @@ public interface InspectedNode {
     int startCount();
 
     /// Returns the longest known fsync duration on the node's disk.
-    default long longestSyncNanos() {
-        return 0;
-    }
+    long longestSyncNanos();
 
     /// Returns what the node guarantees to recover after a crash. May be called in any state.
-    default Durability durability() {
-        return Durability.NONE;
-    }
+    Durability durability();
 
     /// Returns whether the node's process is up and has `replica-priority 0`. May be called in any
     /// state.
-    default boolean hasPriorityZero() {
-        return false;
-    }
+    boolean hasPriorityZero();
 
     /// Returns how far the node's clock is ahead of true time.
     long clockErrorNanos();
@@ -79,9 +73,7 @@ public interface InspectedNode {
     SortedMap<NodeId, SlotSet> slotOwners();
 
     /// Returns the node's own view of itself and all others, as in CLUSTER NODES.
-    default List<NodesConf.Entry> knownNodes() {
-        return List.of();
-    }
+    List<NodesConf.Entry> knownNodes();
 
     default Optional<NodesConf.Entry> viewOf(NodeId id) {
         return knownNodes().stream().filter(entry -> entry.id().equals(id)).findFirst();
@@ -89,9 +81,7 @@ public interface InspectedNode {
 
     /// Returns the shard of each node that this one knows, as in CLUSTER SHARDS; nothing if its
     /// version has no shards. A real server is asked only after the last fault.
-    default Map<NodeId, Shard> knownShards() {
-        return Map.of();
-    }
+    Map<NodeId, Shard> knownShards();
 
     /// Returns whether the node's version has a difference from Redis 7.2.
     default boolean has(Difference difference) {
@@ -113,6 +103,11 @@ public interface InspectedNode {
     /// Returns the replication offset.
     long offset();
 
+    /// Returns the position of a master, or of a replica that is in sync; otherwise nothing.
+    ///
+    /// @param nanos the current time
+    Optional<ReplicationPosition> position(long nanos);
+
     /// Returns the digest of all keys and values, as in DEBUG DIGEST.
     String digest();
 
@@ -124,9 +119,7 @@ public interface InspectedNode {
 
     /// Returns the slots whose keys the node may hold as a master without [#dataIfMigrationTarget]
     /// being able to show them. May also be called while the node is paused.
-    default SlotSet hiddenSlots() {
-        return SlotSet.EMPTY;
-    }
+    SlotSet hiddenSlots();
 
     /// Returns the node's data if it is a master whose current process has received keys through
     /// MIGRATE. May also be called while the node is paused.

@@ -47,13 +47,15 @@ final class BlackBoxInvariants {
     private final InvariantMonitor monitor;
     private final WorldPlan plan;
     private long replayNanos;
+    private long previousPollNanos;
     private ClusterOverview latest = new ClusterOverview(List.of());
 
     /// @param members the cluster's members before any fault
     BlackBoxInvariants(Scenario scenario, Path directory, List<LaunchedMember> members) {
         plan = scenario.world();
         for (LaunchedMember member : members)
-            if (!member.kind().isSentinel()) views.add(new PolledNodeView(directory, member));
+            if (!member.kind().isSentinel())
+                views.add(new PolledNodeView(directory, member, plan.durabilityOf(member.port())));
         long timeoutNanos = scenario.world().nodeTimeout().toNanos();
         long validityFactor =
                 longDirective(scenario, "cluster-replica-validity-factor", DEFAULT_VALIDITY_FACTOR);
@@ -125,12 +127,13 @@ final class BlackBoxInvariants {
             poll.statuses().stream()
                     .filter(status -> status.member().port() == view.port())
                     .findFirst()
-                    .ifPresent(view::update);
+                    .ifPresent(status -> view.update(status, previousPollNanos));
             if (bus != null && view.isRunning())
                 bus.onDelivered(
                         replayNanos, replayNanos, view.ip(), view.ip(), view.toBusMessage());
         }
         monitor.onTick();
+        previousPollNanos = poll.nanos();
     }
 
     private static long longDirective(Scenario scenario, String name, long defaultValue) {

@@ -10,7 +10,6 @@ import hearsay.gossip.member.NodesConf;
 import hearsay.gossip.model.Address;
 import hearsay.gossip.model.NodeFlags;
 import hearsay.gossip.model.NodeId;
-import hearsay.gossip.model.SlotSet;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.process.LaunchedMember;
 import hearsay.simulations.process.NodeStatus;
@@ -18,48 +17,68 @@ import hearsay.simulations.process.NodeStatus.NodeReport;
 import hearsay.simulations.process.ProcessDirectory;
 import hearsay.simulations.program.RespConnection;
 import hearsay.simulations.reshard.ClusterNodesLine;
+import hearsay.simulations.status.Durability;
+import hearsay.simulations.status.ReportedNodeView;
 import hearsay.simulations.status.ShardList;
 import hearsay.simulations.status.ShardList.Shard;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /// A real process as the invariants see it, based on its replies to the latest poll.
-final class PolledNodeView implements hearsay.simulations.status.InspectedNode {
+final class PolledNodeView extends ReportedNodeView {
 
     private static final int REPLY_TIMEOUT_MILLIS = 10_000;
-    private static final long SECOND_NANOS = 1_000_000_000;
 
     private final Path directory;
     private LaunchedMember member;
     private Optional<NodeReport> report = Optional.empty();
-    private Optional<ClusterNodesLine> myselfLine = Optional.empty();
 
-    /// The last value of [#myselfLine] that was present.
-    private Optional<ClusterNodesLine> lastKnownLine = Optional.empty();
+    /// The last reply to CLUSTER NODES, which outlasts the process.
+    private List<NodesConf.Entry> nodes = List.of();
+
+    private long askedNanos;
+    private boolean isRunning;
 
     private int startCount = 1;
 
-    PolledNodeView(Path directory, LaunchedMember member) {
+    PolledNodeView(Path directory, LaunchedMember member, Durability durability) {
+        super(durability);
         this.directory = directory;
         this.member = member;
     }
 
     /// Updates this view from a poll.
-    void update(NodeStatus status) {
+    ///
+    /// @param nanos a time before the poll
+    void update(NodeStatus status, long nanos) {
+        askedNanos = nanos;
         if (!status.member().sharesProcessWith(member)) startCount++;
         member = status.member();
         report = status.report();
-        myselfLine =
-                report.flatMap(
-                        a -> a.nodes().stream().filter(ClusterNodesLine::isMyself).findFirst());
-        if (myselfLine.isPresent()) lastKnownLine = myselfLine;
+        List<ClusterNodesLine> lines = report.map(NodeReport::nodes).orElse(List.of());
+        boolean isMember = lines.stream().anyMatch(ClusterNodesLine::isMyself);
+        if (isMember) nodes = lines.stream().map(PolledNodeView::toEntry).toList();
+        isRunning = isMember || (report.isPresent() && nodes.isEmpty());
+    }
+
+    @Override
+    protected Map<String, String> replication() {
+        return report.map(NodeReport::replication).orElse(Map.of());
+    }
+
+    @Override
+    protected long askedNanos() {
+        return askedNanos;
+    }
+
+    /// Returns 0, because only processes are killed here, and the kernel keeps what they have
+    /// written.
+    @Override
+    public long longestSyncNanos() {
+        return 0;
     }
 
     int port() {
@@ -74,7 +93,7 @@ final class PolledNodeView implements hearsay.simulations.status.InspectedNode {
                         currentEpoch(),
                         configEpoch(),
                         offset(),
-                        myselfLine().slots(),
+                        myself().slots(),
                         master(),
                         member.host(),
                         member.port(),
@@ -99,7 +118,7 @@ final class PolledNodeView implements hearsay.simulations.status.InspectedNode {
 
     @Override
     public boolean isRunning() {
-        return myselfLine.isPresent();
+        return isRunning;
     }
 
     /// Always false, because nodes do not report this.
@@ -119,44 +138,8 @@ final class PolledNodeView implements hearsay.simulations.status.InspectedNode {
     }
 
     @Override
-    public NodeId id() {
-        return new NodeId(myselfLine().id());
-    }
-
-    @Override
-    public boolean isMaster() {
-        return myselfLine().isMaster();
-    }
-
-    @Override
-    public @Nullable NodeId master() {
-        return myselfLine().masterId().isEmpty() ? null : new NodeId(myselfLine().masterId());
-    }
-
-    /// CLUSTER NODES has no shard IDs, so the ID of the shard's master stands for it.
-    @Override
-    public @Nullable NodeId shardId() {
-        return lastKnownLine
-                .map(line -> new NodeId(line.masterId().isEmpty() ? line.id() : line.masterId()))
-                .orElse(null);
-    }
-
-    @Override
-    public SlotSet ownedOrImportingSlots() {
-        var line = lastKnownLine.orElseThrow();
-        var slots = line.slots();
-        for (int slot : line.importing().keySet()) slots = slots.with(slot);
-        return slots;
-    }
-
-    @Override
     public long currentEpoch() {
         return report().currentEpoch();
-    }
-
-    @Override
-    public long configEpoch() {
-        return myselfLine().configEpoch();
     }
 
     /// Nodes do not report the epoch of their last vote.
@@ -170,37 +153,15 @@ final class PolledNodeView implements hearsay.simulations.status.InspectedNode {
         return report().clusterState().equals("ok");
     }
 
-    @Override
-    public SortedMap<NodeId, SlotSet> slotOwners() {
-        SortedMap<NodeId, SlotSet> owners = new TreeMap<>();
-        for (ClusterNodesLine node : report().nodes())
-            if (node.isMaster() && !node.slots().isEmpty())
-                owners.put(new NodeId(node.id()), node.slots());
-        return Collections.unmodifiableSortedMap(owners);
-    }
-
-    @Override
-    public boolean isLinkUp() {
-        return report().isLinkUp();
-    }
-
     /// Returns the age with the one-second resolution of INFO.
     @Override
     public long dataAgeNanos() {
-        if (report().isMaster()) return 0;
-        Map<String, String> replication = report().replication();
-        String field = isLinkUp() ? "master_last_io_seconds_ago" : "master_link_down_since_seconds";
-        return Math.max(0, Long.parseLong(replication.getOrDefault(field, "0"))) * SECOND_NANOS;
-    }
-
-    @Override
-    public long offset() {
-        return report().offset();
+        return Math.max(0, reportedDataAgeNanos());
     }
 
     @Override
     public List<NodesConf.Entry> knownNodes() {
-        return report().nodes().stream().map(PolledNodeView::toEntry).toList();
+        return nodes;
     }
 
     private static NodesConf.Entry toEntry(ClusterNodesLine line) {
@@ -216,7 +177,11 @@ final class PolledNodeView implements hearsay.simulations.status.InspectedNode {
                 line.configEpoch(),
                 true,
                 line.slots(),
-                List.of());
+                line.importing().entrySet().stream()
+                        .map(open ->
+                                new NodesConf.OpenSlot(
+                                        open.getKey(), true, new NodeId(open.getValue())))
+                        .toList());
     }
 
     /// Queries the node now, instead of using the latest poll.
@@ -247,21 +212,7 @@ final class PolledNodeView implements hearsay.simulations.status.InspectedNode {
         }
     }
 
-    @Override
-    public @Nullable Long numericValue(String key) {
-        throw new UnsupportedOperationException("the content of the process is unknown");
-    }
-
-    @Override
-    public boolean contains(String key, long element) {
-        throw new UnsupportedOperationException("the content of the process is unknown");
-    }
-
     private NodeReport report() {
         return report.orElseThrow(() -> new IllegalStateException(name() + " is not running"));
-    }
-
-    private ClusterNodesLine myselfLine() {
-        return myselfLine.orElseThrow(() -> new IllegalStateException(name() + " is not running"));
     }
 }

@@ -3,11 +3,18 @@ package hearsay.simulations.realtime;
 import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventNames;
+import hearsay.simulations.eventlog.SentinelMilestoneEvent;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.live.LogReader;
 import hearsay.simulations.process.ClusterOverview;
 import hearsay.simulations.process.ClusterOverview.Row;
 import hearsay.simulations.process.ProcessDirectory;
+import hearsay.simulations.serverlog.LoggedLine;
+import hearsay.simulations.serverlog.SentinelLogParser;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,7 +30,7 @@ final class ProcessLogs {
     private final List<EventLog> logs = new ArrayList<>();
 
     /// @param startMillis the start of the run, in milliseconds since the Unix epoch
-    ProcessLogs(ProcessGroup group, ClusterOverview overview, long startMillis) {
+    ProcessLogs(ProcessGroup group, ClusterOverview overview, long startMillis) throws IOException {
         for (Row row : overview.rows()) {
             int port = row.member().port();
             ProcessDirectory directory = group.nodeDirectory(port);
@@ -35,17 +42,34 @@ final class ProcessLogs {
                             startMillis);
             readers.add(reader);
             if (!row.isSentinel()) reader.begin(row.isMaster());
-            logs.add(row.isSentinel() ? sentinelEvents(reader) : reader.eventLog());
+            logs.add(
+                    row.isSentinel()
+                            ? sentinelEvents(reader, directory.log(), overview.sentinels().size())
+                            : reader.eventLog());
         }
     }
 
-    private static EventLog sentinelEvents(LogReader reader) {
-        var parser = new SentinelLogParser();
+    private static EventLog sentinelEvents(LogReader reader, Path file, int sentinelCount)
+            throws IOException {
+        var parser = new SentinelLogParser(master -> sentinelCount);
+        // The Sentinel has logged its ID, its quorum and its epoch before the run.
+        for (String line : Files.readAllLines(file, StandardCharsets.ISO_8859_1))
+            LoggedLine.parse(line).map(LoggedLine::text).ifPresent(parser::parse);
         var events = new EventLog(() -> 0);
         reader.eventLog()
                 .subscribe(entry -> {
                     // The reader reports every process that is not a replica as a master.
-                    if (!entry.is(WorldEvent.BECOMES_MASTER)) events.add(parser.parse(entry));
+                    if (entry.is(WorldEvent.BECOMES_MASTER)) return;
+                    events.add(entry);
+                    parser.parse(entry.text())
+                            .map(SentinelMilestoneEvent::new)
+                            .ifPresent(event ->
+                                    events.add(
+                                            new EventLogEntry(
+                                                    entry.nanos(),
+                                                    entry.source(),
+                                                    entry.level(),
+                                                    event)));
                 });
         return events;
     }
@@ -88,6 +112,7 @@ final class ProcessLogs {
             case EventNames.ASKS_FOR_VOTES -> 1;
             case EventNames.VOTES -> 2;
             case EventNames.ELECTED -> 3;
+            case SentinelMilestoneEvent.ELECTED -> 5;
             default -> 4;
         };
     }

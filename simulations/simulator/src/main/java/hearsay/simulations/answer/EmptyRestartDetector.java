@@ -60,7 +60,7 @@ final class EmptyRestartDetector {
             switch (entry.type()) {
                 case WorldEvent.BECOMES_MASTER -> {
                     // A managed service promotes a replica some time before it moves the address.
-                    if (masters.add(node) && !entry.text().startsWith("starts")) crashTimes.clear();
+                    if (masters.add(node) && entry.isPromotion()) crashTimes.clear();
                 }
                 case WorldEvent.BECOMES_REPLICA -> masters.remove(node);
                 case WorldEvent.CRASH, WorldEvent.POWER_CUT, WorldEvent.EXITED -> {

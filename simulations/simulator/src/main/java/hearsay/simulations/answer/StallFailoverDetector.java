@@ -4,6 +4,7 @@ import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.eventlog.PlatformEvents.Cause;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.testbed.Fact;
 import hearsay.simulations.text.ByteSizes;
 import hearsay.simulations.text.Durations;
 import hearsay.simulations.world.ManagedPlan;
@@ -46,9 +47,7 @@ final class StallFailoverDetector implements MechanismDetector {
         // A master that answers BUSY still counts as down for Sentinels.
         else if (entry.is(WorldEvent.RESUME) && last != null && !isScriptUnderSentinels(last))
             end(node.shard, last, entry.nanos());
-        else if (entry.is(WorldEvent.FAULT)
-                && last != null
-                && entry.text().endsWith("over: answers BUSY"))
+        else if (entry.is(Fact.Kind.SCRIPT_ENDED) && last != null)
             end(node.shard, last, entry.nanos());
         else if (NodeStatuses.isExit(entry) || entry.is(EventNames.HANDS_OVER))
             lastByShard.remove(node.shard);

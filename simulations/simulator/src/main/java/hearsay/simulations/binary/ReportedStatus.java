@@ -43,6 +43,7 @@ public final class ReportedStatus implements ServerStatus {
 
     private final Map<String, Reply> replies;
     private final boolean hasSuspects;
+    private final long askedNanos;
 
     // Most rounds are never looked at, so replies are parsed on demand.
     private @Nullable Map<String, String> replication;
@@ -52,7 +53,8 @@ public final class ReportedStatus implements ServerStatus {
     /// @param previous the last status, whose view of the cluster is reused if it was not asked
     ///   again
     @SuppressWarnings("ReferenceEquality")
-    ReportedStatus(Map<String, Reply> replies, @Nullable ReportedStatus previous) {
+    ReportedStatus(Map<String, Reply> replies, @Nullable ReportedStatus previous, long askedNanos) {
+        this.askedNanos = askedNanos;
         this.replies = replies;
         if (previous != null && previous.replies.get(CLUSTER_NODES) == replies.get(CLUSTER_NODES)) {
             cluster = previous.cluster;
@@ -149,19 +151,6 @@ public final class ReportedStatus implements ServerStatus {
         return Long.parseLong(replication().getOrDefault("master_repl_offset", "0"));
     }
 
-    /// Returns the time since a replica last received data from its master, in whole seconds; 0 for
-    /// a master, and the maximum for a replica that has never been connected.
-    public long dataAgeSeconds() {
-        String field = isLinkUp() ? "master_last_io_seconds_ago" : "master_link_down_since_seconds";
-        long seconds = Long.parseLong(replication().getOrDefault(field, "0"));
-        return !isLinkUp() && seconds == -1 ? Integer.MAX_VALUE : seconds;
-    }
-
-    /// Returns whether the server is a replica with `replica-priority 0`.
-    public boolean hasPriorityZero() {
-        return "0".equals(replication().get("slave_priority"));
-    }
-
     /// Returns the digest of all data.
     ///
     /// @throws ServerException if the server has not answered the query for it
@@ -211,7 +200,13 @@ public final class ReportedStatus implements ServerStatus {
                 : OptionalInt.empty();
     }
 
-    private Map<String, String> replication() {
+    /// Returns the time at which the queries were sent.
+    public long askedNanos() {
+        return askedNanos;
+    }
+
+    /// Returns the fields of INFO replication.
+    public Map<String, String> replication() {
         if (replication == null) replication = fields(REPLICATION);
         return replication;
     }

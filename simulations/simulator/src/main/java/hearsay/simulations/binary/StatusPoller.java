@@ -44,6 +44,7 @@ final class StatusPoller implements Connection {
     private ReplyParser parser = new ReplyParser();
     private OptionalInt socketId = OptionalInt.empty();
     private @Nullable ReportedStatus status;
+    private long askedNanos;
     private long dueNanos;
     private long clusterDueNanos;
     private boolean isFinishing;
@@ -71,6 +72,7 @@ final class StatusPoller implements Connection {
     void poll() {
         if (nanos.getAsLong() < dueNanos || !unanswered.isEmpty()) return;
         dueNanos = isFinishing ? Long.MAX_VALUE : nanos.getAsLong() + PERIOD_NANOS;
+        askedNanos = nanos.getAsLong();
         if (socketId.isEmpty()) connect();
         // The end of a suspicion is neither logged nor saved.
         boolean isClusterDue =
@@ -150,7 +152,7 @@ final class StatusPoller implements Connection {
         // A cluster node that starts by loading its data has no view yet, and so no status.
         boolean isComplete = status != null || replies.keySet().containsAll(queries);
         if (unanswered.isEmpty() && isComplete)
-            status = new ReportedStatus(Map.copyOf(replies), status);
+            status = new ReportedStatus(Map.copyOf(replies), status, askedNanos);
     }
 
     /// Sentinels close all connections of clients when they reconfigure a server.

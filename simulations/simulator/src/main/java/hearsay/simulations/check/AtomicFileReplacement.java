@@ -1,10 +1,10 @@
 package hearsay.simulations.check;
 
 import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.LogLine;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.serverlog.ServerEvent;
+import hearsay.simulations.testbed.Fact;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 
 /// Checks that files that are replaced atomically, such as `dump.rdb`, `nodes.conf` and the AOF
@@ -16,17 +16,6 @@ final class AtomicFileReplacement extends InvariantCheck {
             new Invariant(
                     "whole-files",
                     "Files are replaced atomically, so a node can load them after a crash.");
-
-    private static final List<String> LOAD_ERROR_PREFIXES =
-            List.of(
-                    "Fatal error loading the DB",
-                    "Unrecoverable error: corrupted cluster config file",
-                    "Can't open or create the append-only file",
-                    "Bad file format reading the append only file",
-                    "The AOF file appendonly.aof");
-
-    /// A real server logs this if a command in its AOF fails, and then starts with other data.
-    private static final String REPLAY_ERROR = "sending an error to its AOF-loading-client: ";
 
     /// Nodes on which a fault deleted a file or made it unreadable.
     private final Set<String> damagedNodes = new HashSet<>(); // never iterated
@@ -40,36 +29,19 @@ final class AtomicFileReplacement extends InvariantCheck {
 
     @Override
     void onLogEntry(EventLogEntry entry) {
-        switch (entry.content()) {
-            case LogLine(String text) -> {
-                if (LOAD_ERROR_PREFIXES.stream().anyMatch(text::startsWith))
-                    onLoadError(entry, text);
-                if (text.contains(REPLAY_ERROR)) onReplayError(entry, text);
-            }
-            case WorldEvent action -> {
-                switch (action.type()) {
-                    case WorldEvent.FAULT -> {
-                        if (action.text().endsWith(" is lost")
-                                || action.text().endsWith(" is unreadable")) {
-                            damagedNodes.add(entry.source());
-                        }
-                    }
-                    case WorldEvent.UPGRADE -> upgradedNodes.add(entry.source());
-                    case WorldEvent.HALF_REPLACED -> reportViolation(entry, action.text());
-                    case WorldEvent.FATAL_ERROR -> {
-                        if (action.text().contains("corrupted")) onLoadError(entry, action.text());
-                    }
-                    default -> {}
-                }
-            }
-            default -> {}
-        }
+        ServerEvent event = entry.serverEvent();
+        if (event == ServerEvent.LOAD_FAILED || entry.is(Fact.Kind.LOAD_FAILED))
+            onLoadError(entry, entry.text());
+        if (event == ServerEvent.REPLAY_FAILED) onReplayError(entry, entry.text());
+        if (Incidents.damagesFiles(entry)) damagedNodes.add(entry.source());
+        if (entry.is(WorldEvent.UPGRADE)) upgradedNodes.add(entry.source());
+        if (entry.is(WorldEvent.HALF_REPLACED)) reportViolation(entry, entry.text());
     }
 
     /// A lost file is no excuse, because the node wrote whatever AOF it has now.
     private void onReplayError(EventLogEntry entry, String line) {
         if (upgradedNodes.contains(entry.source())) return;
-        String error = line.substring(line.indexOf(REPLAY_ERROR) + REPLAY_ERROR.length());
+        String error = ServerEvent.replayErrorOf(line);
         reportViolation(
                 entry,
                 "%s refuses a command in its own AOF: \"%s\"".formatted(entry.source(), error));

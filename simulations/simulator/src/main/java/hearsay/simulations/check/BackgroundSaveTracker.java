@@ -1,8 +1,7 @@
 package hearsay.simulations.check;
 
 import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.LogLine;
-import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.serverlog.ServerEvent;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,16 +10,6 @@ import java.util.Map;
 /// Tracks RDB snapshots and AOF rewrites through the nodes' log lines, which are the same as in
 /// Redis.
 final class BackgroundSaveTracker {
-
-    private static final String SNAPSHOT_STARTED = "Background saving started";
-    private static final String SNAPSHOT_FINISHED = "Background saving terminated with success";
-    private static final String REWRITE_FINISHED = "Background AOF rewrite finished successfully";
-
-    /// The new base file is written, but not yet listed in the manifest.
-    private static final String BASE_FILE_WRITTEN =
-            "Background AOF rewrite terminated with success";
-
-    private static final String REWRITE_STARTED = "Background append only file rewriting started";
 
     private enum State {
         IN_PROGRESS,
@@ -46,23 +35,15 @@ final class BackgroundSaveTracker {
     private final Map<String, List<Save>> saves = new HashMap<>(); // never iterated
 
     void onLogEntry(EventLogEntry entry) {
-        switch (entry.content()) {
-            case LogLine(String text) when text.startsWith("Background") -> onLogLine(entry, text);
-            case WorldEvent action when Incidents.isTermination(action.type()) ->
-                    finish(entry, State.ABORTED);
+        if (Incidents.isTermination(entry.type())) finish(entry, State.ABORTED);
+        ServerEvent event = entry.serverEvent();
+        switch (event) {
+            case SNAPSHOT_STARTED, REWRITE_STARTED ->
+                    saves.computeIfAbsent(entry.source(), node -> new ArrayList<>())
+                            .add(new Save(event == ServerEvent.SNAPSHOT_STARTED, entry.nanos()));
+            case SAVE_FINISHED -> finish(entry, State.COMPLETED);
+            case SAVE_FAILED -> finish(entry, State.ABORTED);
             default -> {}
-        }
-    }
-
-    private void onLogLine(EventLogEntry entry, String text) {
-        boolean isSnapshot = text.startsWith(SNAPSHOT_STARTED);
-        if (isSnapshot || text.startsWith(REWRITE_STARTED)) {
-            saves.computeIfAbsent(entry.source(), node -> new ArrayList<>())
-                    .add(new Save(isSnapshot, entry.nanos()));
-        } else if (!text.equals(BASE_FILE_WRITTEN)) {
-            boolean succeeded =
-                    text.startsWith(SNAPSHOT_FINISHED) || text.startsWith(REWRITE_FINISHED);
-            finish(entry, succeeded ? State.COMPLETED : State.ABORTED);
         }
     }
 

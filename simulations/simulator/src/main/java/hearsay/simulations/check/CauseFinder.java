@@ -6,6 +6,7 @@ import hearsay.client.demonstration.Entry;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.testbed.Fact;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -41,7 +42,7 @@ public final class CauseFinder {
                     // A restarted node rejects clients for a while, and only afterwards do they see
                     // that it has lost its data.
                     case EventNames.STATE_OK -> restarting.remove(entry.source());
-                    case WorldEvent.FAULT -> entry.text().startsWith("the clock");
+                    case WorldEvent.FAULT -> entry.is(Fact.Kind.CLOCK_CHANGED);
                     case WorldEvent.WORKER_PAUSES,
                             WorldEvent.WORKER_RESUMES,
                             WorldEvent.START,
@@ -159,7 +160,7 @@ public final class CauseFinder {
 
     /// Without cluster mode every node starts as a master, even a replica for a moment.
     private static boolean startsAsMaster(EventLogEntry entry) {
-        return entry.is(WorldEvent.BECOMES_MASTER) && entry.text().startsWith("starts");
+        return entry.is(WorldEvent.BECOMES_MASTER) && entry.is(Fact.Kind.INITIAL_ROLE);
     }
 
     private static Disturbance kindOf(EventLogEntry entry) {

@@ -7,6 +7,7 @@ import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.eventlog.MemberEvent;
 import hearsay.simulations.eventlog.SentinelMilestoneEvent;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.testbed.Fact;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -91,6 +92,13 @@ final class Incidents {
                     true;
             default -> false;
         };
+    }
+
+    /// Returns whether a fault has taken files from a node.
+    static boolean damagesFiles(EventLogEntry entry) {
+        return entry.is(Fact.Kind.FILES_LOST)
+                || entry.is(Fact.Kind.FILES_RESTORED)
+                || entry.is(Fact.Kind.FILE_UNREADABLE);
     }
 
     private final List<Incident> incidents = new ArrayList<>();

@@ -72,10 +72,7 @@ public record InvariantContext(
     }
 
     private static InspectedNode viewOf(Host host, WorldPlan plan) {
-        var durability =
-                plan.replicas() > 0
-                        ? Durability.NONE
-                        : Durability.of(plan.directivesOf(host.port()), plan.flush());
+        var durability = plan.durabilityOf(host.port());
         return plan.programOf(host.port()).isPresent()
                 ? new BinaryNodeView(host, durability)
                 : new SimulatedNodeView(host, durability);

@@ -2,37 +2,26 @@ package hearsay.simulations.check;
 
 import hearsay.gossip.model.NodeId;
 import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.status.InspectedNode;
-import hearsay.simulations.testbed.Operator.Outcome;
+import hearsay.simulations.testbed.Fact;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// Follows what an operator has done to the members of a cluster: FORGET, RESET, and the loss of a
 /// node's files. The protocol does not undo these, so their consequences are no violations.
 final class MembershipChanges {
-
-    private static final Pattern FORGET = Pattern.compile("(?i)CLUSTER FORGET (\\w{40}): \\+?OK");
-
-    /// A node may crash after it has saved the reset, and before it replies.
-    private static final Pattern RESET =
-            Pattern.compile("(?i)CLUSTER RESET.*: (\\+?OK|" + Outcome.NO_REPLY.text() + ")");
 
     private final Set<NodeId> forgottenIds = new HashSet<>(); // never iterated
     private final Set<String> resetNodes = new HashSet<>(); // never iterated
     private final Set<String> restoredNodes = new HashSet<>(); // never iterated
 
     void onLogEntry(EventLogEntry entry) {
-        if (!entry.is(WorldEvent.FAULT)) return;
-        String text = entry.text();
-        Matcher forget = FORGET.matcher(text);
-        if (forget.matches()) forgottenIds.add(new NodeId(forget.group(1)));
-        if (RESET.matcher(text).matches() || text.endsWith(" is lost"))
-            resetNodes.add(entry.source());
-        if (text.startsWith("the initial files are restored")) restoredNodes.add(entry.source());
+        if (entry.fact() instanceof Fact.NodeForgotten(NodeId id)) forgottenIds.add(id);
+        if (entry.is(Fact.Kind.NODE_RESET)
+                || entry.is(Fact.Kind.FILES_LOST)
+                || entry.is(Fact.Kind.FILES_RESTORED)) resetNodes.add(entry.source());
+        if (entry.is(Fact.Kind.FILES_RESTORED)) restoredNodes.add(entry.source());
     }
 
     /// Returns whether a node may have taken slots or a replica's master with it.

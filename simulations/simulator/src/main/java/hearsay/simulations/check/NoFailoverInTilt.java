@@ -5,6 +5,7 @@ import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.LogLine;
 import hearsay.simulations.eventlog.SentinelMilestoneEvent;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.serverlog.ServerEvent;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -29,9 +30,11 @@ final class NoFailoverInTilt extends InvariantCheck {
     @Override
     void onLogEntry(EventLogEntry entry) {
         switch (entry.content()) {
-            case LogLine(String text) -> {
-                if (text.startsWith("+tilt ") && sentinelsInTilt.add(entry.source())) tiltCount++;
-                if (text.startsWith("-tilt ")) sentinelsInTilt.remove(entry.source());
+            case LogLine line -> {
+                if (entry.serverEvent() == ServerEvent.TILT_ENTERED
+                        && sentinelsInTilt.add(entry.source())) tiltCount++;
+                if (entry.serverEvent() == ServerEvent.TILT_EXITED)
+                    sentinelsInTilt.remove(entry.source());
             }
             case SentinelMilestoneEvent(Milestone.Elected elected) ->
                     checkNotTilted(entry, elected.forced());

@@ -2,6 +2,7 @@ package hearsay.simulations.check;
 
 import hearsay.simulations.binary.BinaryServer;
 import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.serverlog.ServerEvent;
 
 /// Checks that no real server crashes or fails an assertion. It is checked in every run with real
 /// servers, and cannot be switched off.
@@ -16,7 +17,7 @@ final class NoServerCrash extends InvariantCheck {
 
     @Override
     void onLogEntry(EventLogEntry entry) {
-        if (BinaryServer.isCrash(entry))
+        if (BinaryServer.isCrash(entry) || entry.serverEvent() == ServerEvent.CRASHED)
             reportViolation(entry, entry.source() + ": " + entry.text());
     }
 }

@@ -3,6 +3,7 @@ package hearsay.simulations.check;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.LogLine;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.serverlog.SentinelLine;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -40,23 +41,22 @@ final class ParallelSyncsLimit extends InvariantCheck {
     @Override
     void onLogEntry(EventLogEntry entry) {
         switch (entry.content()) {
-            case LogLine(String text) -> onLogLine(entry, text.split(" "));
+            case LogLine(String text) ->
+                    SentinelLine.read(text, line -> line).ifPresent(line -> onLogLine(entry, line));
             case WorldEvent action ->
                     inProgress.remove(entry.source()); // The node crashed or started.
             default -> {}
         }
     }
 
-    /// Handles Sentinel log lines such as `+slave-reconf-sent slave 10.0.27.90:7002 10.0.27.90
-    /// 7002 @ mymaster …`, `+failover-end master mymaster …` and `+switch-master mymaster …`.
-    private void onLogLine(EventLogEntry entry, String[] tokens) {
-        switch (tokens[0]) {
-            case "+slave-reconf-sent" -> onReconfSent(entry, tokens[2], tokens[6]);
+    private void onLogLine(EventLogEntry entry, SentinelLine line) {
+        switch (line.type()) {
+            case "+slave-reconf-sent" ->
+                    onReconfSent(entry, line.instanceName(), line.masterName());
             case "+slave-reconf-done", "-slave-reconf-sent-timeout" ->
-                    of(entry.source(), tokens[6]).remove(tokens[2]);
-            case "+failover-end", "+failover-end-for-timeout", "+try-failover" ->
-                    of(entry.source(), tokens[2]).clear();
-            case "+switch-master" -> of(entry.source(), tokens[1]).clear();
+                    of(entry.source(), line.masterName()).remove(line.instanceName());
+            case "+failover-end", "+failover-end-for-timeout", "+try-failover", "+switch-master" ->
+                    of(entry.source(), line.masterName()).clear();
             default -> {}
         }
     }

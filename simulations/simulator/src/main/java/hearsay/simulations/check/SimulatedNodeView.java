@@ -13,6 +13,7 @@ import hearsay.node.parts.NodeComponents;
 import hearsay.simulations.status.Durability;
 import hearsay.simulations.status.InspectedNode;
 import hearsay.simulations.status.KeyspaceView;
+import hearsay.simulations.status.ReplicationPosition;
 import hearsay.simulations.status.ShardList.Shard;
 import hearsay.simulations.world.Host;
 import java.util.List;
@@ -210,5 +211,18 @@ record SimulatedNodeView(Host host, Durability durability) implements InspectedN
 
     private KeyspaceView data() {
         return new KeyspaceView(components().server().keyspaces().get(0));
+    }
+
+    @Override
+    public SlotSet hiddenSlots() {
+        return SlotSet.EMPTY;
+    }
+
+    @Override
+    public Optional<ReplicationPosition> position(long nanos) {
+        var replication = components().replication();
+        return replication.isMaster() || isLinkUp()
+                ? Optional.of(new ReplicationPosition(replication.id(), offset(), nanos))
+                : Optional.empty();
     }
 }

@@ -4,6 +4,7 @@ import hearsay.gossip.migration.MigrationState;
 import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.testbed.Effect;
+import hearsay.simulations.testbed.Fact;
 import hearsay.simulations.testbed.FaultEvent;
 import hearsay.simulations.testbed.ScenarioTestbed;
 import hearsay.simulations.testbed.Testbed;
@@ -53,7 +54,9 @@ record SimulatedPlatform(World world, Testbed testbed) implements ScenarioTestbe
             if (threshold.cancel()) {
                 resume.run();
             } else if (isRunning.getAsBoolean()) {
-                testbed.log(FaultEvent.of(port, FaultEvent.Type.FAULT, "over: " + ANSWERS_BUSY));
+                testbed.log(
+                        FaultEvent.of(port, FaultEvent.Type.FAULT, "over: " + ANSWERS_BUSY)
+                                .with(Fact.Kind.SCRIPT_ENDED));
                 host.setBusy(false);
             }
         });

@@ -19,6 +19,7 @@ import hearsay.simulations.eventlog.PlatformEvents.Cause;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.runtime.EventQueue;
 import hearsay.simulations.status.ServerStatus;
+import hearsay.simulations.testbed.Fact;
 import hearsay.simulations.text.Durations;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -218,9 +219,10 @@ public final class Host {
         } catch (NodesConf.CorruptFileException corrupt) {
             logEvent(
                     WorldEvent.of(
-                            WorldEvent.FATAL_ERROR,
-                            "Unrecoverable error: corrupted cluster config file: "
-                                    + corrupt.getMessage()));
+                                    WorldEvent.FATAL_ERROR,
+                                    "Unrecoverable error: corrupted cluster config file: "
+                                            + corrupt.getMessage())
+                            .with(Fact.Kind.LOAD_FAILED));
         }
     }
 

@@ -8,6 +8,7 @@ import hearsay.simulations.disk.FileSystemModel;
 import hearsay.simulations.fault.ArgumentChecks;
 import hearsay.simulations.fault.Latency;
 import hearsay.simulations.fault.Topology;
+import hearsay.simulations.status.Durability;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -188,6 +189,10 @@ public record WorldPlan(
         if (!observedNodes.isEmpty())
             all.putAll(observedNodes.get(port - firstPort).overrides().directives());
         return all;
+    }
+
+    public Durability durabilityOf(int port) {
+        return replicas > 0 ? Durability.NONE : Durability.of(directivesOf(port), flush, false);
     }
 
     /// Splits the value of a directive into one value for each line of redis.conf.

@@ -7,6 +7,7 @@ import hearsay.simulations.eventlog.EntryContent;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.LogLine;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.testbed.Fact;
 import org.junit.jupiter.api.Test;
 
 class AtomicFileReplacementTest {
@@ -19,7 +20,10 @@ class AtomicFileReplacementTest {
     void an_earlier_loss_of_the_disk_does_not_excuse_a_refused_command_in_the_aof() {
         var check = new AtomicFileReplacement();
 
-        check.onLogEntry(entry(WorldEvent.of(WorldEvent.FAULT, "the disk is lost")));
+        check.onLogEntry(
+                entry(
+                        WorldEvent.of(WorldEvent.FAULT, "the disk is lost")
+                                .with(Fact.Kind.FILES_LOST)));
         check.onLogEntry(
                 entry(
                         new LogLine(

@@ -8,6 +8,7 @@ import hearsay.client.demonstration.Entry;
 import hearsay.node.port.Log;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.testbed.Fact;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -70,7 +71,11 @@ class CauseFinderTest {
 
     private static EventLogEntry logEntry(long second, String source, String type, String text) {
         return new EventLogEntry(
-                seconds(second), source, Log.Level.NOTICE, WorldEvent.of(type, text));
+                seconds(second),
+                source,
+                Log.Level.NOTICE,
+                WorldEvent.of(type, text)
+                        .with(text.startsWith("starts") ? Fact.Kind.INITIAL_ROLE : Fact.Kind.NONE));
     }
 
     private static long seconds(long seconds) {

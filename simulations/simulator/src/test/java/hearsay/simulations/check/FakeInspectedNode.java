@@ -6,15 +6,20 @@ import hearsay.gossip.bus.Gossip;
 import hearsay.gossip.bus.GossipEntry;
 import hearsay.gossip.bus.Header;
 import hearsay.gossip.eventlog.LoggedNodeName;
+import hearsay.gossip.member.NodesConf;
 import hearsay.gossip.model.NodeFlags;
 import hearsay.gossip.model.NodeId;
 import hearsay.gossip.model.SlotSet;
 import hearsay.gossip.version.Difference;
 import hearsay.simulations.status.Durability;
 import hearsay.simulations.status.InspectedNode;
+import hearsay.simulations.status.ReplicationPosition;
+import hearsay.simulations.status.ShardList;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -25,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class FakeInspectedNode implements InspectedNode {
 
     Durability durability = Durability.NONE;
+    @Nullable String streamId;
     final Set<Difference> differences = new HashSet<>();
     final Set<NodeId> peersWithoutAddress = new HashSet<>();
 
@@ -232,5 +238,36 @@ final class FakeInspectedNode implements InspectedNode {
     @Override
     public boolean contains(String key, long element) {
         return elements.contains(element);
+    }
+
+    @Override
+    public long longestSyncNanos() {
+        return 0;
+    }
+
+    @Override
+    public boolean hasPriorityZero() {
+        return false;
+    }
+
+    @Override
+    public List<NodesConf.Entry> knownNodes() {
+        return List.of();
+    }
+
+    @Override
+    public Map<NodeId, ShardList.Shard> knownShards() {
+        return Map.of();
+    }
+
+    @Override
+    public SlotSet hiddenSlots() {
+        return SlotSet.EMPTY;
+    }
+
+    @Override
+    public Optional<ReplicationPosition> position(long nanos) {
+        return Optional.ofNullable(streamId)
+                .map(stream -> new ReplicationPosition(stream, offset(), nanos));
     }
 }

@@ -2,6 +2,7 @@ package hearsay.simulations.explain.read;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import hearsay.simulations.serverlog.SentinelLine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -46,7 +47,7 @@ final class MessageParser {
     /// Returns the meaning of a message; null if it is unknown.
     static @Nullable Message parse(String logged) {
         if (logged.length() < KEY_LENGTH) return Message.ROUTINE;
-        if (SentinelMessages.isEvent(logged)) return SentinelMessages.parse(logged);
+        if (SentinelLine.isEvent(logged)) return SentinelMessages.parse(logged);
         if (logged.contains("No space left on device") || logged.endsWith("Disk quota exceeded"))
             return Message.of(Signal.DISK_FULL);
         String text = toRedisWording(logged);

@@ -1,5 +1,6 @@
 package hearsay.simulations.explain.read;
 
+import hearsay.simulations.serverlog.SentinelLine;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -47,7 +48,7 @@ public final class ProcessLog {
     /// Counts a line of the process itself, whether or not it is an event.
     void onLine(SourceLine line) {
         lineCount++;
-        isSentinel |= line.role() == 'X' || SentinelMessages.isEvent(line.text());
+        isSentinel |= line.role() == 'X' || SentinelLine.isEvent(line.text());
         if (line.loggedMillis() - lastLine.loggedMillis() >= ALIVE_GAP_MILLIS)
             lastBeforeGap = lastLine;
         lastLine = line;

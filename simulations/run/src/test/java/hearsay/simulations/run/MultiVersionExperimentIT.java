@@ -1,4 +1,4 @@
-package hearsay.simulations.experiment;
+package hearsay.simulations.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -73,7 +73,7 @@ class MultiVersionExperimentIT {
     }
 
     private int run(String... arguments) {
-        var commandLine = CommandLines.of(new ExperimentCommand());
+        var commandLine = CommandLines.of(new RunCommand());
         var writer = new PrintWriter(output, true);
         commandLine.setOut(writer).setErr(writer);
         return commandLine.execute(arguments);

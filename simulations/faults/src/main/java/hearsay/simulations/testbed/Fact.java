@@ -1,0 +1,37 @@
+package hearsay.simulations.testbed;
+
+import hearsay.gossip.model.NodeId;
+
+/// The meaning of an event for the checks, where its type is too general. Checks never read its
+/// text.
+public sealed interface Fact {
+
+    /// The facts that have no parameters.
+    enum Kind implements Fact {
+        NONE,
+        CLOCK_CHANGED,
+        FILE_UNREADABLE,
+        /// One file or the whole disk is gone.
+        FILES_LOST,
+        /// The node has the files with which the scenario began, and no others.
+        FILES_RESTORED,
+        /// The node has executed CLUSTER RESET, or may have.
+        NODE_RESET,
+        /// The node has accepted a command that assigns roles or slots.
+        ROLES_ORDERED,
+        /// The node does not know a command, or its arguments.
+        COMMAND_NOT_UNDERSTOOD,
+        /// The node no longer answers BUSY.
+        SCRIPT_ENDED,
+        /// The role is the one with which the process starts.
+        INITIAL_ROLE,
+        /// The process cannot read its nodes.conf.
+        LOAD_FAILED
+    }
+
+    /// The node has accepted CLUSTER FORGET.
+    record NodeForgotten(NodeId id) implements Fact {}
+
+    /// An operator begins to move a range of slots.
+    record SlotsMoving(int first, int last) implements Fact {}
+}
