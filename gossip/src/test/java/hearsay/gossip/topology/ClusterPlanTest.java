@@ -53,7 +53,7 @@ class ClusterPlanTest {
     }
 
     @Test
-    void standalone_plan_has_one_master_and_no_slots() {
+    void standalone_plan_has_no_slots() {
         assertThat(new ClusterPlan(1, 2, 7000, false).nodes())
                 .allSatisfy(node -> assertThat(node.slots()).isEqualTo(SlotSet.EMPTY));
         assertThat(new ClusterPlan(2, 1, 7000, false).nodes().getLast().masterPort())

@@ -103,6 +103,7 @@ final class AtomicResharding extends SlotMigration {
                     var report = dialect.parseStatus(rows, slots);
                     switch (report.outcome()) {
                         case SUCCEEDED -> {
+                            onMoved(slots.size());
                             steps.await(live -> live.awaitOwner(slots.next(0), to));
                             steps.after(POLL_NANOS, this::migrateNext);
                         }

@@ -29,6 +29,13 @@ import org.jspecify.annotations.Nullable;
 /// removing one fault does not change the timing or targets of the others.
 public final class FaultScheduler {
 
+    /// One injection of a scheduled fault.
+    ///
+    /// @param nanos the time in the event log
+    /// @param elapsed the time since the start of the scenario
+    public record Attempt(
+            ScheduledFault scheduled, Injection injection, long nanos, Duration elapsed) {}
+
     private static final long FNV_PRIME = 0x100000001B3L;
 
     private final ScenarioTestbed testbed;
@@ -36,6 +43,7 @@ public final class FaultScheduler {
     private final Nemesis nemesis;
     private final Triggers triggers;
     private final Steps steps = new ScheduledSteps();
+    private final List<Attempt> attempts = new ArrayList<>();
     private final Map<ScheduledFault, Integer> occurrences = new LinkedHashMap<>();
     private final Map<ScheduledFault, List<Injection>> injections = new LinkedHashMap<>();
     private final List<ScheduledFault> injected = new ArrayList<>();
@@ -124,11 +132,17 @@ public final class FaultScheduler {
                 own.isEmpty() ? "it was never due, or had no target" : own.getLast().whyNoHits());
     }
 
+    public List<Attempt> attempts() {
+        return List.copyOf(attempts);
+    }
+
     public boolean hasNoActiveFaults() {
         return !nemesis.hasActiveFaults();
     }
 
     private void inject(ScheduledFault scheduled, Optional<Trigger> cause, RandomGenerator rng) {
+        long startNanos = testbed.nanos();
+        Duration elapsed = triggers.elapsed();
         Fault fault = scheduled.fault();
         TargetSelector selector = scheduled.target();
         Optional<Duration> duration = scheduled.duration();
@@ -145,6 +159,7 @@ public final class FaultScheduler {
                         ? pauseWorker(pause, cause, rng)
                         : injectIntoNodes(fault, selector, cause, rng);
         if (injection == null) return;
+        attempts.add(new Attempt(scheduled, injection, startNanos, elapsed));
         injections.computeIfAbsent(scheduled, key -> new ArrayList<>()).add(injection);
         injected.add(
                 new ScheduledFault(

@@ -151,14 +151,24 @@ public final class Nemesis {
         }
         var ports = roles.resolve(selector, it, winner, rng);
         if (fault instanceof Fault.PowerCut) ports = onSameMachines(ports);
-        if (fault instanceof Fault.ManualFailover
-                && (selector instanceof TargetSelector.MasterOf
-                        || selector instanceof TargetSelector.OnlyMaster))
+        if (fault instanceof Fault.ManualFailover && selectsMastersByRole(selector))
             ports = ports.stream().map(operator::successorOf).toList();
         return ports.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         new Target(selector.equals(TargetSelector.EVERYONE), ports, List.of()));
+    }
+
+    private static boolean selectsMastersByRole(TargetSelector selector) {
+        return switch (selector) {
+            case TargetSelector.MasterOf master -> true;
+            case TargetSelector.OnlyMaster master -> true;
+            case TargetSelector.Any any -> any.role() == TargetSelector.Role.MASTER;
+            case TargetSelector.All all -> all.role() == TargetSelector.Role.MASTER;
+            case TargetSelector.Union union ->
+                    union.selectors().stream().allMatch(Nemesis::selectsMastersByRole);
+            default -> false;
+        };
     }
 
     private List<Integer> onSameMachines(List<Integer> ports) {

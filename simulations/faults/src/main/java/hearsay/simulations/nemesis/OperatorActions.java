@@ -15,6 +15,7 @@ import hearsay.simulations.testbed.LiveTestbed;
 import hearsay.simulations.testbed.Operator;
 import hearsay.simulations.testbed.Target;
 import hearsay.simulations.testbed.Testbed;
+import hearsay.simulations.text.CommandRedactor;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -71,18 +72,17 @@ final class OperatorActions {
                                             + match.group(1));
                             return id.orElse(match.group(1));
                         });
-        var accepted = new AtomicLong();
+        var replies = new Replies();
         for (int port : ports) {
             // A node that accepts SHUTDOWN does not reply.
             if (SHUTDOWN.matcher(command).lookingAt() && isResponsive(port))
-                accepted.incrementAndGet();
-            order(port, resolved, steps, accepted::incrementAndGet);
+                replies.accepted.incrementAndGet();
+            order(port, resolved, steps, replies);
         }
-        return Effect.done(
-                () -> Math.min(accepted.get(), ports.size()), "no node accepted the command");
+        return replies.toEffect(ports.size(), "no node accepted the command");
     }
 
-    private void order(int port, String command, Steps steps, Runnable onSuccess) {
+    private void order(int port, String command, Steps steps, Replies replies) {
         sendLogged(
                 port,
                 command,
@@ -95,7 +95,7 @@ final class OperatorActions {
                                             port,
                                             command.strip().split(" ", 2)[0],
                                             outcome.text()));
-                    if (outcome.isSuccess()) onSuccess.run();
+                    replies.add(port, command, outcome);
                 });
     }
 
@@ -112,7 +112,9 @@ final class OperatorActions {
                             FaultEvent.of(
                                             port,
                                             FaultEvent.Type.FAULT,
-                                            command + ": " + outcome.text())
+                                            CommandRedactor.ofLine(command)
+                                                    + ": "
+                                                    + replyText(command, outcome))
                                     .with(CommandFacts.of(command, outcome)));
                     then.accept(outcome);
                 });
@@ -170,7 +172,7 @@ final class OperatorActions {
                 isNormal || testbed.topology() == Topology.Kind.CLUSTER,
                 "kind",
                 "expected normal, because only a cluster has other kinds");
-        var accepted = new AtomicLong();
+        var replies = new Replies();
         switch (testbed.topology()) {
             case MANAGED -> {
                 return failOverManaged(ports, Optional.empty(), steps);
@@ -179,8 +181,7 @@ final class OperatorActions {
                     ports.stream()
                             .map(operator::masterNameOf)
                             .distinct()
-                            .forEach(
-                                    name -> askSentinel(name, 0, steps, accepted::incrementAndGet));
+                            .forEach(name -> askSentinel(name, 0, steps, replies));
             case CLUSTER, STANDALONE -> {
                 for (int port : ports) {
                     int replica = steps.isAwaited() ? successorOf(port) : port;
@@ -190,14 +191,14 @@ final class OperatorActions {
                             replica,
                             "CLUSTER FAILOVER" + (isNormal ? "" : " " + kind),
                             steps,
-                            accepted::incrementAndGet);
+                            replies);
                 }
             }
         }
-        return Effect.done(accepted::get, "no node accepted the order");
+        return replies.toEffect(ports.size(), "no node accepted the order");
     }
 
-    private void askSentinel(String masterName, int retries, Steps steps, Runnable onAccepted) {
+    private void askSentinel(String masterName, int retries, Steps steps, Replies replies) {
         var sentinel =
                 testbed.roles().snapshot().stream()
                         .filter(node ->
@@ -219,13 +220,14 @@ final class OperatorActions {
                 "SENTINEL FAILOVER " + masterName,
                 steps,
                 outcome -> {
-                    if (outcome.isSuccess()) onAccepted.run();
-                    else if (steps.isAwaited()
+                    replies.add(port, "SENTINEL FAILOVER", outcome);
+                    if (outcome.isSuccess()) return;
+                    if (steps.isAwaited()
                             && retries < MAX_RETRIES
                             && NOT_READY.matcher(outcome.text()).find())
                         steps.after(
                                 RETRY_NANOS,
-                                () -> askSentinel(masterName, retries + 1, steps, onAccepted));
+                                () -> askSentinel(masterName, retries + 1, steps, replies));
                     else steps.require(false, port + " does not fail over: " + outcome.text());
                 });
     }
@@ -275,18 +277,15 @@ final class OperatorActions {
                 master.map(node ->
                                 SlotSet.range(spec.first(), spec.last()).minus(node.slots()).size())
                         .orElse(0);
-        Effect effect =
-                Effect.done(
-                        () -> moved,
-                        master.isPresent()
-                                ? "its target already had those slots"
-                                : "its target was a replica");
+        SlotMigration migration;
         Optional<MigrationDialect> dialect =
                 spec.method() == MigrationMethod.KEY_BY_KEY
                         ? Optional.empty()
                         : operator.migrationDialect();
         if (dialect.isPresent()) {
-            new AtomicResharding(testbed, spec, to, dialect.get(), steps).begin(rng);
+            var atomic = new AtomicResharding(testbed, spec, to, dialect.get(), steps);
+            atomic.begin(rng);
+            migration = atomic;
         } else if (spec.method() == MigrationMethod.ATOMIC) {
             steps.validate(
                     false,
@@ -301,9 +300,15 @@ final class OperatorActions {
                                     + " are not moved: not all nodes have atomic migration"));
             return Effect.none("not all nodes have atomic migration");
         } else {
-            new Resharding(testbed, spec, to, steps).begin();
+            var keyByKey = new Resharding(testbed, spec, to, steps);
+            keyByKey.begin();
+            migration = keyByKey;
         }
-        return effect;
+        if (moved > 0) return migration.toEffect(moved);
+        return Effect.none(
+                master.isPresent()
+                        ? "its target already had those slots"
+                        : "its target was a replica");
     }
 
     private boolean isMaster(int port) {
@@ -319,5 +324,27 @@ final class OperatorActions {
         if (target.all().size() == 1) return target.ports().getFirst();
         throw new InvalidFaultException(
                 "target", "expected one node, but it selects " + target.all().size());
+    }
+
+    /// An error may quote the password in a command.
+    private static String replyText(String command, Operator.Outcome outcome) {
+        boolean isSafe = outcome.isSuccess() || CommandRedactor.ofLine(command).equals(command);
+        return isSafe ? outcome.text() : "an error" + CommandRedactor.REDACTED;
+    }
+
+    /// The replies to the commands of one fault.
+    private static final class Replies {
+        final AtomicLong accepted = new AtomicLong();
+        private volatile String refusal = "";
+
+        void add(int port, String command, Operator.Outcome outcome) {
+            if (outcome.isSuccess()) accepted.incrementAndGet();
+            else refusal = " (%s: %s)".formatted(port, replyText(command, outcome));
+        }
+
+        Effect toEffect(int nodeCount, String whyNoHits) {
+            return Effect.done(
+                    () -> Math.min(accepted.get(), nodeCount), () -> whyNoHits + refusal);
+        }
     }
 }

@@ -112,6 +112,7 @@ final class Resharding extends SlotMigration {
                                 "NODE",
                                 to,
                                 () -> {
+                                    if (from != to) onMoved(1);
                                     slot++;
                                     migrateNext();
                                 }));

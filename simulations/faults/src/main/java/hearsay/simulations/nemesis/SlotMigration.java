@@ -2,6 +2,7 @@ package hearsay.simulations.nemesis;
 
 import hearsay.client.connection.Reply;
 import hearsay.simulations.fault.Fault;
+import hearsay.simulations.testbed.Effect;
 import hearsay.simulations.testbed.Fact;
 import hearsay.simulations.testbed.FaultEvent;
 import hearsay.simulations.testbed.Operator;
@@ -29,6 +30,7 @@ abstract class SlotMigration {
     private final Operator.Session session;
     private final FaultEvent.Type logType;
     private int attempts;
+    private int movedCount;
     private String lastError = "";
 
     SlotMigration(
@@ -87,7 +89,21 @@ abstract class SlotMigration {
         steps.require(false, describeFailure() + ": " + reason);
     }
 
+    final void onMoved(int slotCount) {
+        movedCount += slotCount;
+    }
+
+    /// Returns an effect that counts the slots that have arrived.
+    ///
+    /// @param missingCount how many the destination lacked at the start
+    final Effect toEffect(int missingCount) {
+        return Effect.done(
+                () -> Math.min(movedCount, missingCount),
+                () -> "no slot was moved" + (lastError.isEmpty() ? "" : " (" + lastError + ")"));
+    }
+
     final void finish(int master) {
+        movedCount = spec.last() - spec.first() + 1;
         log("slots " + spec.slots() + " have been moved here");
         session.close();
         steps.await(live -> {

@@ -11,6 +11,7 @@ import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.fault.TargetSelector;
 import hearsay.simulations.fault.TargetSelectorText;
 import hearsay.simulations.fault.When;
+import hearsay.simulations.text.CommandRedactor;
 import java.time.Duration;
 import java.util.stream.Collectors;
 
@@ -40,6 +41,8 @@ public final class FaultFormatter {
                         ? "on = " + on.event()
                         : formatWhen(scheduled);
         String matchers = fault instanceof Fault.Client ? formatParameters(fault) : "";
+        if (fault instanceof Fault.Order(String command))
+            matchers = ", command = " + CommandRedactor.ofLine(command);
         return when + ", " + keyword(fault) + targetText + matchers;
     }
 

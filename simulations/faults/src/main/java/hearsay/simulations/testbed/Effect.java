@@ -30,6 +30,11 @@ public record Effect(Runnable undo, Runnable heal, LongSupplier hits, Supplier<S
         return new Effect(NOTHING, hits, whyNoHits);
     }
 
+    /// Returns an effect that has no undo, and whose result is known only later.
+    public static Effect done(LongSupplier hits, Supplier<String> whyNoHits) {
+        return new Effect(NOTHING, NOTHING, hits, whyNoHits);
+    }
+
     /// Returns the effect of an action that is complete, and has hit one thing.
     public static Effect done() {
         return uncounted(NOTHING);

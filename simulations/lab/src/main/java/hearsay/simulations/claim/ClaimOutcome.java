@@ -1,5 +1,6 @@
 package hearsay.simulations.claim;
 
+import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.claim.metric.MetricQuery;
 import hearsay.simulations.claim.metric.RunMetrics;
 import hearsay.simulations.console.CommandFailedException;
@@ -51,7 +52,17 @@ record ClaimOutcome(
     }
 
     boolean isDecided() {
-        return claim.trials().stream().allMatch(trial -> value(trial).isPresent());
+        return gaps().isEmpty()
+                && claim.trials().stream().allMatch(trial -> value(trial).isPresent());
+    }
+
+    /// Returns why trials are inconclusive, by the rule of a campaign.
+    List<String> gaps() {
+        return runs.values().stream()
+                .map(trial -> trial.stream().map(run -> Verdict.of(List.of(), run.gaps())).toList())
+                .flatMap(verdicts -> Verdict.ofAll(verdicts).gaps().stream())
+                .distinct()
+                .toList();
     }
 
     boolean holds(Trial trial) {

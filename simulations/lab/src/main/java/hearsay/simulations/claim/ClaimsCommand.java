@@ -177,6 +177,7 @@ public final class ClaimsCommand implements Callable<Integer> {
     private static JsonObject toJson(ClaimOutcome outcome) {
         return toJson(outcome.claim())
                 .put("verdict", outcome.isDecided() ? outcome.verdict() : null)
+                .put("inconclusiveBecause", outcome.gaps())
                 .put("asExpected", outcome.isAsExpected())
                 .put("answer", outcome.answer());
     }

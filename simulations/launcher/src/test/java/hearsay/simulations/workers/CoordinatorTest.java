@@ -15,8 +15,8 @@ import com.typesafe.config.ConfigFactory;
 import hearsay.simulations.campaign.SeedRange;
 import hearsay.simulations.campaign.SeedResult;
 import hearsay.simulations.check.Invariant;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Metric;
-import hearsay.simulations.check.Verdict;
 import hearsay.simulations.console.ProgramVersion;
 import hearsay.simulations.workers.Coordinator.SeedsCompleted;
 import java.io.IOException;
@@ -218,8 +218,8 @@ class CoordinatorTest implements Coordinator.Listener {
         return new SeedResult(
                 seed,
                 List.of(
-                        new Verdict.Violated(invariant, "text", 1, "7000"),
-                        new Verdict.Unknown(invariant, "reason")),
+                        new InvariantResult.Violated(invariant, "text", 1, "7000"),
+                        new InvariantResult.Unknown(invariant, "reason")),
                 List.of(new Metric("a", 0.1 + 0.2, "ms"), new Metric("b", Double.NaN, "")),
                 Long.MIN_VALUE + seed,
                 1,

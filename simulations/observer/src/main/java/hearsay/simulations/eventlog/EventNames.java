@@ -20,6 +20,7 @@ public final class EventNames {
     public static final String VOTES = "votes";
     public static final String REFUSES_VOTE = "refuses-vote";
     public static final String ELECTED = "elected";
+    public static final String TAKEOVER = "takeover";
     public static final String TAKES_SLOTS = "takes-slots";
     public static final String FOLLOWS = "follows";
 
@@ -88,7 +89,7 @@ public final class EventNames {
         NAMES.put(ClusterLogEvent.UnownedKeysDeleted.class,      "deletes-keys");
         NAMES.put(ClusterLogEvent.ManualFailoverAccepted.class,  "manual-failover");
         NAMES.put(ClusterLogEvent.ForcedFailoverAccepted.class,  "forced-failover");
-        NAMES.put(ClusterLogEvent.TakeoverAccepted.class,        "takeover");
+        NAMES.put(ClusterLogEvent.TakeoverAccepted.class,        TAKEOVER);
         NAMES.put(ClusterLogEvent.ManualFailoverRequested.class, HANDS_OVER);
         NAMES.put(ClusterLogEvent.PausedOffsetHeard.class,       "hears-offset");
         NAMES.put(ClusterLogEvent.CaughtUp.class,                "caught-up");

@@ -3,17 +3,19 @@ package hearsay.simulations.realtime;
 import hearsay.simulations.check.CheckResults;
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.InvariantContext;
-import hearsay.simulations.check.InvariantMonitor;
+import hearsay.simulations.check.RunMonitor;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.network.Tap;
 import hearsay.simulations.process.ClusterOverview;
 import hearsay.simulations.process.ClusterStatus;
 import hearsay.simulations.process.LaunchedMember;
 import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.status.Observer;
 import hearsay.simulations.world.WorldPlan;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// Checks invariants against a cluster of real processes, using only what is visible from outside:
 /// node states polled a few times per second, node logs, and the replies to clients. Anything that
@@ -28,30 +30,19 @@ final class BlackBoxInvariants {
     private static final int DEFAULT_VALIDITY_FACTOR = 10;
     private static final int DEFAULT_PING_SECONDS = 10;
 
-    /// Invariants that cannot be checked from outside. Failure reports and what a minority received
-    /// are visible only on the cluster bus, and checking what WAIT confirmed would require
-    /// inspecting the nodes at that exact moment.
-    static final List<String> UNOBSERVABLE_INVARIANTS =
-            List.of(
-                    "reports-suffice",
-                    "minority-stops",
-                    "wait-is-true",
-                    "one-leader-per-epoch",
-                    "one-sentinel-vote-per-epoch",
-                    "configurations-only-advance",
-                    "tilt-does-nothing",
-                    "parallel-syncs-kept",
-                    "priority-0-never-promoted");
-
     private final List<PolledNodeView> views = new ArrayList<>();
-    private final InvariantMonitor monitor;
+    private final Supplier<RunMonitor> monitors;
     private final WorldPlan plan;
     private long replayNanos;
     private long previousPollNanos;
     private ClusterOverview latest = new ClusterOverview(List.of());
 
     /// @param members the cluster's members before any fault
-    BlackBoxInvariants(Scenario scenario, Path directory, List<LaunchedMember> members) {
+    BlackBoxInvariants(
+            Scenario scenario,
+            Path directory,
+            List<LaunchedMember> members,
+            RunMonitor.Factory factory) {
         plan = scenario.world();
         for (LaunchedMember member : members)
             if (!member.kind().isSentinel())
@@ -75,16 +66,14 @@ final class BlackBoxInvariants {
                                 plan.sentinelPlan().isNone()
                                         ? ""
                                         : SentinelAgreement.findDisagreement(latest, plan));
-        List<String> invariants = new ArrayList<>(filterObservable(scenario.invariants()));
-        // Polls show the Sentinels' view of their first master only.
-        if (plan.masters() > 1) invariants.remove("one-master-in-the-end");
-        monitor = new InvariantMonitor(context, invariants);
-    }
-
-    static List<String> filterObservable(List<String> invariants) {
-        return invariants.stream()
-                .filter(invariant -> !UNOBSERVABLE_INVARIANTS.contains(invariant))
-                .toList();
+        boolean hasRealServers = members.stream().anyMatch(member -> !member.kind().isHearsay());
+        Observer observer = hasRealServers ? Observer.REAL_SERVERS : Observer.JVMS;
+        monitors =
+                () ->
+                        factory.create(
+                                context,
+                                scenario.invariants(),
+                                observer.observations(plan.masters()));
     }
 
     /// @param polls the polled states; the last was taken after the cluster settled, and the nodes'
@@ -95,12 +84,15 @@ final class BlackBoxInvariants {
             List<EventLogEntry> entries,
             long healedNanos,
             History history) {
+        // Some checks begin by looking at the nodes.
+        if (!polls.isEmpty()) updateViews(polls.getFirst());
+        RunMonitor monitor = monitors.get();
         int nextEntry = 0;
         boolean healed = false;
         for (ClusterStatus poll : polls) {
             for (;
                     nextEntry < entries.size() && entries.get(nextEntry).nanos() <= poll.nanos();
-                    nextEntry++) replayEntry(entries.get(nextEntry));
+                    nextEntry++) replayEntry(entries.get(nextEntry), monitor);
             replayNanos = Math.max(replayNanos, poll.nanos());
             if (!healed && replayNanos >= healedNanos) {
                 healed = true;
@@ -109,26 +101,35 @@ final class BlackBoxInvariants {
                 monitor.onHealed();
                 replayNanos = now;
             }
-            replayPoll(poll);
+            replayPoll(poll, monitor);
         }
-        for (; nextEntry < entries.size(); nextEntry++) replayEntry(entries.get(nextEntry));
+        for (; nextEntry < entries.size(); nextEntry++)
+            replayEntry(entries.get(nextEntry), monitor);
         return monitor.finish(history);
     }
 
-    private void replayEntry(EventLogEntry entry) {
+    private void replayEntry(EventLogEntry entry, RunMonitor monitor) {
         replayNanos = Math.max(replayNanos, entry.nanos());
         monitor.onLogEntry(entry);
     }
 
-    private void replayPoll(ClusterStatus poll) {
+    private void updateViews(ClusterStatus poll) {
         latest = ClusterOverview.of(poll.statuses());
-        Tap bus = monitor.tap();
+
         for (PolledNodeView view : views) {
             poll.statuses().stream()
                     .filter(status -> status.member().port() == view.port())
                     .findFirst()
                     .ifPresent(status -> view.update(status, previousPollNanos));
-            if (bus != null && view.isRunning())
+        }
+    }
+
+    /// A node's line in CLUSTER NODES stands in for the claims and epochs in its heartbeats.
+    private void replayPoll(ClusterStatus poll, RunMonitor monitor) {
+        updateViews(poll);
+        Tap bus = monitor.tap();
+        for (PolledNodeView view : views) {
+            if (bus != null && view.isRunning() && plan.isCluster())
                 bus.onDelivered(
                         replayNanos, replayNanos, view.ip(), view.ip(), view.toBusMessage());
         }

@@ -3,10 +3,12 @@ package hearsay.simulations.realtime;
 import hearsay.gossip.model.NodeId;
 import hearsay.simulations.check.CheckResults;
 import hearsay.simulations.check.History;
+import hearsay.simulations.check.InvariantMonitor;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.Operation;
-import hearsay.simulations.check.Verdict;
+import hearsay.simulations.check.RunMonitor;
 import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventNames;
@@ -17,10 +19,12 @@ import hearsay.simulations.process.ClusterOverview;
 import hearsay.simulations.process.ClusterOverview.Row;
 import hearsay.simulations.process.ClusterStatus;
 import hearsay.simulations.process.NodeStatus;
+import hearsay.simulations.scenario.FaultEffects;
 import hearsay.simulations.scenario.RunCoverageCheck;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioMetrics;
+import hearsay.simulations.status.Observer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,6 +58,7 @@ public final class RealScenarioRun {
     private Consumer<EventLogEntry> listener = entry -> {};
     private ScenarioProgressBar bar = ScenarioProgressBar.none();
     private Predicate<Progress> stopCondition = progress -> false;
+    private RunMonitor.Factory monitors = InvariantMonitor::new;
     private boolean isLowOverhead;
     private long startNanos;
     private int promotionCount;
@@ -75,7 +80,7 @@ public final class RealScenarioRun {
 
     /// Returns whether an invariant can be checked on real processes.
     public static boolean canCheck(String invariant) {
-        return BlackBoxInvariants.filterObservable(Invariants.names()).contains(invariant);
+        return Invariants.findMissing(invariant, Observer.REAL_SERVERS.observations(1)).isEmpty();
     }
 
     /// Returns whether a scenario expects nodes to be removed or reset, so that its cluster cannot
@@ -106,12 +111,18 @@ public final class RealScenarioRun {
         return this;
     }
 
+    public RealScenarioRun monitoredBy(RunMonitor.Factory factory) {
+        monitors = factory;
+        return this;
+    }
+
     public RealRunOutcome run() throws IOException, InterruptedException {
         var rng = RandomGeneratorFactory.<SplittableGenerator>of("L64X128MixRandom").create(seed);
         ClusterOverview initial = awaitHealth();
         RealClients.warmUp(scenario, group);
         ClusterOverview overview = flushAll(initial);
-        var invariants = new BlackBoxInvariants(scenario, group.directory(), group.members());
+        var invariants =
+                new BlackBoxInvariants(scenario, group.directory(), group.members(), monitors);
         long startMillis = awaitNextMillisecond();
         startNanos = System.nanoTime();
         var faults = new EventLog(this::elapsedNanos);
@@ -152,6 +163,8 @@ public final class RealScenarioRun {
             EventLog eventLog = logs.mergeWith(faults);
             CheckResults findings =
                     invariants.check(polls, eventLog.entries(), healedNanos, history);
+            var faultCheck = new FaultEffects(scenario, scheduler, eventLog.entries());
+            var coverage = new RunCoverageCheck(scenario, history, findings, faultCheck);
             var result =
                     new RunResult(
                             scenario,
@@ -168,7 +181,9 @@ public final class RealScenarioRun {
                             List.of(),
                             List.of(),
                             BeliefLogConverter.of(polls, eventLog.names()),
-                            RunCoverageCheck.findGaps(scenario, scheduler.triggered(), history),
+                            faultCheck.results(),
+                            coverage.findGaps(),
+                            coverage.findUnobservedFault(),
                             List.of());
             return new RealRunOutcome(result, recovery);
         }
@@ -285,10 +300,11 @@ public final class RealScenarioRun {
 
     /// Downgrades a passing `acknowledged-writes` verdict to unknown, because it means nothing
     /// without the final read-back.
-    private static Verdict withoutReadBack(Verdict verdict) {
+    private static InvariantResult withoutReadBack(InvariantResult verdict) {
         boolean needsReadBack = verdict.invariant().equals(Invariants.ACKNOWLEDGED_WRITES);
-        return needsReadBack && verdict instanceof Verdict.Satisfied
-                ? new Verdict.Unknown(verdict.invariant(), "the keys could not be read back")
+        return needsReadBack && !verdict.isFailure()
+                ? new InvariantResult.Unknown(
+                        verdict.invariant(), "the keys could not be read back")
                 : verdict;
     }
 

@@ -1,7 +1,6 @@
 package hearsay.simulations.run;
 
 import hearsay.node.version.ServerVersion;
-import hearsay.simulations.campaign.ExitCode;
 import hearsay.simulations.campaign.MultiSeedRun;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.console.JsonReport;
@@ -52,7 +51,7 @@ final class MultiVersionExperiment {
     int run(int runCount, long seed, Optional<Path> directory)
             throws IOException, InterruptedException {
         var metrics = new ArrayList<WorldMetrics>();
-        var exitCodes = new ArrayList<Integer>();
+        var verdicts = new WorldVerdicts();
         for (var version : versions) {
             // The comparison should predict how real servers behave, so it runs without Hearsay's
             // own improvements.
@@ -64,7 +63,7 @@ final class MultiVersionExperiment {
                     new MultiSeedRun(scenario.withWorld(world), seed, runCount, out, err)
                             .run(directory.map(parent -> parent.resolve(version.id())));
             metrics.add(new WorldMetrics(exactVersion.id(), results.metrics()));
-            exitCodes.add(results.exitCode());
+            verdicts.add(exactVersion.id(), results.verdict());
             out.println();
         }
         var comparison = new WorldComparison(metrics);
@@ -75,7 +74,7 @@ final class MultiVersionExperiment {
         for (var other : metrics.subList(1, metrics.size()))
             out.println(summary(scenario.world(), metrics.getFirst(), other));
         out.flush();
-        return ExitCode.worst(exitCodes);
+        return verdicts.report(out);
     }
 
     /// Returns a sentence on what changes for clients from one version to the other.

@@ -4,7 +4,6 @@ import static hearsay.simulations.run.option.NumberOption.AT_ONCE;
 import static hearsay.simulations.run.option.NumberOption.RUNS;
 import static hearsay.simulations.run.option.NumberOption.SEEDS;
 
-import hearsay.simulations.campaign.ExitCode;
 import hearsay.simulations.campaign.MultiSeedRun;
 import hearsay.simulations.console.IndentedJson;
 import hearsay.simulations.console.JsonReport;
@@ -44,7 +43,7 @@ final class MultiWorldExperiment {
     private final PrintWriter out;
     private final PrintWriter err;
     private final List<WorldMetrics> metrics = new ArrayList<>();
-    private final List<Integer> exitCodes = new ArrayList<>();
+    private final WorldVerdicts verdicts = new WorldVerdicts();
     private final List<WorldLogs> eventLogs = new ArrayList<>();
 
     MultiWorldExperiment(
@@ -91,7 +90,7 @@ final class MultiWorldExperiment {
             out.println(
                     new ElectionComparison(eventLogs.getFirst(), eventLogs.get(1), options.seed()));
         printComparison(new WorldComparison(metrics));
-        return ExitCode.worst(exitCodes);
+        return verdicts.report(out);
     }
 
     private void runVirtual() throws IOException, InterruptedException {
@@ -100,7 +99,7 @@ final class MultiWorldExperiment {
                 new MultiSeedRun(scenario, options.seed(), seedCount, out, err)
                         .run(directoryOf(WorldKind.VIRTUAL));
         page.add(results);
-        exitCodes.add(results.exitCode());
+        verdicts.add(WorldKind.VIRTUAL.toString(), results.verdict());
         metrics.add(new WorldMetrics(WorldKind.VIRTUAL.toString(), results.metrics()));
     }
 
@@ -120,7 +119,7 @@ final class MultiWorldExperiment {
         List<RunResult> results = ScenarioExperiment.results(outcomes);
         page.add(world, results);
         metrics.add(WorldMetrics.of(world, results));
-        exitCodes.add(ScenarioExperiment.exitCode(results));
+        verdicts.add(world.toString(), ScenarioExperiment.verdictOf(results));
         eventLogs.add(
                 new WorldLogs(
                         world.toString(),

@@ -68,10 +68,10 @@ import picocli.CommandLine.Spec;
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:all invariants held, as far as they can be seen from outside",
+            "0:no invariant was violated; the output says how many were checked",
             "1:an invariant was violated",
             "2:an invariant could not be decided",
-            "4:inconclusive: a fault hit no node, or clients were never served",
+            "4:inconclusive: what the scenario set out to try did not happen",
             "64:the scenario cannot be run"
         })
 public class RunCommand implements Callable<Integer> {
@@ -139,6 +139,11 @@ public class RunCommand implements Callable<Integer> {
             description =
                     "Writes each run's event log to this directory. With several worlds, writes a subdirectory for each, and comparison.json.")
     private @Nullable Path outputDir;
+
+    @Option(
+            names = "--all",
+            description = "Shows each invariant with its evidence, and each fault with its result.")
+    private boolean showAll;
 
     @Mixin private ReportOption report = new ReportOption();
 
@@ -226,6 +231,7 @@ public class RunCommand implements Callable<Integer> {
         experiment.report(outcomes);
         List<RunResult> results = ScenarioExperiment.results(outcomes);
         JsonReport.put(out, "story", loaded.name());
+        JsonReport.put(out, "result", ScenarioExperiment.verdictOf(results).toJson());
         JsonReport.put(out, "runs", results.stream().map(ResultJson::of).toList());
         ExperimentPage page = newPage(loaded);
         page.add(world, results);
@@ -247,7 +253,8 @@ public class RunCommand implements Callable<Integer> {
                         options.get(TIMEOUT),
                         realServer().map(ServerProgram::path));
         var experiment =
-                new ScenarioExperiment(run -> loaded, launch, ports, spec.commandLine().getOut());
+                new ScenarioExperiment(run -> loaded, launch, ports, spec.commandLine().getOut())
+                        .showingEvidence(showAll);
         return endsAtFailover ? experiment.untilFailover() : experiment;
     }
 
@@ -297,9 +304,9 @@ public class RunCommand implements Callable<Integer> {
 
     private int runVersions(Scenario loaded, boolean isVirtualOnly) throws Exception {
         boolean hasOnOption = spec.commandLine().getParseResult().hasMatchedOption("--on");
-        if ((hasOnOption && !isVirtualOnly) || tls || login || report.isRequested())
+        if ((hasOnOption && !isVirtualOnly) || tls || login || report.isRequested() || showAll)
             throw options.usageError(
-                    "--version runs in virtual time, and cannot be combined with --on, --tls, --login or --report.");
+                    "--version runs in virtual time, and cannot be combined with --on, --tls, --login, --all or --report.");
         return new MultiVersionExperiment(
                         loaded,
                         versions.resolve(spec),
@@ -321,6 +328,7 @@ public class RunCommand implements Callable<Integer> {
             arguments.add("--out");
             arguments.add(outputDir.toString());
         }
+        if (showAll) arguments.add("--all");
         arguments.addAll(servers.toArguments());
         arguments.addAll(report.toArgs());
         var commandLine = CommandLines.of(new SimCommand());

@@ -1,12 +1,13 @@
 package hearsay.simulations.run;
 
+import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.OutcomeReport;
 import hearsay.simulations.answer.RunSummary;
-import hearsay.simulations.campaign.ExitCode;
+import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.campaign.OutputDirectory;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
-import hearsay.simulations.check.Verdict;
 import hearsay.simulations.console.Table;
 import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.EventLogEntry;
@@ -64,6 +65,7 @@ public final class ScenarioExperiment {
     private final PrintWriter out;
     private Predicate<RealScenarioRun.Progress> stopCondition = progress -> false;
     private boolean mayEndEarly;
+    private boolean showsEvidence;
 
     /// Receives each run's outcome as soon as it is known. Concurrent clusters call it from their
     /// own threads.
@@ -83,6 +85,12 @@ public final class ScenarioExperiment {
         this.launch = launch;
         this.ports = ports;
         this.out = out;
+    }
+
+    /// Sets whether the report lists each invariant and each fault.
+    ScenarioExperiment showingEvidence(boolean shows) {
+        showsEvidence = shows;
+        return this;
     }
 
     /// Ends each run early. See [RealScenarioRun#until].
@@ -202,7 +210,7 @@ public final class ScenarioExperiment {
         try (var bar = ScenarioProgressBar.of(scenario.name(), scenario.duration())) {
             outcome = execution.withProgress(this::printFault, bar).run();
         }
-        for (Verdict verdict : outcome.result().verdicts())
+        for (InvariantResult verdict : outcome.result().verdicts())
             print(verdict, outcome.result().eventLog());
         out.println(summary(outcome.result()));
         out.flush();
@@ -214,12 +222,18 @@ public final class ScenarioExperiment {
         out.flush();
     }
 
-    private void print(Verdict verdict, EventLog eventLog) {
+    private void print(InvariantResult verdict, EventLog eventLog) {
         switch (verdict) {
-            case Verdict.Satisfied satisfied -> {}
-            case Verdict.Unknown(var invariant, String reason) ->
+            case InvariantResult.Satisfied satisfied -> {}
+            case InvariantResult.NotExercised none -> {}
+            case InvariantResult.NotObservable hidden -> {}
+            case InvariantResult.Unknown(var invariant, String reason) ->
                     out.println("UNKNOWN  %s\n         %s".formatted(invariant.name(), reason));
-            case Verdict.Violated(var invariant, String text, long nanos, String source) -> {
+            case InvariantResult.Violated(
+                            var invariant,
+                            String text,
+                            long nanos,
+                            String source) -> {
                 out.println(
                         "VIOLATED %s, at %s, %s\n         %s\n         %s"
                                 .formatted(
@@ -240,10 +254,12 @@ public final class ScenarioExperiment {
     }
 
     private static String summary(RunResult result) {
-        var line = new StringBuilder();
-        long heldCount =
-                result.verdicts().stream().filter(Verdict.Satisfied.class::isInstance).count();
-        line.append("%s of %s invariants held".formatted(heldCount, result.verdicts().size()));
+        Verdict verdict = Verdict.of(result);
+        var line =
+                new StringBuilder(
+                        verdict.outcome() == Outcome.INCONCLUSIVE
+                                ? "inconclusive"
+                                : verdict.counts());
         for (Metric metric : result.metrics())
             if (PER_RUN_METRICS.contains(metric.id())) line.append("; ").append(metric);
         return line.toString();
@@ -269,6 +285,10 @@ public final class ScenarioExperiment {
                     Integer.toString(sample.size()));
         }
         out.print(table);
+        out.println();
+        Verdict verdict = verdictOf(results);
+        if (showsEvidence) out.println(verdict.details());
+        out.println(verdict.conclusion() + ".");
         out.flush();
     }
 
@@ -291,8 +311,10 @@ public final class ScenarioExperiment {
     }
 
     static int exitCode(List<RunResult> results) {
-        return ExitCode.of(
-                results.stream().flatMap(result -> result.verdicts().stream()).toList(),
-                results.stream().noneMatch(result -> result.coverageGaps().isEmpty()));
+        return verdictOf(results).exitCode();
+    }
+
+    static Verdict verdictOf(List<RunResult> results) {
+        return Verdict.ofAll(results.stream().map(Verdict::of).toList());
     }
 }

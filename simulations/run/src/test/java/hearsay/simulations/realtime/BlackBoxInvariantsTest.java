@@ -8,8 +8,8 @@ import hearsay.gossip.model.NodeId;
 import hearsay.node.port.Log;
 import hearsay.simulations.check.CheckResults;
 import hearsay.simulations.check.History;
-import hearsay.simulations.check.Invariants;
-import hearsay.simulations.check.Verdict;
+import hearsay.simulations.check.InvariantMonitor;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.MemberEvent;
 import hearsay.simulations.process.ClusterStatus;
@@ -42,15 +42,6 @@ class BlackBoxInvariantsTest {
     BlackBoxInvariantsTest() {
         for (int port = 7000; port < 7002; port++)
             members.add(new LaunchedMember("127.0.0.1", port, NodeKind.HEARSAY, port, 0));
-    }
-
-    @Test
-    void skips_invariants_not_observable_from_outside() {
-        assertThat(Invariants.names()).containsAll(BlackBoxInvariants.UNOBSERVABLE_INVARIANTS);
-        assertThat(BlackBoxInvariants.filterObservable(Invariants.names()))
-                .hasSize(
-                        Invariants.names().size()
-                                - BlackBoxInvariants.UNOBSERVABLE_INVARIANTS.size());
     }
 
     @Test
@@ -92,12 +83,12 @@ class BlackBoxInvariantsTest {
 
     @Test
     void detects_sentinel_reporting_replica_as_master() {
-        assertThat(sentinelVerdict(7000)).isInstanceOf(Verdict.Satisfied.class);
-        assertThat(sentinelVerdict(7001)).isInstanceOf(Verdict.Violated.class);
+        assertThat(sentinelVerdict(7000)).isInstanceOf(InvariantResult.Satisfied.class);
+        assertThat(sentinelVerdict(7001)).isInstanceOf(InvariantResult.Violated.class);
     }
 
     /// Checks a deployment in which 7001 replicates 7000, and a Sentinel names the given master.
-    private Verdict sentinelVerdict(int namedMaster) {
+    private InvariantResult sentinelVerdict(int namedMaster) {
         var sentinel = new LaunchedMember("127.0.0.1", 26379, NodeKind.SENTINEL, 1, 0);
         var view = new SentinelStatus("mymaster", "ok", namedMaster, 1, 1);
         var replication =
@@ -119,7 +110,8 @@ class BlackBoxInvariantsTest {
         return new BlackBoxInvariants(
                         scenario.with(List.of("one-master-in-the-end")),
                         Path.of("nowhere"),
-                        members)
+                        members,
+                        InvariantMonitor::new)
                 .check(
                         List.of(new ClusterStatus(2 * SECOND_NANOS, statuses)),
                         entries,
@@ -138,10 +130,10 @@ class BlackBoxInvariantsTest {
                 ScenarioFile.read(
                         "about = x\nworld { masters = 2 }", "short.conf", new TreeMap<>());
         CheckResults findings =
-                new BlackBoxInvariants(scenario, Path.of("nowhere"), members)
+                new BlackBoxInvariants(scenario, Path.of("nowhere"), members, InvariantMonitor::new)
                         .check(polls, entries, SECOND_NANOS, new History());
         return findings.verdicts().stream()
-                .filter(Verdict.Violated.class::isInstance)
+                .filter(InvariantResult.Violated.class::isInstance)
                 .map(verdict -> verdict.invariant().name())
                 .toList();
     }

@@ -4,7 +4,7 @@ import hearsay.simulations.campaign.OutputDirectory;
 import hearsay.simulations.campaign.Shrinker;
 import hearsay.simulations.campaign.ViolationFormatter;
 import hearsay.simulations.check.Invariant;
-import hearsay.simulations.check.Verdict;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.console.ShellQuoting;
 import hearsay.simulations.page.RunData;
@@ -76,7 +76,7 @@ final class FindingWriter {
         Scenario resolved = found.with(found.workloads(), record(found, seed).injectedFaults());
         Scenario smallest = shrinker.shrink(shows.test(resolved) ? resolved : found).withSeed(seed);
         RunResult result = record(smallest, seed);
-        Optional<Verdict.Violated> violation = Symptom.violationIn(result.verdicts());
+        Optional<InvariantResult.Violated> violation = Symptom.violationIn(result.verdicts());
         // A machine that stalls makes a turn look endless.
         if (violation.isEmpty()) return Optional.empty();
         Path folder = folderOf(symptom, number);
@@ -111,7 +111,8 @@ final class FindingWriter {
                         .collect(Collectors.joining());
     }
 
-    private static String describe(RunResult result, Verdict.Violated violation, String replay) {
+    private static String describe(
+            RunResult result, InvariantResult.Violated violation, String replay) {
         return """
         Servers:  %s
         Expected: %s

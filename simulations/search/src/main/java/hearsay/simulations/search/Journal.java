@@ -5,8 +5,11 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.JsonObject;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -33,6 +36,24 @@ final class Journal {
         file = directory.resolve(FILE_NAME);
     }
 
+    /// Keeps other searches out of the directory until the result is closed.
+    Closeable lock() throws IOException {
+        var channel =
+                FileChannel.open(
+                        file.resolveSibling(".search.lock"),
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.WRITE);
+        try {
+            if (channel.tryLock() != null) return channel;
+        } catch (OverlappingFileLockException e) {
+            // A search in this process holds the lock.
+        }
+        channel.close();
+        throw CommandFailedException.usage(
+                "Another search is using %s. Stop it, or choose another directory with --out."
+                        .formatted(file));
+    }
+
     /// Returns the lines of an earlier search, or starts the file.
     ///
     /// @param subject describes the servers
@@ -40,6 +61,10 @@ final class Journal {
     List<Line> open(String subject) throws IOException {
         String text = Files.exists(file) ? Files.readString(file) : "";
         List<String> texts = text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
+        if (texts.isEmpty() && !text.isEmpty() && !text.startsWith("{\"s"))
+            throw CommandFailedException.usage(
+                    "%s is not the journal of a search. Choose another directory with --out."
+                            .formatted(file));
         // A search that has not run anything does not claim the directory.
         if (texts.isEmpty() || (texts.size() == 1 && text.startsWith("{\"subject\""))) {
             Files.writeString(file, new JsonObject().put("subject", subject) + "\n");

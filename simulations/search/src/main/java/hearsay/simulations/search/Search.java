@@ -1,10 +1,12 @@
 package hearsay.simulations.search;
 
+import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.campaign.Exploration;
 import hearsay.simulations.campaign.LocalExplorer;
 import hearsay.simulations.campaign.SeedResult;
-import hearsay.simulations.check.Verdict;
+import hearsay.simulations.check.Invariant;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFormatter;
 import java.io.IOException;
@@ -13,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -94,6 +97,18 @@ final class Search implements Exploration {
                 new Journal.Line(tally.runCount(), millis(), Optional.empty(), Optional.empty()));
     }
 
+    synchronized Verdict verdict() {
+        List<InvariantResult> violations = new ArrayList<>();
+        for (Symptom symptom : tally.symptoms().keySet())
+            violations.add(
+                    new InvariantResult.Violated(
+                            new Invariant(symptom.invariant(), ""), symptom.text(), 0, ""));
+        List<String> gaps = new ArrayList<>(failures.keySet());
+        if (tally.runCount() == 0)
+            gaps.add("No run was completed. Give the search more time with --for.");
+        return Verdict.of(violations, gaps);
+    }
+
     Tally tally() {
         return tally;
     }
@@ -157,8 +172,8 @@ final class Search implements Exploration {
     }
 
     private static String describeFailure(SeedResult result) {
-        for (Verdict verdict : result.failedVerdicts())
-            if (verdict instanceof Verdict.Unknown unknown) return unknown.reason();
+        for (InvariantResult verdict : result.failedVerdicts())
+            if (verdict instanceof InvariantResult.Unknown unknown) return unknown.reason();
         return "This machine's agent is of an older version. Start it again.";
     }
 

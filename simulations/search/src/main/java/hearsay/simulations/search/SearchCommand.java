@@ -5,6 +5,7 @@ import hearsay.simulations.campaign.Explorer;
 import hearsay.simulations.campaign.LocalExplorer;
 import hearsay.simulations.campaign.ServerOption;
 import hearsay.simulations.campaign.WorldPool;
+import hearsay.simulations.console.InterruptHook;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.OutputPath;
 import hearsay.simulations.fault.Quantities;
@@ -44,7 +45,7 @@ import picocli.CommandLine.Spec;
             "0:nothing was found, which proves nothing",
             "1:an invariant was violated",
             "2:--out belongs to another search, or its journal is damaged",
-            "4:nothing was found, but some runs could not be judged",
+            "4:nothing was found, but no run was completed, or some could not be judged",
             "64:the command line is invalid"
         },
         footer = {
@@ -57,9 +58,6 @@ public final class SearchCommand implements Callable<Integer> {
     /// A trial has no scripts and little data, so no turn takes long. An endless one is a finding,
     /// and each attempt to shrink it takes this long.
     private static final Duration TURN_TIMEOUT = Duration.ofSeconds(5);
-
-    private static final int FOUND = 1;
-    private static final int INCONCLUSIVE = 4;
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -138,8 +136,22 @@ public final class SearchCommand implements Callable<Integer> {
                                         program.map(each -> each.withTurnTimeout(TURN_TIMEOUT)))
                                 .toList(),
                         List.of());
-        String subject = String.join(" and ", serverPlan.describe());
+
         var journal = new Journal(Files.createDirectories(directory));
+        try (var lock = journal.lock()) {
+            return search(plan, serverPlan, journal, example, explorer, threads);
+        }
+    }
+
+    private int search(
+            Search.Plan plan,
+            ServerPlan serverPlan,
+            Journal journal,
+            Scenario example,
+            Explorer explorer,
+            int threads)
+            throws IOException, InterruptedException {
+        String subject = String.join(" and ", serverPlan.describe());
         var findings = new FindingWriter(directory, servers.toArguments());
         PrintWriter errors = spec.commandLine().getErr();
         Consumer<String> progress = line -> errors.printf("%s%n", line).flush();
@@ -158,17 +170,28 @@ public final class SearchCommand implements Callable<Integer> {
                         findings,
                         realTime,
                         progress);
-        explorer.explore(
-                search,
-                example.withWorld(example.world().withServers(serverPlan)),
-                threads,
-                errors);
-        search.finish();
-        realTime.ifPresent(RealTimeCheck::close);
-        SearchReport.print(search, subject, findings, spec.commandLine().getOut());
-        return !search.tally().symptoms().isEmpty()
-                ? FOUND
-                : search.failures().isEmpty() ? 0 : INCONCLUSIVE;
+        Runnable report =
+                () -> {
+                    // After a signal, other threads are still adding runs.
+                    synchronized (search) {
+                        SearchReport.print(search, subject, findings, spec.commandLine().getOut());
+                    }
+                };
+        try (var hook =
+                InterruptHook.open(() -> {
+                    search.finish();
+                    report.run();
+                })) {
+            explorer.explore(
+                    search,
+                    example.withWorld(example.world().withServers(serverPlan)),
+                    threads,
+                    errors);
+            search.finish();
+            realTime.ifPresent(RealTimeCheck::close);
+        }
+        report.run();
+        return search.verdict().exitCode();
     }
 
     private Explorer parseExplorer() {

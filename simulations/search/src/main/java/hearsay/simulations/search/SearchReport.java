@@ -23,6 +23,7 @@ final class SearchReport {
                 out,
                 new JsonObject()
                         .put("servers", subject)
+                        .put("result", search.verdict().toJson())
                         .put("runs", tally.runCount())
                         .put("millis", tally.millis())
                         .put("notJudged", search.failures())
@@ -32,6 +33,8 @@ final class SearchReport {
         search.failures()
                 .forEach((reason, count) ->
                         out.printf("%n%s runs could not be judged: %s%n", count, reason));
+        if (tally.runCount() == 0)
+            out.println("Inconclusive: " + search.verdict().gaps().getLast());
         out.flush();
     }
 

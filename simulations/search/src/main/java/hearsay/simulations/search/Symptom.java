@@ -2,7 +2,7 @@ package hearsay.simulations.search;
 
 import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.campaign.LocalSeedRunner;
-import hearsay.simulations.check.Verdict;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioRun;
 import java.util.List;
@@ -30,10 +30,10 @@ record Symptom(String invariant, String text) {
     }
 
     /// Returns the first violation, which the order of the invariants makes the most basic one.
-    static Optional<Verdict.Violated> violationIn(List<Verdict> verdicts) {
+    static Optional<InvariantResult.Violated> violationIn(List<InvariantResult> verdicts) {
         return verdicts.stream()
-                .filter(Verdict.Violated.class::isInstance)
-                .map(Verdict.Violated.class::cast)
+                .filter(InvariantResult.Violated.class::isInstance)
+                .map(InvariantResult.Violated.class::cast)
                 .min((first, second) -> Long.compare(first.nanos(), second.nanos()));
     }
 
@@ -43,9 +43,9 @@ record Symptom(String invariant, String text) {
         return of(runner.runSeed(scenario.seed().orElseThrow()).failedVerdicts());
     }
 
-    static Optional<Symptom> of(List<Verdict> verdicts) {
-        for (Verdict verdict : verdicts)
-            if (verdict instanceof Verdict.Unknown unknown
+    static Optional<Symptom> of(List<InvariantResult> verdicts) {
+        for (InvariantResult verdict : verdicts)
+            if (verdict instanceof InvariantResult.Unknown unknown
                     && unknown.reason().startsWith(ServerException.ENDLESS_TURN))
                 return Optional.of(ENDLESS_LOOP);
         return violationIn(verdicts)

@@ -13,8 +13,8 @@ import hearsay.simulations.campaign.LocalSeedRunner;
 import hearsay.simulations.campaign.ReplayCommand;
 import hearsay.simulations.campaign.SeedResult;
 import hearsay.simulations.campaign.SimCommand;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Operation;
-import hearsay.simulations.check.Verdict;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioFormatter;
@@ -117,7 +117,7 @@ class ModelSearchIT {
 
         assertThat(ScenarioRun.of(scenario, 1).verdicts())
                 .isNotEmpty()
-                .allMatch(Verdict.Satisfied.class::isInstance);
+                .noneMatch(InvariantResult::isFailure);
     }
 
     @Test
@@ -143,7 +143,7 @@ class ModelSearchIT {
 
         assertThat(ScenarioRun.of(scenario, 889905).verdicts())
                 .hasSize(2)
-                .allMatch(Verdict.Satisfied.class::isInstance);
+                .noneMatch(InvariantResult::isFailure);
     }
 
     @ParameterizedTest
@@ -169,7 +169,7 @@ class ModelSearchIT {
 
         assertThat(result.eventLog().entries())
                 .anyMatch(entry -> entry.text().endsWith("SOFT: closed without a reply"));
-        assertThat(result.verdicts()).singleElement().isInstanceOf(Verdict.Satisfied.class);
+        assertThat(result.verdicts()).singleElement().isInstanceOf(InvariantResult.Satisfied.class);
     }
 
     @Test
@@ -193,7 +193,7 @@ class ModelSearchIT {
                         new Step(StepKind.RESTORE, 3000, "", 7000, 7001, 500, 0));
 
         assertThat(ScenarioRun.of(new Trial(exact, steps, 1).toScenario(), 1).verdicts())
-                .allMatch(Verdict.Satisfied.class::isInstance);
+                .noneMatch(InvariantResult::isFailure);
     }
 
     @Test

@@ -2,9 +2,9 @@ package hearsay.simulations.answer;
 
 import hearsay.node.proxy.OldConnections;
 import hearsay.simulations.check.Invariant;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.MetricId;
-import hearsay.simulations.check.Verdict;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.workload.ConnectionOptions;
@@ -73,7 +73,10 @@ final class ConnectionFindings {
     private String describeRepetitions(long repeated) {
         if (repeated > 0)
             return "The command log shows " + count(repeated, "repeated execution") + ".";
-        return result.verdicts().contains(new Verdict.Satisfied(Invariants.RUNS_ONCE))
+        return result.verdicts().stream()
+                        .anyMatch(each ->
+                                each instanceof InvariantResult.Satisfied
+                                        && each.invariant().equals(Invariants.RUNS_ONCE))
                 ? "The command log shows that none of the checked commands ran twice."
                 : "";
     }
@@ -81,7 +84,7 @@ final class ConnectionFindings {
     private boolean isViolated(Invariant invariant) {
         return result.verdicts().stream()
                 .anyMatch(verdict ->
-                        verdict instanceof Verdict.Violated
+                        verdict instanceof InvariantResult.Violated
                                 && verdict.invariant().equals(invariant));
     }
 

@@ -1,13 +1,13 @@
 package hearsay.simulations.answer;
 
 import hearsay.simulations.check.Invariant;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
-import hearsay.simulations.check.Verdict;
 import java.util.List;
 
-/// Explains why an invariant holds although a metric seems to contradict it.
+/// Explains why an invariant is not violated although a metric seems to contradict it.
 public final class MetricExplanations {
 
     private record Explanation(MetricId metric, Invariant invariant, String reason) {}
@@ -46,12 +46,15 @@ public final class MetricExplanations {
     private MetricExplanations() {}
 
     /// @return a sentence without its final period; empty if there is nothing to explain
-    public static String explain(Metric metric, List<Verdict> verdicts) {
+    public static String explain(Metric metric, List<InvariantResult> verdicts) {
         if (metric.value() == 0) return "";
         for (Explanation explanation : EXPLANATIONS)
             if (explanation.metric.equals(metric.id())
-                    && verdicts.contains(new Verdict.Satisfied(explanation.invariant)))
-                return explanation.reason + ", so the invariant holds";
+                    && verdicts.stream()
+                            .anyMatch(result ->
+                                    result.invariant().equals(explanation.invariant)
+                                            && !result.isFailure()))
+                return explanation.reason + ", so this is no violation";
         return "";
     }
 }

@@ -1,6 +1,7 @@
 package hearsay.simulations.answer;
 
 import hearsay.simulations.scenario.FailoverTimeline;
+import hearsay.simulations.scenario.FaultResult;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.statistics.Distribution;
 import hearsay.simulations.statistics.Sample;
@@ -39,7 +40,7 @@ public final class OutcomeReport {
 
     private OutcomeReport(List<RunSummary> all) {
         this.all = all;
-        runs = all.stream().filter(run -> run.coverageGaps().isEmpty()).toList();
+        runs = all.stream().filter(run -> run.verdict().gaps().isEmpty()).toList();
     }
 
     /// Returns the summary of one run.
@@ -52,9 +53,10 @@ public final class OutcomeReport {
     public static List<String> of(List<RunSummary> runs) {
         var report = new OutcomeReport(List.copyOf(runs));
         report.reportAlarms();
-        report.reportInvariants(RunSummary::violated, "Violated: ", "violated ");
+        report.reportInvariants(Verdict::violated, "Violated: ", "violated ");
         report.reportInconclusive();
         if (!report.runs.isEmpty()) {
+            report.reportIneffectiveFaults();
             report.reportGuarantees();
             report.reportUpgrade();
             report.reportOutages();
@@ -63,7 +65,7 @@ public final class OutcomeReport {
             report.reportLosses();
             report.reportAdvice();
         }
-        report.reportInvariants(RunSummary::undecided, "Undecided: ", "left undecided ");
+        report.reportInvariants(Verdict::undecided, "Undecided: ", "left undecided ");
         runs.stream()
                 .flatMap(run -> run.caveats().stream())
                 .distinct()
@@ -93,7 +95,7 @@ public final class OutcomeReport {
         int count = all.size() - runs.size();
         if (count == 0) return;
         var detail = new TreeSet<String>();
-        for (RunSummary run : all) detail.addAll(run.coverageGaps());
+        for (RunSummary run : all) detail.addAll(run.verdict().gaps());
         String subject =
                 all.size() == 1 ? "This run" : "%s of %s runs".formatted(count, all.size());
         addSentence(
@@ -101,6 +103,25 @@ public final class OutcomeReport {
                         + (count == 1 ? " is" : " are")
                         + " inconclusive: "
                         + String.join(" ", detail));
+    }
+
+    private void reportIneffectiveFaults() {
+        List<FaultResult> ineffective =
+                Verdict.ofAll(runs.stream().map(RunSummary::verdict).toList()).faults().stream()
+                        .filter(fault -> fault.hits() == 0)
+                        .toList();
+        if (!ineffective.isEmpty())
+            addSentence(
+                    String.join(" ", ineffective.stream().map(FaultResult::describeMiss).toList()));
+        findUnobservedFault()
+                .ifPresent(fault ->
+                        addSentence(
+                                "The clients had stopped before the fault '%s', so no outage could be measured for it."
+                                        .formatted(fault)));
+    }
+
+    private Optional<String> findUnobservedFault() {
+        return runs.stream().flatMap(run -> run.unobservedFault().stream()).findFirst();
     }
 
     /// Reports each guarantee. A run lacks those of sandboxed code that never started.
@@ -207,7 +228,7 @@ public final class OutcomeReport {
         var slowest = new Distribution();
         for (RunSummary run : runs)
             if (run.slowestWriteNanos() > 0) slowest.add(run.slowestWriteNanos(), run.seed());
-        if (!slowest.isEmpty())
+        if (!slowest.isEmpty() && findUnobservedFault().isEmpty())
             addSentence(
                     "Writes are never interrupted: the slowest write takes "
                             + describe(slowest)
@@ -286,7 +307,7 @@ public final class OutcomeReport {
     private void reportConnections() {
         runs.stream()
                 .filter(run -> !run.connectionFindings().isEmpty())
-                .min(Comparator.comparing(run -> run.violated().isEmpty()))
+                .min(Comparator.comparing(run -> run.verdict().violated().isEmpty()))
                 .ifPresent(run -> {
                     if (all.size() == 1) run.connectionFindings().forEach(this::addSentence);
                     else
@@ -356,12 +377,12 @@ public final class OutcomeReport {
     }
 
     private void reportInvariants(
-            Function<RunSummary, List<String>> which, String singleRunPrefix, String multiRunVerb) {
+            Function<Verdict, List<String>> which, String singleRunPrefix, String multiRunVerb) {
         var names = new TreeSet<String>();
         int count = 0;
         for (RunSummary run : all) {
-            names.addAll(which.apply(run));
-            if (!which.apply(run).isEmpty()) count++;
+            names.addAll(which.apply(run.verdict()));
+            if (!which.apply(run.verdict()).isEmpty()) count++;
         }
         if (count == 0) return;
         String invariants = String.join(", ", names);

@@ -1,7 +1,6 @@
 package hearsay.simulations.answer;
 
 import hearsay.simulations.check.MetricId;
-import hearsay.simulations.check.Verdict;
 import hearsay.simulations.scenario.FailoverTimeline;
 import hearsay.simulations.scenario.RunResult;
 import java.util.List;
@@ -27,10 +26,7 @@ import java.util.OptionalDouble;
 /// @param staleMaster the stale master that acknowledged the lost writes, if there was one
 /// @param emptyRestarts masters that restarted empty before a replica took over
 /// @param remedies possible remedies, as sentence fragments
-/// @param violated names of violated invariants
-/// @param undecided names of undecided invariants
-/// @param coverageGaps what the scenario requires but the run lacked, which makes the run
-///   inconclusive
+/// @param unobservedFault the first fault that came after the clients had stopped
 /// @param alarms sentences about bad outcomes that no invariant forbids
 /// @param unreadKeyCount number of keys that could not be read at the end, so that their writes may
 ///   be lost
@@ -52,9 +48,8 @@ public record RunSummary(
         Optional<StaleMaster> staleMaster,
         List<String> emptyRestarts,
         List<String> remedies,
-        List<String> violated,
-        List<String> undecided,
-        List<String> coverageGaps,
+        Verdict verdict,
+        Optional<String> unobservedFault,
         List<String> alarms,
         int unreadKeyCount,
         List<String> caveats) {
@@ -65,16 +60,14 @@ public record RunSummary(
         connectionFindings = List.copyOf(connectionFindings);
         emptyRestarts = List.copyOf(emptyRestarts);
         remedies = List.copyOf(remedies);
-        violated = List.copyOf(violated);
-        undecided = List.copyOf(undecided);
-        coverageGaps = List.copyOf(coverageGaps);
+
         alarms = List.copyOf(alarms);
         caveats = List.copyOf(caveats);
     }
 
     /// Whether the run went wrong in a way that its invariants may allow.
     public boolean hasProblems() {
-        return !alarms.isEmpty() || guarantees.stream().anyMatch(promise -> !promise.isSatisfied());
+        return verdict.hasAllowedFailure();
     }
 
     public static RunSummary of(RunResult result) {
@@ -98,9 +91,14 @@ public record RunSummary(
         List<Mechanism> mechanisms = Mechanisms.of(result);
         advice.onMechanisms(mechanisms);
 
+        List<GuaranteeResult> guarantees = GuaranteeResult.of(result);
+        List<String> alarms = AlarmDetector.of(result, outages, mechanisms);
+        boolean hasProblems =
+                !alarms.isEmpty()
+                        || guarantees.stream().anyMatch(promise -> !promise.isSatisfied());
         return new RunSummary(
                 result.seed(),
-                GuaranteeResult.of(result),
+                guarantees,
                 UpgradeOutcome.of(result),
                 outages,
                 Outage.slowestWriteNanos(result.history()),
@@ -115,20 +113,11 @@ public record RunSummary(
                 staleMaster,
                 emptyRestarts,
                 advice.suggestions(),
-                invariantNames(result, Verdict.Violated.class),
-                invariantNames(result, Verdict.Unknown.class),
-                result.coverageGaps(),
-                AlarmDetector.of(result, outages, mechanisms),
+                Verdict.of(result, hasProblems, outages.stream().anyMatch(Outage::isOngoing)),
+                result.unobservedFault(),
+                alarms,
                 // This metric is absent if all keys were readable.
                 (int) MetricId.UNREADABLE_KEYS.find(result.metrics()).orElse(0),
                 result.caveats());
-    }
-
-    private static List<String> invariantNames(
-            RunResult result, Class<? extends Verdict> verdictType) {
-        return result.verdicts().stream()
-                .filter(verdictType::isInstance)
-                .map(verdict -> verdict.invariant().name())
-                .toList();
     }
 }

@@ -15,7 +15,7 @@ final class BranchFormatter {
     static String of(Branch branch, List<String> faults, boolean showAll) {
         String at = Durations.formatExactSeconds(branch.at());
         String table =
-                showAll || ResultFormatter.allHeld(branch.changed())
+                showAll || ResultFormatter.hasNoFailure(branch.changed())
                         ? ResultFormatter.comparisonTable(
                                         "original",
                                         branch.original(),

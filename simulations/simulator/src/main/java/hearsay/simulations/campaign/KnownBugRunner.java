@@ -3,6 +3,7 @@ package hearsay.simulations.campaign;
 import static java.time.temporal.ChronoUnit.MILLIS;
 import static java.time.temporal.ChronoUnit.SECONDS;
 
+import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.Table;
@@ -107,7 +108,7 @@ final class KnownBugRunner {
                         comparison.divergedAt(),
                         command.simCommand(seed));
         pageOptions.show(page, command, out);
-        return comparison.reproducesBug() ? ExitCode.OK : ExitCode.VIOLATED;
+        return comparison.reproducesBug() ? Outcome.PASSED.exitCode() : Outcome.VIOLATED.exitCode();
     }
 
     private static String capitalize(String text) {
@@ -165,7 +166,9 @@ final class KnownBugRunner {
         out.flush();
         JsonReport.put(out, "seedsReproducedWithOldRule", reproduced);
         JsonReport.put(out, "seedsReproducedWithFixedRule", stillReproduced);
-        return !reproduced.isEmpty() && stillReproduced.isEmpty() ? ExitCode.OK : ExitCode.VIOLATED;
+        return !reproduced.isEmpty() && stillReproduced.isEmpty()
+                ? Outcome.PASSED.exitCode()
+                : Outcome.VIOLATED.exitCode();
     }
 
     private static String seeds(SortedSet<Long> reproduced, SeedRange range) {

@@ -2,7 +2,7 @@ package hearsay.simulations.campaign;
 
 import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.check.Invariant;
-import hearsay.simulations.check.Verdict;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.scenario.RunResult;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +37,7 @@ public record LocalSeedRunner(LongFunction<RunResult> run, int threadCount) impl
     static SeedResult failed(long seed, Throwable cause) {
         return new SeedResult(
                 seed,
-                List.of(new Verdict.Unknown(RUNS_TO_COMPLETION, describeFailure(cause))),
+                List.of(new InvariantResult.Unknown(RUNS_TO_COMPLETION, describeFailure(cause))),
                 List.of(),
                 0,
                 0,

@@ -1,7 +1,7 @@
 package hearsay.simulations.campaign;
 
+import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.Metric;
-import hearsay.simulations.check.Verdict;
 import hearsay.simulations.console.InterruptHook;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioRun;
@@ -91,13 +91,12 @@ public final class MultiSeedRun {
             return summaries.stream().map(SeedResult::metrics).toList();
         }
 
+        public Verdict verdict() {
+            return SeedResult.verdictOf(summaries);
+        }
+
         public int exitCode() {
-            List<Verdict> failedVerdicts =
-                    summaries.stream()
-                            .flatMap(summary -> summary.failedVerdicts().stream())
-                            .toList();
-            return ExitCode.of(
-                    failedVerdicts, summaries.stream().allMatch(SeedResult::isInconclusive));
+            return verdict().exitCode();
         }
     }
 
@@ -173,10 +172,10 @@ public final class MultiSeedRun {
         out.println();
         var violations = new ViolationTable(summaries);
         if (!isBrief || violations.isEmpty()) out.println(metrics.format(showAll, isBrief));
-        if (!violations.isEmpty()) out.print(violations);
-        else if (summaries.stream().anyMatch(SeedResult::hasProblems))
-            out.println(ResultFormatter.UNCOVERED_FAILURE_MESSAGE);
-        else out.println("All invariants held: " + String.join(", ", scenario.checkedInvariants()));
+        Verdict verdict = SeedResult.verdictOf(summaries);
+        if (showAll) out.println(verdict.details());
+        if (violations.isEmpty()) out.println(verdict.conclusion() + ".");
+        else out.print(violations);
         out.print(ResultFormatter.formatUnchecked(scenario));
         return metrics;
     }

@@ -3,6 +3,8 @@ package hearsay.simulations.campaign;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import hearsay.simulations.answer.Outcome;
+import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.ProgramName;
@@ -50,10 +52,10 @@ import picocli.CommandLine.Spec;
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:all invariants held",
+            "0:no invariant was violated; the output says how many were checked",
             "1:an invariant was violated, or the runs differed",
             "2:an invariant could not be decided; the output gives the reason",
-            "4:inconclusive: a fault hit no node, or clients were never served",
+            "4:inconclusive: what the scenario set out to try did not happen",
             "64:the scenario or the command line is invalid",
             "70:a bug in this program",
             "130, 143:interrupted by Ctrl-C, or by SIGTERM"
@@ -162,7 +164,7 @@ public final class ReplayCommand implements Callable<Integer> {
         report.write(
                 new RunData(result, options.commandLineBuilder(file).simCommand(seed)), writer());
         writer().flush();
-        return hashMatches ? ExitCode.of(result) : ExitCode.VIOLATED;
+        return hashMatches ? Verdict.of(result).exitCode() : Outcome.VIOLATED.exitCode();
     }
 
     private void print(RunResult result) {

@@ -3,9 +3,9 @@ package hearsay.simulations.campaign;
 import hearsay.simulations.answer.MetricExplanations;
 import hearsay.simulations.answer.OutcomeReport;
 import hearsay.simulations.answer.RunSummary;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
-import hearsay.simulations.check.Verdict;
 import hearsay.simulations.console.Table;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
@@ -15,10 +15,6 @@ import java.util.stream.Stream;
 
 /// Formats the result of one run: the summary first, then metrics and invariants.
 final class ResultFormatter {
-
-    /// Printed instead of "all invariants held" when the summary reports a bad outcome.
-    static final String UNCOVERED_FAILURE_MESSAGE =
-            "This is not a success: the failure above is one that the invariants allow when faults occur.";
 
     private ResultFormatter() {}
 
@@ -31,12 +27,10 @@ final class ResultFormatter {
         for (String sentence : OutcomeReport.of(List.of(summary)))
             text.append(sentence).append('\n');
         text.append('\n');
-        if (showAll || allHeld(result) && result.scenario().fix().isEmpty())
+        if (showAll || hasNoFailure(result) && result.scenario().fix().isEmpty())
             text.append(metricTable(result, showAll)).append('\n');
-        text.append(
-                showAll
-                        ? formatInvariants(result.verdicts())
-                        : formatInvariantCount(result.verdicts(), summary.hasProblems()));
+        if (showAll) text.append(summary.verdict().details()).append('\n');
+        text.append(summary.verdict().conclusion()).append(".\n");
         return text.append(formatUnchecked(result.scenario())).toString();
     }
 
@@ -46,8 +40,8 @@ final class ResultFormatter {
         return names.isEmpty() ? "" : "Not checked: " + String.join(", ", names) + "\n";
     }
 
-    static boolean allHeld(RunResult result) {
-        return result.verdicts().stream().allMatch(Verdict.Satisfied.class::isInstance);
+    static boolean hasNoFailure(RunResult result) {
+        return result.verdicts().stream().noneMatch(InvariantResult::isFailure);
     }
 
     private static String metricTable(RunResult result, boolean showAll) {
@@ -105,28 +99,5 @@ final class ResultFormatter {
 
     private static String value(Metric metric) {
         return (MetricTable.formatNumber(metric.value()) + " " + metric.unit()).strip();
-    }
-
-    private static String formatInvariants(List<Verdict> verdicts) {
-        var table = new Table("invariant", "");
-        for (Verdict verdict : verdicts)
-            table.addRow(
-                    verdict.invariant().name(),
-                    switch (verdict) {
-                        case Verdict.Satisfied satisfied -> "held";
-                        case Verdict.Violated violated -> "VIOLATED";
-                        case Verdict.Unknown unknown -> "unknown";
-                    });
-        return table.toString();
-    }
-
-    /// Formats only a count. Invariants that did not hold are reported in detail elsewhere. The
-    /// wording must stay as released, because scripts search the output for it.
-    private static String formatInvariantCount(List<Verdict> verdicts, boolean hasProblems) {
-        long held = verdicts.stream().filter(Verdict.Satisfied.class::isInstance).count();
-        if (held == verdicts.size() && hasProblems) return UNCOVERED_FAILURE_MESSAGE + "\n";
-        return held == verdicts.size()
-                ? "All %s invariants held.\n".formatted(held)
-                : "%s of %s invariants held.\n".formatted(held, verdicts.size());
     }
 }

@@ -1,7 +1,8 @@
 package hearsay.simulations.campaign;
 
+import hearsay.simulations.answer.Verdict;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Metric;
-import hearsay.simulations.check.Verdict;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
@@ -20,13 +21,21 @@ public final class ResultJson {
         return describe(result.scenario())
                 .put("seed", result.seed())
                 .put("hash", result.hashText())
-                .put("verdicts", result.verdicts().stream().map(ResultJson::of).toList())
+                .put("result", Verdict.of(result).toJson())
+                .put(
+                        "verdicts",
+                        result.verdicts().stream()
+                                .filter(ResultJson::wasChecked)
+                                .map(ResultJson::of)
+                                .toList())
                 .put("figures", of(result.metrics()));
     }
 
     /// Converts the results of many seeds, each with only the invariants that did not hold.
     static JsonObject of(Scenario scenario, List<SeedResult> summaries) {
-        return describe(scenario).put("seeds", summaries.stream().map(ResultJson::of).toList());
+        return describe(scenario)
+                .put("result", SeedResult.verdictOf(summaries).toJson())
+                .put("seeds", summaries.stream().map(ResultJson::of).toList());
     }
 
     private static JsonObject describe(Scenario scenario) {
@@ -41,21 +50,27 @@ public final class ResultJson {
         return new JsonObject()
                 .put("seed", summary.seed())
                 .put("hash", "%016x".formatted(summary.hash()))
+                .put("outcome", summary.verdict().outcome().label())
                 .put("verdicts", summary.failedVerdicts().stream().map(ResultJson::of).toList())
                 .put("figures", of(summary.metrics()));
     }
 
-    private static JsonObject of(Verdict verdict) {
+    /// Programs take any entry of `verdicts` other than `held` for a failure, so it omits the rest.
+    private static boolean wasChecked(InvariantResult result) {
+        return result.isFailure() || result instanceof InvariantResult.Satisfied;
+    }
+
+    private static JsonObject of(InvariantResult verdict) {
         var json = new JsonObject().put("law", verdict.invariant().name());
         return switch (verdict) {
-            case Verdict.Satisfied satisfied -> json.put("verdict", "held");
-            case Verdict.Violated violated ->
+            case InvariantResult.Violated violated ->
                     json.put("verdict", "broken")
                             .put("nanos", violated.nanos())
                             .put("who", violated.subject())
                             .put("text", violated.text());
-            case Verdict.Unknown unknown ->
+            case InvariantResult.Unknown unknown ->
                     json.put("verdict", "unknown").put("text", unknown.reason());
+            default -> json.put("verdict", verdict.label());
         };
     }
 

@@ -1,5 +1,6 @@
 package hearsay.simulations.campaign;
 
+import hearsay.simulations.check.Invariants;
 import hearsay.simulations.scenario.Fix;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
@@ -54,7 +55,10 @@ final class ScenarioOptions {
     private Scenario applyOverrides(Scenario original) {
         Scenario scenario =
                 servers.applyTo(original.withWorld(heartbeats.applyTo(original.world())));
-        return invariantOverrides.isEmpty() ? scenario : scenario.with(enabledInvariants(scenario));
+        return invariantOverrides.isEmpty()
+                ? scenario
+                : scenario.withInvariants(
+                        enabledInvariants(scenario), requiredInvariants(scenario));
     }
 
     boolean hasServers() {
@@ -105,9 +109,23 @@ final class ScenarioOptions {
         if (!errors.isEmpty()) throw new BadStory(errors);
         for (String invariant : Scenario.allInvariants()) {
             String state = invariantOverrides.get(invariant);
-            if (state == null ? scenario.invariants().contains(invariant) : state.equals("on"))
-                invariants.add(invariant);
+            boolean applies =
+                    invariant.equals(Invariants.RUNS_ONCE.name())
+                            || Invariants.appliesTo(invariant, scenario.world());
+            if (state == null
+                    ? scenario.invariants().contains(invariant)
+                    : applies && state.equals("on")) invariants.add(invariant);
         }
         return invariants;
+    }
+
+    private List<String> requiredInvariants(Scenario scenario) {
+        return Scenario.allInvariants().stream()
+                .filter(name -> !name.equals(Invariants.RUNS_ONCE.name()))
+                .filter(name ->
+                        invariantOverrides.containsKey(name)
+                                ? "on".equals(invariantOverrides.get(name))
+                                : scenario.requiredInvariants().contains(name))
+                .toList();
     }
 }

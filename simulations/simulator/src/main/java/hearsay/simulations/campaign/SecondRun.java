@@ -1,7 +1,9 @@
 package hearsay.simulations.campaign;
 
+import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.OutcomeReport;
 import hearsay.simulations.answer.RunSummary;
+import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.console.ShellQuoting;
 import hearsay.simulations.scenario.Fix;
 import hearsay.simulations.scenario.RunResult;
@@ -33,17 +35,17 @@ record SecondRun(Fix fix, RunResult first, RunResult result) {
 
     private String effect() {
         if (fails(result)) return fails(first) ? "still fails." : "fails, unlike the first.";
-        if (ExitCode.of(result) != ExitCode.OK) return "cannot be judged.";
+        if (Verdict.of(result).outcome() != Outcome.PASSED) return "cannot be judged.";
         return fails(first) ? "avoids this failure." : "gives this result:";
     }
 
     private static boolean fails(RunResult run) {
-        return ExitCode.of(run) == ExitCode.VIOLATED || RunSummary.of(run).hasProblems();
+        return Verdict.of(run).outcome() == Outcome.VIOLATED || RunSummary.of(run).hasProblems();
     }
 
     String format(boolean showAll) {
         String answer = String.join("\n", sentences()) + "\n";
-        if (!showAll && !ResultFormatter.allHeld(first)) return answer;
+        if (!showAll && !ResultFormatter.hasNoFailure(first)) return answer;
         return answer
                 + "\n"
                 + ResultFormatter.comparisonTable(

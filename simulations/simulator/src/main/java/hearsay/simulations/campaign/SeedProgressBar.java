@@ -1,6 +1,6 @@
 package hearsay.simulations.campaign;
 
-import hearsay.simulations.check.Verdict;
+import hearsay.simulations.check.InvariantResult;
 import java.io.PrintWriter;
 import java.util.concurrent.atomic.AtomicInteger;
 import me.tongfei.progressbar.ProgressBar;
@@ -47,7 +47,8 @@ public final class SeedProgressBar implements AutoCloseable {
         if (bar == null) return;
         bar.step();
         boolean violated =
-                summary.failedVerdicts().stream().anyMatch(Verdict.Violated.class::isInstance);
+                summary.failedVerdicts().stream()
+                        .anyMatch(InvariantResult.Violated.class::isInstance);
         if (!violated) return;
         violationCount.incrementAndGet();
         updateMessage();

@@ -2,8 +2,9 @@ package hearsay.simulations.campaign;
 
 import hearsay.simulations.answer.OutcomeReport;
 import hearsay.simulations.answer.RunSummary;
+import hearsay.simulations.answer.Verdict;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Metric;
-import hearsay.simulations.check.Verdict;
 import hearsay.simulations.scenario.RunResult;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,7 @@ import java.util.Optional;
 ///   probe of an [Exploration]
 public record SeedResult(
         long seed,
-        List<Verdict> failedVerdicts,
+        List<InvariantResult> failedVerdicts,
         List<Metric> metrics,
         long hash,
         long durationNanos,
@@ -38,10 +39,8 @@ public record SeedResult(
         return durationNanos > 0 && runSummary.isEmpty();
     }
 
-    private static List<Verdict> failedVerdictsOf(RunResult result) {
-        return result.verdicts().stream()
-                .filter(verdict -> !(verdict instanceof Verdict.Satisfied))
-                .toList();
+    private static List<InvariantResult> failedVerdictsOf(RunResult result) {
+        return result.verdicts().stream().filter(InvariantResult::isFailure).toList();
     }
 
     static SeedResult of(RunResult result) {
@@ -57,11 +56,17 @@ public record SeedResult(
     /// Returns whether the run is inconclusive because it lacked something that the scenario
     /// requires.
     public boolean isInconclusive() {
-        return runSummary.isPresent() && !runSummary.get().coverageGaps().isEmpty();
+        return !verdict().gaps().isEmpty();
     }
 
-    boolean hasProblems() {
-        return runSummary.filter(RunSummary::hasProblems).isPresent();
+    public Verdict verdict() {
+        return runSummary
+                .map(RunSummary::verdict)
+                .orElseGet(() -> Verdict.of(failedVerdicts, List.of()));
+    }
+
+    static Verdict verdictOf(List<SeedResult> results) {
+        return Verdict.ofAll(results.stream().map(SeedResult::verdict).toList());
     }
 
     /// Returns the sentences that summarize all runs.

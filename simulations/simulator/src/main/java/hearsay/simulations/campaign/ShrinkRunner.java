@@ -1,7 +1,7 @@
 package hearsay.simulations.campaign;
 
 import hearsay.simulations.check.Invariant;
-import hearsay.simulations.check.Verdict;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
@@ -36,8 +36,8 @@ final class ShrinkRunner {
     void shrinkAndPrint(Scenario scenario, RunResult result) throws IOException {
         var firstViolated =
                 result.verdicts().stream()
-                        .filter(Verdict.Violated.class::isInstance)
-                        .map(Verdict::invariant)
+                        .filter(InvariantResult.Violated.class::isInstance)
+                        .map(InvariantResult::invariant)
                         .findFirst();
         if (firstViolated.isEmpty()) {
             writer.println("No invariant is violated: nothing to shrink.");
@@ -82,7 +82,7 @@ final class ShrinkRunner {
                     .verdicts()
                     .stream()
                     .anyMatch(verdict ->
-                            verdict instanceof Verdict.Violated
+                            verdict instanceof InvariantResult.Violated
                                     && verdict.invariant().equals(invariant));
         } catch (RuntimeException e) {
             return false;

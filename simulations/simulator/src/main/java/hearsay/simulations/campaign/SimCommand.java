@@ -1,7 +1,9 @@
 package hearsay.simulations.campaign;
 
+import hearsay.simulations.answer.Outcome;
+import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.branch.Branch;
-import hearsay.simulations.check.Verdict;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.JsonReport;
@@ -55,10 +57,10 @@ import picocli.CommandLine.Spec;
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:all invariants held",
+            "0:no invariant was violated; the output says how many were checked",
             "1:an invariant was violated",
             "2:an invariant could not be decided; the output gives the reason",
-            "4:inconclusive: a fault hit no node, or clients were never served",
+            "4:inconclusive: what the scenario set out to try did not happen",
             "64:the scenario or the command line is invalid",
             "70:a bug in this program",
             "130, 143:interrupted by Ctrl-C, or by SIGTERM"
@@ -194,7 +196,7 @@ public final class SimCommand implements Callable<Integer> {
         KnownBugRunner.printAll(writer());
         writer().printf("%nEach is run under two rules: %s sim museum/NAME%n", ProgramName.NAME);
         writer().flush();
-        return ExitCode.OK;
+        return Outcome.PASSED.exitCode();
     }
 
     /// Returns whether to run a known bug under both the old and the fixed rule. This is not done
@@ -301,7 +303,7 @@ public final class SimCommand implements Callable<Integer> {
         JsonReport.put(writer(), "invariants", Scenario.allInvariants());
         writer().println("Invariants: " + String.join(", ", Scenario.allInvariants()));
         writer().flush();
-        return ExitCode.OK;
+        return Outcome.PASSED.exitCode();
     }
 
     private int runSeed(Scenario scenario, long seedValue) throws IOException {
@@ -398,7 +400,7 @@ public final class SimCommand implements Callable<Integer> {
             JsonReport.putAll(writer(), ResultJson.of(result).members());
         writer().flush();
         if (shrink) shrink(scenario, result);
-        return ExitCode.of(result);
+        return Verdict.of(result).exitCode();
     }
 
     private String formatViolations(RunResult result, String replayCommand) {
@@ -454,9 +456,9 @@ public final class SimCommand implements Callable<Integer> {
         boolean shrunk = false;
         for (SeedResult summary : failedRuns) {
             boolean isPrinted = showAll || summary.seed() == failedRuns.getFirst().seed();
-            if (summary.hash() == 0 || ExitCode.of(summary.failedVerdicts()) != ExitCode.VIOLATED) {
-                for (Verdict verdict : summary.failedVerdicts())
-                    if (isPrinted && verdict instanceof Verdict.Unknown unknown)
+            if (summary.hash() == 0 || summary.verdict().outcome() != Outcome.VIOLATED) {
+                for (InvariantResult verdict : summary.failedVerdicts())
+                    if (isPrinted && verdict instanceof InvariantResult.Unknown unknown)
                         writer().print("\n" + ViolationFormatter.format(unknown, summary.seed()));
                 continue;
             }

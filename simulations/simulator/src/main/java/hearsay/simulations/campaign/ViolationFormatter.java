@@ -1,6 +1,6 @@
 package hearsay.simulations.campaign;
 
-import hearsay.simulations.check.Verdict;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.eventlog.EventLogFormatter;
 import hearsay.simulations.eventlog.Excerpt;
 import hearsay.simulations.scenario.RunResult;
@@ -26,11 +26,11 @@ public final class ViolationFormatter {
     /// of further ones. Undecided invariants follow the violated ones.
     static String formatBriefly(RunResult result, String replayCommand) {
         List<String> reports = new ArrayList<>();
-        for (Verdict verdict : result.verdicts())
-            if (verdict instanceof Verdict.Violated violated)
+        for (InvariantResult verdict : result.verdicts())
+            if (verdict instanceof InvariantResult.Violated violated)
                 reports.add(describe(result, violated));
-        for (Verdict verdict : result.verdicts())
-            if (verdict instanceof Verdict.Unknown unknown)
+        for (InvariantResult verdict : result.verdicts())
+            if (verdict instanceof InvariantResult.Unknown unknown)
                 reports.add(format(unknown, result.seed()));
         if (reports.isEmpty()) return "";
         List<String> lines =
@@ -47,16 +47,17 @@ public final class ViolationFormatter {
     /// Formats each violated or undecided invariant of a run, after an empty line.
     static String formatAll(RunResult result, String replayCommand) {
         var text = new StringBuilder();
-        for (Verdict verdict : result.verdicts()) {
-            if (verdict instanceof Verdict.Violated violated)
+        for (InvariantResult verdict : result.verdicts()) {
+            if (verdict instanceof InvariantResult.Violated violated)
                 text.append('\n').append(format(result, violated, replayCommand));
-            if (verdict instanceof Verdict.Unknown unknown)
+            if (verdict instanceof InvariantResult.Unknown unknown)
                 text.append('\n').append(format(unknown, result.seed()));
         }
         return text.toString();
     }
 
-    public static String format(RunResult result, Verdict.Violated violated, String replayCommand) {
+    public static String format(
+            RunResult result, InvariantResult.Violated violated, String replayCommand) {
         var transcript = new EventLogFormatter(result.eventLog().names());
         var excerpt =
                 Excerpt.around(
@@ -68,7 +69,7 @@ public final class ViolationFormatter {
                 + "\n";
     }
 
-    private static String describe(RunResult result, Verdict.Violated violated) {
+    private static String describe(RunResult result, InvariantResult.Violated violated) {
         return String.format(
                 Locale.ROOT,
                 "VIOLATED %s, seed %s, at %.3f s, %s\n%s\n%s\n",
@@ -80,7 +81,7 @@ public final class ViolationFormatter {
                 indent(result.eventLog().names().replaceIds(violated.text())));
     }
 
-    static String format(Verdict.Unknown unknown, long seed) {
+    static String format(InvariantResult.Unknown unknown, long seed) {
         return "UNKNOWN %s, seed %s\n%s\n"
                 .formatted(unknown.invariant().name(), seed, indent(unknown.reason()));
     }

@@ -1,6 +1,6 @@
 package hearsay.simulations.campaign;
 
-import hearsay.simulations.check.Verdict;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.console.Table;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -19,8 +19,8 @@ final class ViolationTable {
 
     ViolationTable(List<SeedResult> summaries) {
         for (SeedResult summary : summaries)
-            for (Verdict verdict : summary.failedVerdicts())
-                (verdict instanceof Verdict.Violated ? violated : unknown)
+            for (InvariantResult verdict : summary.failedVerdicts())
+                (verdict instanceof InvariantResult.Violated ? violated : unknown)
                         .computeIfAbsent(verdict.invariant().name(), invariant -> new ArrayList<>())
                         .add(summary.seed());
     }

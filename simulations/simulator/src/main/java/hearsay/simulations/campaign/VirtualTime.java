@@ -1,6 +1,8 @@
 package hearsay.simulations.campaign;
 
+import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.OutcomeReport;
+import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
@@ -86,7 +88,8 @@ public final class VirtualTime {
 
     private static Optional<Failure> findFailure(
             RunResult result, @Nullable Consumer<VirtualRun> assertion) {
-        if (ExitCode.of(result) != ExitCode.OK) return Optional.of(new Failure(result, null));
+        if (Verdict.of(result).outcome() != Outcome.PASSED)
+            return Optional.of(new Failure(result, null));
         try {
             if (assertion != null) assertion.accept(new VirtualRun(result));
             return Optional.empty();

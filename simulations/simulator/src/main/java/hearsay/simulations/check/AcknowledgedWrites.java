@@ -32,6 +32,7 @@ final class AcknowledgedWrites extends InvariantCheck {
     private final Set<String> unexplainedKeys = new HashSet<>(); // never iterated
 
     private @Nullable Operation undecidedWrite;
+    private int unreadKeyCount;
 
     AcknowledgedWrites(InvariantContext context) {
         super(INVARIANT, EventKind.EVENT_LOG);
@@ -48,6 +49,8 @@ final class AcknowledgedWrites extends InvariantCheck {
     @Override
     void onEnd(History history, Incidents incidents) {
         var accounting = WriteAccounting.of(history);
+        examined(accounting.acknowledgedCount());
+        unreadKeyCount = accounting.unreadKeyCount();
         var causes = new TreeMap<String, Integer>();
         var lostWriteAgesMillis = new ArrayList<Double>();
         int confirmedCount = 0;
@@ -92,9 +95,14 @@ final class AcknowledgedWrites extends InvariantCheck {
     }
 
     @Override
-    Verdict verdict() {
-        if (isViolated() || undecidedWrite == null) return super.verdict();
-        return new Verdict.Unknown(
+    InvariantResult verdict() {
+        if (isViolated()) return super.verdict();
+        if (undecidedWrite == null)
+            return unreadKeyCount == 0
+                    ? super.verdict()
+                    : new InvariantResult.NotObservable(
+                            INVARIANT, unreadKeyCount + " keys could not be read back");
+        return new InvariantResult.Unknown(
                 INVARIANT,
                 undecidedWrite
                         + " was lost after its slot had moved to a real server that then crashed. Whether that server had received it cannot be seen from outside.");

@@ -6,6 +6,7 @@ import hearsay.simulations.status.InspectedNode;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 
 /// Checks that a master without replicas recovers what its AOF settings guarantee after a crash.
 ///
@@ -38,16 +39,14 @@ final class AofDurability extends InvariantCheck {
     @Override
     void onEnd(History history, Incidents incidents) {
         if (!isGuaranteed) return;
-        for (var lostWrite : WriteAccounting.of(history).lostWrites()) {
-            var crash = incidents.firstCrashAfter(lostWrite);
-            var node = nodes.get(lostWrite.node());
-            if (crash == null || node == null) continue;
-            var durability = node.durability();
-            long sinceNanos = lostWrite.completedNanos();
-            if (durability.pauses())
-                sinceNanos = Math.max(sinceNanos, saves.idleSinceNanos(node.name(), crash.nanos()));
-            long ageNanos = Math.max(0, crash.nanos() - sinceNanos);
-            if (ageNanos < durability.maxLossWindowNanos(node.longestSyncNanos())) continue;
+        var accounting = WriteAccounting.of(history);
+        examined(
+                accounting.verifiedWrites().stream()
+                        .filter(write -> ageIfSynced(write, incidents).isPresent())
+                        .count());
+        for (var lostWrite : accounting.lostWrites()) {
+            OptionalLong ageNanos = ageIfSynced(lostWrite, incidents);
+            if (ageNanos.isEmpty()) continue;
             reportViolation(
                     lostWrite.completedNanos(),
                     lostWrite.node(),
@@ -57,7 +56,23 @@ final class AofDurability extends InvariantCheck {
                             lostWrite,
                             lostWrite.node(),
                             lostWrite.completedNanos() / 1e9,
-                            ageNanos / 1e9));
+                            ageNanos.getAsLong() / 1e9));
         }
+    }
+
+    /// Returns the age of a write at the crash of its master, if it had to be on disk by then.
+    private OptionalLong ageIfSynced(Operation write, Incidents incidents) {
+        var node = nodes.get(write.node());
+        if (node == null) return OptionalLong.empty();
+        var durability = node.durability();
+        var crash = incidents.firstCrashAfter(write);
+        if (crash == null) return OptionalLong.empty();
+        long sinceNanos = write.completedNanos();
+        if (durability.pauses())
+            sinceNanos = Math.max(sinceNanos, saves.idleSinceNanos(node.name(), crash.nanos()));
+        long ageNanos = Math.max(0, crash.nanos() - sinceNanos);
+        return ageNanos < durability.maxLossWindowNanos(node.longestSyncNanos())
+                ? OptionalLong.empty()
+                : OptionalLong.of(ageNanos);
     }
 }

@@ -42,6 +42,8 @@ final class AtMostOnceExecution extends InvariantCheck {
             if (!(operation.outcome() instanceof OperationOutcome.Ok(var answer))) continue;
             boolean isCounter =
                     operation.call() == ClientCall.INCR || operation.call() == ClientCall.GET;
+            if (isCounter ? answer instanceof Number : operation.call() == ClientCall.LRANGE)
+                examined();
             if (isCounter && answer instanceof Number(long value) && value > maxValue) {
                 reportViolation(
                         operation.completedNanos(),

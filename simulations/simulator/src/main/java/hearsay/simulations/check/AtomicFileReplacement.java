@@ -1,6 +1,8 @@
 package hearsay.simulations.check;
 
+import hearsay.gossip.eventlog.ClusterLogEvent;
 import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.eventlog.MemberEvent;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.serverlog.ServerEvent;
 import hearsay.simulations.testbed.Fact;
@@ -23,6 +25,8 @@ final class AtomicFileReplacement extends InvariantCheck {
     /// Nodes that restarted as another version, which may be unable to read the old files.
     private final Set<String> upgradedNodes = new HashSet<>(); // never iterated
 
+    private final Set<String> exitedNodes = new HashSet<>(); // never iterated
+
     AtomicFileReplacement() {
         super(INVARIANT, EventKind.EVENT_LOG);
     }
@@ -33,6 +37,12 @@ final class AtomicFileReplacement extends InvariantCheck {
         if (event == ServerEvent.LOAD_FAILED || entry.is(Fact.Kind.LOAD_FAILED))
             onLoadError(entry, entry.text());
         if (event == ServerEvent.REPLAY_FAILED) onReplayError(entry, entry.text());
+        if (Incidents.isTermination(entry.type())) exitedNodes.add(entry.source());
+        boolean hasLoaded =
+                event == ServerEvent.DATA_LOADED
+                        || entry.content()
+                                instanceof MemberEvent(ClusterLogEvent.IdentityLoaded loaded);
+        if (hasLoaded && exitedNodes.remove(entry.source())) examined();
         if (Incidents.damagesFiles(entry)) damagedNodes.add(entry.source());
         if (entry.is(WorldEvent.UPGRADE)) upgradedNodes.add(entry.source());
         if (entry.is(WorldEvent.HALF_REPLACED)) reportViolation(entry, entry.text());

@@ -54,6 +54,7 @@ final class BalancesPreserved extends InvariantCheck {
                 continue;
             }
             long sum = Arrays.stream(numbers.values()).sum();
+            if (sum != 0) examined();
             if (initialSums.contains(sum)) continue;
             boolean beforeCreation = operation.invokedNanos() < createdNanos;
             if (sum == 0

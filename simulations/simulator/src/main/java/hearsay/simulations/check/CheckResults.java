@@ -5,7 +5,7 @@ import java.util.List;
 /// The verdicts and metrics of a run.
 ///
 /// @param verdicts one per checked invariant, in registration order
-public record CheckResults(List<Verdict> verdicts, List<Metric> metrics) {
+public record CheckResults(List<InvariantResult> verdicts, List<Metric> metrics) {
 
     public CheckResults {
         verdicts = List.copyOf(verdicts);

@@ -46,6 +46,7 @@ final class Convergence extends InvariantCheck {
 
     @Override
     void onEnd(History history, Incidents incidents) {
+        examined(context.nodes().stream().filter(InspectedNode::isRunning).count());
         var mismatch = findDisagreement();
         long now = context.nanos();
         if (healedNanos != 0 && convergedNanos != Long.MAX_VALUE) {

@@ -33,5 +33,6 @@ final class DistinctEpochs extends InvariantCheck {
                     "%s and %s both have config epoch %s"
                             .formatted(previous.name(), node.name(), node.configEpoch()));
         }
+        if (byEpoch.size() > 1) examined(byEpoch.size());
     }
 }

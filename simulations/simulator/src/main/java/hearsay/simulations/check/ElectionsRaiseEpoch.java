@@ -62,6 +62,7 @@ final class ElectionsRaiseEpoch extends InvariantCheck {
         var node = nodes.get(entry.source());
         if (node == null || !node.isRunning()) return;
         long highestSentEpoch = sentEpochs.getOrDefault(node.id(), -1L);
+        if (highestSentEpoch >= 0) examined();
         if (epoch > highestSentEpoch) return;
         reportViolation(
                 entry,

@@ -26,7 +26,7 @@ final class EqualReplicas extends InvariantCheck {
 
     private final InvariantContext context;
     private final Map<NodeId, Long> offsetsWhenHealed = new HashMap<>(); // never iterated
-    private Verdict.@Nullable Unknown undecided;
+    private InvariantResult.@Nullable Unknown undecided;
 
     EqualReplicas(InvariantContext context) {
         super(INVARIANT);
@@ -78,6 +78,7 @@ final class EqualReplicas extends InvariantCheck {
     }
 
     private void compare(InspectedNode node, InspectedNode master, String digest) {
+        examined();
         long lag = master.offset() - node.offset();
         if (lag < 0 || lag > PING_BYTES) {
             reportViolation(
@@ -100,7 +101,7 @@ final class EqualReplicas extends InvariantCheck {
                             .formatted(node.name(), master.name(), node.offset()));
         } else {
             undecided =
-                    new Verdict.Unknown(
+                    new InvariantResult.Unknown(
                             INVARIANT,
                             "%s differs from its master, but a write was still on its way when the run ended. Raise settles."
                                     .formatted(node.name()));
@@ -108,7 +109,7 @@ final class EqualReplicas extends InvariantCheck {
     }
 
     @Override
-    Verdict verdict() {
+    InvariantResult verdict() {
         return undecided == null || isViolated() ? super.verdict() : undecided;
     }
 }

@@ -145,6 +145,7 @@ final class FailNeedsQuorum extends InvariantCheck {
         if (!tracker.node.isRunning()) return;
         var node = tracker.node;
         if (node.has(Difference.REPLACED_NODE_FAILS) && node.hasLostAddressOf(failed.id())) return;
+        examined();
         long validityNanos = reportValidityNanos;
         if (node.has(Difference.REPORT_TIMES_ARE_ROUNDED_UP)) validityNanos += 1_000_000_000;
         long validFromNanos = tracker.clockJumped ? Long.MIN_VALUE : entry.nanos() - validityNanos;

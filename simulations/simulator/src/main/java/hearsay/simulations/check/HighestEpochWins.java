@@ -63,6 +63,7 @@ final class HighestEpochWins extends InvariantCheck {
     }
 
     private void checkNode(InspectedNode node) {
+        if (!latestClaims.isEmpty()) examined();
         for (var ownership : node.slotOwners().entrySet()) {
             var slots = ownership.getValue();
             for (int slot = slots.next(0); slot >= 0; slot = slots.next(slot + 1)) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class Incidents {
 
     static final String FOLLOWS = EventNames.FOLLOWS;
-    private static final String TAKEOVER = "takeover";
+    private static final String TAKEOVER = EventNames.TAKEOVER;
 
     /// A Sentinel or a managed service makes a replica the master.
     private static final String PROMOTED = WorldEvent.PROMOTED;

@@ -14,8 +14,9 @@ abstract class InvariantCheck {
     private final Invariant invariant;
     private final List<EventKind> subscriptions;
     private final List<Metric> metrics = new ArrayList<>();
-    private Verdict.@Nullable Violated firstViolation;
+    private InvariantResult.@Nullable Violated firstViolation;
     private int violationCount;
+    private long evidence;
 
     InvariantCheck(Invariant invariant, EventKind... subscriptions) {
         this.invariant = invariant;
@@ -68,6 +69,15 @@ abstract class InvariantCheck {
     /// Called at the end of the run, when the system should be quiescent.
     void onEnd(History history, Incidents incidents) {}
 
+    /// Counts one thing that the check has examined, and that could have violated the invariant.
+    final void examined() {
+        examined(1);
+    }
+
+    final void examined(long count) {
+        evidence += count;
+    }
+
     /// Reports a violation by the node that logged the entry.
     final void reportViolation(EventLogEntry entry, String text) {
         reportViolation(entry.nanos(), entry.source(), text);
@@ -76,7 +86,7 @@ abstract class InvariantCheck {
     final void reportViolation(long nanos, String subject, String text) {
         violationCount++;
         if (firstViolation == null)
-            firstViolation = new Verdict.Violated(invariant, text, nanos, subject);
+            firstViolation = new InvariantResult.Violated(invariant, text, nanos, subject);
     }
 
     final boolean isViolated() {
@@ -96,7 +106,10 @@ abstract class InvariantCheck {
     }
 
     /// Returns the verdict. Valid after [#onEnd].
-    Verdict verdict() {
-        return firstViolation == null ? new Verdict.Satisfied(invariant) : firstViolation;
+    InvariantResult verdict() {
+        if (firstViolation != null) return firstViolation;
+        return evidence == 0
+                ? new InvariantResult.NotExercised(invariant)
+                : new InvariantResult.Satisfied(invariant, evidence);
     }
 }

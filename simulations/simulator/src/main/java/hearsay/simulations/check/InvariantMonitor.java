@@ -2,24 +2,23 @@ package hearsay.simulations.check;
 
 import hearsay.gossip.bus.BusMessage;
 import hearsay.simulations.check.InvariantCheck.EventKind;
-import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.network.Tap;
-import hearsay.simulations.runtime.EventQueue;
+import hearsay.simulations.status.Observation;
+import hearsay.simulations.status.Observer;
 import hearsay.simulations.world.World;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Checks the selected invariants during one run. Events that no selected invariant needs are not
 /// collected.
 ///
-/// Create it with [#attach]. Pass [#tap] to the network and each operation to [#onOperation], call
-/// [#onHealed] when the last fault has healed, and get the results from [#finish].
-public final class InvariantMonitor {
-
-    private static final long TICK_NANOS = 100_000_000;
+/// Pass [#tap] to the network and each operation to [#onOperation], call [#onHealed] when the last
+/// fault has healed, and get the results from [#finish].
+public final class InvariantMonitor implements RunMonitor {
 
     private final List<InvariantCheck> checks = new ArrayList<>();
     private final InvariantCheck[] busChecks;
@@ -28,21 +27,35 @@ public final class InvariantMonitor {
     private final InvariantCheck[] timeChecks;
     private final InvariantContext context;
     private final Incidents incidents = new Incidents();
+    private final List<InvariantResult> unobservable = new ArrayList<>();
     private boolean finished;
 
     /// Creates a monitor to which the caller feeds all events itself.
     ///
     /// @param invariants invariant names from [Invariants]
     public InvariantMonitor(InvariantContext context, Collection<String> invariants) {
-        this(context, invariants, false);
+        this(context, invariants, Observer.MODEL.observations(1));
     }
 
-    private InvariantMonitor(
-            InvariantContext context, Collection<String> invariants, boolean hasRealServers) {
+    public InvariantMonitor(
+            InvariantContext context,
+            Collection<String> invariants,
+            Set<Observation> observations) {
         this.context = context;
-        if (hasRealServers) checks.add(new NoServerCrash());
-        for (var name : Invariants.names())
-            if (invariants.contains(name)) checks.add(Invariants.createCheck(name, context));
+        if (observations.contains(Observation.SERVER_CRASHES))
+            checks.add(new NoServerCrash(context));
+        for (var invariant : Invariants.all()) {
+            if (!invariants.contains(invariant.name())) continue;
+            Invariants.findMissing(invariant.name(), observations)
+                    .ifPresentOrElse(
+                            missing ->
+                                    unobservable.add(
+                                            new InvariantResult.NotObservable(
+                                                    invariant,
+                                                    "this runtime does not show "
+                                                            + missing.description())),
+                            () -> checks.add(Invariants.createCheck(invariant.name(), context)));
+        }
         busChecks = subscribersOf(EventKind.BUS);
         eventLogChecks = subscribersOf(EventKind.EVENT_LOG);
         operationChecks = subscribersOf(EventKind.OPERATIONS);
@@ -61,9 +74,8 @@ public final class InvariantMonitor {
                 new InvariantMonitor(
                         InvariantContext.of(world, convergenceTimeoutNanos),
                         invariants,
-                        world.plan().servers().hasRealServers());
-        monitor.listen(world.eventLog());
-        if (monitor.timeChecks.length > 0) monitor.scheduleTick(world.eventQueue());
+                        world.plan().observations());
+        monitor.attach(world);
         return monitor;
     }
 
@@ -73,22 +85,8 @@ public final class InvariantMonitor {
                 .toArray(InvariantCheck[]::new);
     }
 
-    private void listen(EventLog eventLog) {
-        var unused = eventLog.subscribe(this::onLogEntry);
-    }
-
-    private void scheduleTick(EventQueue eventQueue) {
-        var unused =
-                eventQueue.after(
-                        TICK_NANOS,
-                        () -> {
-                            if (finished) return;
-                            onTick();
-                            scheduleTick(eventQueue);
-                        });
-    }
-
     /// Returns the tap for the cluster bus; null if no invariant needs one.
+    @Override
     public @Nullable Tap tap() {
         if (busChecks.length == 0) return null;
         return new Tap() {
@@ -121,29 +119,39 @@ public final class InvariantMonitor {
         };
     }
 
+    @Override
     public void onLogEntry(EventLogEntry entry) {
         if (finished) return;
         incidents.onLogEntry(entry);
         for (var check : eventLogChecks) check.onLogEntry(entry);
     }
 
+    @Override
+    public boolean needsTicks() {
+        return !finished && timeChecks.length > 0;
+    }
+
+    @Override
     public void onTick() {
         long now = context.nanos();
         for (var check : timeChecks) check.onTick(now);
     }
 
     /// Reports an operation that was just added to the history.
+    @Override
     public void onOperation(Operation operation) {
         for (var check : operationChecks) check.onOperation(operation);
     }
 
     /// Reports that the last fault has healed. May be called again after a further fault.
+    @Override
     public void onHealed() {
         for (var check : checks) check.onHealed(context.nanos());
     }
 
     /// Returns the time since which all checks have seen the expected final state. Returns
     /// `Long.MAX_VALUE` if one has not, and 0 if none tracks this.
+    @Override
     public long settledSinceNanos() {
         long latest = 0;
         for (var check : checks) latest = Math.max(latest, check.settledSinceNanos());
@@ -154,9 +162,10 @@ public final class InvariantMonitor {
     ///
     /// If the run had faults, a violation of an invariant that holds only without faults is
     /// reported as a metric.
+    @Override
     public CheckResults finish(History history) {
         finished = true;
-        var verdicts = new ArrayList<Verdict>();
+        var verdicts = new ArrayList<InvariantResult>();
         var metrics = new ArrayList<Metric>();
         for (var check : checks) {
             check.onEnd(history, incidents);
@@ -166,9 +175,10 @@ public final class InvariantMonitor {
                             && !incidents.isEmpty();
             if (check.isViolated() && isExcused) {
                 metrics.add(MetricId.violationsOf(check.invariant()).of(check.violationCount()));
-                verdicts.add(new Verdict.Satisfied(check.invariant()));
+                verdicts.add(new InvariantResult.NotExercised(check.invariant()));
             } else verdicts.add(check.verdict());
         }
+        verdicts.addAll(unobservable);
         return new CheckResults(verdicts, metrics);
     }
 }

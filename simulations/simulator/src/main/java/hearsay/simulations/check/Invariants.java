@@ -1,9 +1,12 @@
 package hearsay.simulations.check;
 
+import hearsay.simulations.status.Observation;
 import hearsay.simulations.world.WorldPlan;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -36,57 +39,66 @@ public final class Invariants {
     private record RegisteredInvariant(
             Scope scope,
             Invariant invariant,
-            Function<InvariantContext, InvariantCheck> createCheck) {}
+            Function<InvariantContext, InvariantCheck> createCheck,
+            String evidence,
+            List<Observation> needs) {}
 
     private static final Map<String, RegisteredInvariant> REGISTRY = new LinkedHashMap<>();
 
     // spotless:off
     static {
         // Cluster node behaviour.
-        register(Scope.CLUSTER,  OneOwnerPerSlot.INVARIANT,                   context -> new OneOwnerPerSlot());
-        register(Scope.CLUSTER,  OneVotePerEpoch.INVARIANT,                    context -> new OneVotePerEpoch());
-        register(Scope.CLUSTER,  PromotionNeedsMajority.INVARIANT,                  PromotionNeedsMajority::new);
-        register(Scope.CLUSTER,  FailNeedsQuorum.INVARIANT,            FailNeedsQuorum::new);
-        register(Scope.CLUSTER,  MonotonicEpochs.INVARIANT,            MonotonicEpochs::new);
-        register(Scope.CLUSTER,  ElectionsRaiseEpoch.INVARIANT,        ElectionsRaiseEpoch::new);
-        register(Scope.CLUSTER,  StaleReplicaAbstains.INVARIANT,       StaleReplicaAbstains::new);
-        register(Scope.CLUSTER,  MinorityStopsServing.INVARIANT,       MinorityStopsServing::new);
+        register(Scope.CLUSTER, OneOwnerPerSlot.INVARIANT, context -> new OneOwnerPerSlot(), "claims of slots");
+        register(Scope.CLUSTER, OneVotePerEpoch.INVARIANT, context -> new OneVotePerEpoch(), "votes");
+        register(Scope.CLUSTER, PromotionNeedsMajority.INVARIANT, PromotionNeedsMajority::new, "promotions");
+        register(Scope.CLUSTER, FailNeedsQuorum.INVARIANT, FailNeedsQuorum::new, "FAIL decisions", Observation.BUS_MESSAGES);
+        register(Scope.CLUSTER, MonotonicEpochs.INVARIANT, MonotonicEpochs::new, "node states");
+        register(Scope.CLUSTER, ElectionsRaiseEpoch.INVARIANT, ElectionsRaiseEpoch::new, "elections");
+        register(Scope.CLUSTER, StaleReplicaAbstains.INVARIANT, StaleReplicaAbstains::new, "automatic elections");
+        register(Scope.CLUSTER, MinorityStopsServing.INVARIANT, MinorityStopsServing::new, "states without a majority", Observation.BUS_MESSAGES);
         // Eventual agreement.
-        register(Scope.CLUSTER,  Convergence.INVARIANT,                Convergence::new);
-        register(Scope.CLUSTER,  DistinctEpochs.INVARIANT,             DistinctEpochs::new);
-        register(Scope.CLUSTER,  HighestEpochWins.INVARIANT,              HighestEpochWins::new);
-        register(Scope.CLUSTER,  EqualReplicas.INVARIANT,              EqualReplicas::new);
-        register(Scope.CLUSTER,  MembersAgree.INVARIANT,               MembersAgree::new);
+        register(Scope.CLUSTER, Convergence.INVARIANT, Convergence::new, "final views");
+        register(Scope.CLUSTER, DistinctEpochs.INVARIANT, DistinctEpochs::new, "masters");
+        register(Scope.CLUSTER, HighestEpochWins.INVARIANT, HighestEpochWins::new, "final views");
+        register(Scope.CLUSTER, EqualReplicas.INVARIANT, EqualReplicas::new, "replicas");
+        register(Scope.CLUSTER, MembersAgree.INVARIANT, MembersAgree::new, "members");
         // Sentinel behaviour.
-        register(Scope.SENTINEL, OneLeaderPerEpoch.INVARIANT,                  context -> new OneLeaderPerEpoch());
-        register(Scope.SENTINEL, OneSentinelVotePerEpoch.INVARIANT,            context -> new OneSentinelVotePerEpoch());
-        register(Scope.REPLICATION, SentinelsAgreeOnMaster.INVARIANT,                  SentinelsAgreeOnMaster::new);
-        register(Scope.SENTINEL, SentinelConfigOnlyAdvances.INVARIANT, context -> new SentinelConfigOnlyAdvances());
-        register(Scope.SENTINEL, NoFailoverInTilt.INVARIANT,           context -> new NoFailoverInTilt());
-        register(Scope.SENTINEL, ParallelSyncsLimit.INVARIANT,              ParallelSyncsLimit::new);
-        register(Scope.SENTINEL, PriorityZeroNeverPromoted.INVARIANT,              PriorityZeroNeverPromoted::new);
+        register(Scope.SENTINEL, OneLeaderPerEpoch.INVARIANT, context -> new OneLeaderPerEpoch(), "leaders", Observation.SENTINEL_VOTES);
+        register(Scope.SENTINEL, OneSentinelVotePerEpoch.INVARIANT, context -> new OneSentinelVotePerEpoch(), "votes", Observation.SENTINEL_VOTES);
+        register(Scope.REPLICATION, SentinelsAgreeOnMaster.INVARIANT, SentinelsAgreeOnMaster::new, "final states", Observation.SENTINEL_MASTERS);
+        register(Scope.SENTINEL, SentinelConfigOnlyAdvances.INVARIANT, context -> new SentinelConfigOnlyAdvances(), "repeated switches", Observation.SENTINEL_CONFIG_EPOCHS);
+        register(Scope.SENTINEL, NoFailoverInTilt.INVARIANT, context -> new NoFailoverInTilt(), "periods in TILT");
+        register(Scope.SENTINEL, ParallelSyncsLimit.INVARIANT, ParallelSyncsLimit::new, "reconfigured replicas");
+        register(Scope.SENTINEL, PriorityZeroNeverPromoted.INVARIANT, PriorityZeroNeverPromoted::new, "promotions");
         // Client-visible behaviour.
-        register(Scope.ANY,      AcknowledgedWrites.INVARIANT,         AcknowledgedWrites::new);
-        register(Scope.ANY,      AofDurability.INVARIANT,               AofDurability::new);
-        register(Scope.ANY,      SnapshotDurability.INVARIANT,                SnapshotDurability::new);
-        register(Scope.ANY,      RecoversPrefix.INVARIANT,                     RecoversPrefix::new);
-        register(Scope.ANY,      AtomicFileReplacement.INVARIANT,      context -> new AtomicFileReplacement());
-        register(Scope.ANY,      AtMostOnceExecution.INVARIANT,               context -> new AtMostOnceExecution());
-        register(Scope.ANY,      LinearizableKeys.INVARIANT,               context -> new LinearizableKeys());
-        register(Scope.ANY,      MonotonicCounters.INVARIANT,          MonotonicCounters::new);
-        register(Scope.ANY,      StreamDeliveries.INVARIANT,           context -> new StreamDeliveries());
-        register(Scope.ANY,      BalancesPreserved.INVARIANT,          BalancesPreserved::new);
-        register(Scope.ANY,      WaitIsAccurate.INVARIANT,             WaitIsAccurate::new);
-        register(Scope.ANY,      WorkerGuarantees.INVARIANT,               context -> new WorkerGuarantees());
-        register(Scope.ON_REQUEST, RunsOnce.INVARIANT,                 context -> new RunsOnce());
+        register(Scope.ANY, AcknowledgedWrites.INVARIANT, AcknowledgedWrites::new, "writes");
+        register(Scope.ANY, AofDurability.INVARIANT, AofDurability::new, "synced writes before a crash");
+        register(Scope.ANY, SnapshotDurability.INVARIANT, SnapshotDurability::new, "saved writes before a crash");
+        register(Scope.ANY, RecoversPrefix.INVARIANT, RecoversPrefix::new, "recovered elements");
+        register(Scope.ANY, AtomicFileReplacement.INVARIANT, context -> new AtomicFileReplacement(), "loads after an exit");
+        register(Scope.ANY, AtMostOnceExecution.INVARIANT, context -> new AtMostOnceExecution(), "replies");
+        register(Scope.ANY, LinearizableKeys.INVARIANT, context -> new LinearizableKeys(), "keys");
+        register(Scope.ANY, MonotonicCounters.INVARIANT, MonotonicCounters::new, "replies");
+        register(Scope.ANY, StreamDeliveries.INVARIANT, context -> new StreamDeliveries(), "deliveries");
+        register(Scope.ANY, BalancesPreserved.INVARIANT, BalancesPreserved::new, "totals");
+        register(Scope.ANY, WaitIsAccurate.INVARIANT, WaitIsAccurate::new, "WAIT replies", Observation.KEYS);
+        register(Scope.ANY, WorkerGuarantees.INVARIANT, context -> new WorkerGuarantees(), "records", Observation.WORKER_RECORDS);
+        register(Scope.ON_REQUEST, RunsOnce.INVARIANT, context -> new RunsOnce(), "commands", Observation.COMMAND_LOG);
     }
     // spotless:on
 
     private Invariants() {}
 
+    /// @param evidence what the check counts, in the plural
     private static void register(
-            Scope scope, Invariant invariant, Function<InvariantContext, InvariantCheck> check) {
-        REGISTRY.put(invariant.name(), new RegisteredInvariant(scope, invariant, check));
+            Scope scope,
+            Invariant invariant,
+            Function<InvariantContext, InvariantCheck> check,
+            String evidence,
+            Observation... needs) {
+        REGISTRY.put(
+                invariant.name(),
+                new RegisteredInvariant(scope, invariant, check, evidence, List.of(needs)));
     }
 
     /// Returns all invariants in reporting order.
@@ -122,18 +134,19 @@ public final class Invariants {
         return appliesTo(name, !world.isCluster());
     }
 
-    /// Returns whether an invariant can be checked in a world. Real servers do not show their keys
-    /// at an instant. A real Sentinel does not log the epoch of a configuration, nor the master
-    /// that a vote is about.
+    /// Returns what an invariant needs beyond these observations; empty if it can be checked.
+    public static Optional<Observation> findMissing(String name, Set<Observation> observations) {
+        return lookup(name).needs.stream().filter(need -> !observations.contains(need)).findFirst();
+    }
+
+    /// Returns whether an invariant can be checked in virtual time.
     public static boolean isObservable(String name, WorldPlan world) {
-        if (!world.servers().hasRealServers()) return true;
-        var invariant = lookup(name).invariant;
-        if (invariant.equals(WaitIsAccurate.INVARIANT)
-                || invariant.equals(SentinelConfigOnlyAdvances.INVARIANT)) return false;
-        boolean needsVotes =
-                invariant.equals(OneLeaderPerEpoch.INVARIANT)
-                        || invariant.equals(OneSentinelVotePerEpoch.INVARIANT);
-        return !needsVotes || world.masters() == 1;
+        return findMissing(name, world.observations()).isEmpty();
+    }
+
+    /// Returns what the check of an invariant counts, such as `votes`.
+    public static String evidenceOf(String name) {
+        return name.equals(NoServerCrash.INVARIANT.name()) ? "nodes" : lookup(name).evidence;
     }
 
     /// Returns whether an invariant concerns the code that workers run rather than the client

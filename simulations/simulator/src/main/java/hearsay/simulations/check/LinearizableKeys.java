@@ -38,15 +38,16 @@ final class LinearizableKeys extends InvariantCheck {
                     "%s cannot be linearized:\n%s"
                             .formatted(violation.operation(), violation.timeline()));
         }
+        if (result.unknown() == null) examined(result.keyCount());
         if (isEnforced) unknown = result.unknown();
         addMetric(MetricId.LINEARIZABILITY_KEYS.of(result.keyCount()));
         addMetric(MetricId.NONLINEARIZABLE_KEYS.of(result.violations().size()));
     }
 
     @Override
-    Verdict verdict() {
+    InvariantResult verdict() {
         return unknown == null || isViolated()
                 ? super.verdict()
-                : new Verdict.Unknown(invariant(), unknown);
+                : new InvariantResult.Unknown(invariant(), unknown);
     }
 }

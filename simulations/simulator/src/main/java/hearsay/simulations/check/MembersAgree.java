@@ -40,7 +40,7 @@ final class MembersAgree extends InvariantCheck {
     private final MembershipChanges changes = new MembershipChanges();
     private long deadlineNanos = NEVER;
     private boolean hasAgreed;
-    private Verdict.@Nullable Unknown undecided;
+    private InvariantResult.@Nullable Unknown undecided;
     private long agreedNanos = NEVER;
     private int tickCount;
 
@@ -75,6 +75,7 @@ final class MembersAgree extends InvariantCheck {
 
     @Override
     void onEnd(History history, Incidents incidents) {
+        examined(members().size());
         findDisagreement().ifPresent(this::report);
     }
 
@@ -84,7 +85,7 @@ final class MembersAgree extends InvariantCheck {
         String text = found.node().name() + " " + found.predicate();
         if (hasAgreed && context.nanos() < deadlineNanos)
             undecided =
-                    new Verdict.Unknown(
+                    new InvariantResult.Unknown(
                             INVARIANT,
                             "The members had agreed, but as the run ended, %s. Raise lasts."
                                     .formatted(text));
@@ -92,7 +93,7 @@ final class MembersAgree extends InvariantCheck {
     }
 
     @Override
-    Verdict verdict() {
+    InvariantResult verdict() {
         return undecided == null ? super.verdict() : undecided;
     }
 

@@ -137,8 +137,13 @@ final class MinorityStopsServing extends InvariantCheck {
             var node = nodes.get(i);
             stableSinceNanos[i] = Math.max(stableSinceNanos[i], silenceStartNanos(i, node, nanos));
             deferReceipts(i, node, nanos);
-            if (nanos - stableSinceNanos[i] < windowNanos || !node.isMaster() || !node.isOk())
+            if (nanos - stableSinceNanos[i] < windowNanos || !node.isMaster()) continue;
+            if (!node.isOk()) {
+                // The node counts itself too.
+                if (countRecentVoters(i, nanos) < voterCount / 2 && !reachesMajority(i, nanos))
+                    examined();
                 continue;
+            }
             if (nanos <= majorityUntilNanos[i]) continue;
             long horizonNanos = nanos + windowNanos / 8;
             if (countRecentVoters(i, horizonNanos) > voterCount / 2

@@ -36,9 +36,12 @@ final class MonotonicCounters extends InvariantCheck {
     void onEnd(History history, Incidents incidents) {
         for (var key : history.keys()) {
             var operations = history.of(key);
-            if (!isGloballyMonotonic(operations)
-                    && operations.stream().allMatch(MonotonicCounters::isCounterOperation))
-                checkKey(operations, incidents);
+            if (!operations.stream().allMatch(MonotonicCounters::isCounterOperation)) continue;
+            examined(
+                    operations.stream()
+                            .filter(each -> each.call() != ClientCall.WAIT && value(each) > 0)
+                            .count());
+            if (!isGloballyMonotonic(operations)) checkKey(operations, incidents);
         }
         addMetric(MetricId.COUNTER_REGRESSIONS.of(regressionCount));
     }

@@ -110,6 +110,7 @@ final class MonotonicEpochs extends InvariantCheck {
     }
 
     private void checkNode(InspectedNode node, long nanos) {
+        examined();
         var id = node.id();
         var nodeMarks = of(id);
         long current = node.currentEpoch();

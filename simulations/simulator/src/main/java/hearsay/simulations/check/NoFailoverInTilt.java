@@ -58,6 +58,7 @@ final class NoFailoverInTilt extends InvariantCheck {
 
     @Override
     void onEnd(History history, Incidents incidents) {
+        examined(tiltCount);
         addMetric(MetricId.TILTS.of(tiltCount));
     }
 }

@@ -11,8 +11,9 @@ final class NoServerCrash extends InvariantCheck {
     static final Invariant INVARIANT =
             new Invariant("no-server-crash", "No real server crashes or fails an assertion.");
 
-    NoServerCrash() {
+    NoServerCrash(InvariantContext context) {
         super(INVARIANT, EventKind.EVENT_LOG);
+        examined(context.nodes().size());
     }
 
     @Override

@@ -55,6 +55,7 @@ final class OneLeaderPerEpoch extends InvariantCheck {
 
     /// A forced failover needs no votes, and two Sentinels may be forced at the same time.
     private void onElected(EventLogEntry entry, Milestone.Elected elected, String epoch) {
+        examined();
         var previousLeader = leaders.put(epoch, entry.source());
         if (elected.forced()) return;
         if (previousLeader != null && !previousLeader.equals(entry.source())) {

@@ -32,6 +32,8 @@ final class OneOwnerPerSlot extends InvariantCheck {
     private final Map<Long, List<Claim>> byEpoch = new HashMap<>(); // never iterated
     private final List<Conflict> conflicts = new ArrayList<>();
 
+    private int claimCount;
+
     OneOwnerPerSlot() {
         super(INVARIANT, EventKind.BUS);
     }
@@ -52,6 +54,7 @@ final class OneOwnerPerSlot extends InvariantCheck {
     }
 
     private void recordClaim(long nanos, NodeId owner, long epoch, SlotSet slots) {
+        claimCount++;
         var claims = byEpoch.computeIfAbsent(epoch, key -> new ArrayList<>());
         var claimedSlots = slots;
         for (int i = 0; i < claims.size(); i++) {
@@ -79,6 +82,7 @@ final class OneOwnerPerSlot extends InvariantCheck {
 
     @Override
     void onEnd(History history, Incidents incidents) {
+        if (conflicts.isEmpty()) examined(claimCount);
         if (incidents.hasTakeover()) {
             addMetric(MetricId.SLOT_CONFLICTS.of(conflicts.size()));
             return;

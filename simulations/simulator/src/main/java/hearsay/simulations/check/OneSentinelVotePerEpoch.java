@@ -27,6 +27,7 @@ final class OneSentinelVotePerEpoch extends InvariantCheck {
     @Override
     void onLogEntry(EventLogEntry entry) {
         if (!(entry.content() instanceof SentinelMilestoneEvent(Milestone.Voted voted))) return;
+        examined();
         String key = entry.source() + " " + voted.master() + " " + voted.epoch();
         var previousVote = votes.put(key, voted.leader());
         if (previousVote == null || previousVote.equals(voted.leader())) return;

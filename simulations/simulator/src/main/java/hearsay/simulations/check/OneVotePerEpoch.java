@@ -43,6 +43,7 @@ final class OneVotePerEpoch extends InvariantCheck {
     }
 
     private void onVote(EventLogEntry entry, Vote vote, long epoch) {
+        examined();
         var byEpoch = votes.computeIfAbsent(entry.source(), key -> new TreeMap<>());
         var previousVote = byEpoch.put(epoch, vote);
         if (previousVote == null) return;

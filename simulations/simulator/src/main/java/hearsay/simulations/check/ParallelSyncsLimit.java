@@ -69,6 +69,7 @@ final class ParallelSyncsLimit extends InvariantCheck {
 
     private void onReconfSent(EventLogEntry entry, String replica, String master) {
         var replicas = of(entry.source(), master);
+        examined();
         replicas.add(replica);
         maxConcurrent = Math.max(maxConcurrent, replicas.size());
         if (replicas.size() <= limit) return;

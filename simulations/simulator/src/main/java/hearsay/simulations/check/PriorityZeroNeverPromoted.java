@@ -28,6 +28,7 @@ final class PriorityZeroNeverPromoted extends InvariantCheck {
     void onLogEntry(EventLogEntry entry) {
         if (!(entry.content()
                 instanceof SentinelMilestoneEvent(Milestone.PromotionRequested promotion))) return;
+        if (!excluded.isEmpty()) examined();
         var replica = Integer.toString(promotion.replica().port());
         var node = excluded.get(replica);
         // CONFIG SET may have raised the priority meanwhile.

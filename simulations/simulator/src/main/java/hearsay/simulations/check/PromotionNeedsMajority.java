@@ -52,6 +52,7 @@ final class PromotionNeedsMajority extends InvariantCheck {
         var node = nodes.get(entry.source());
         var ballot = ballots.get(entry.source());
         if (node == null || !node.isRunning()) return;
+        examined();
         var grantedVotes =
                 ballot == null
                         ? new TreeSet<String>()

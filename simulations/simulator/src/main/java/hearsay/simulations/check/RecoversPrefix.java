@@ -47,10 +47,11 @@ final class RecoversPrefix extends InvariantCheck {
                     lostWrite,
                     RecoversPrefix::earlier);
         }
-        if (firstLost.isEmpty()) return;
+
         for (var survivingWrite : accounting.survivingWrites()) {
             var crash = incidents.firstCrashAfter(survivingWrite);
             if (crash == null) continue;
+            examined();
             var lostWrite = firstLost.get(new Incarnation(survivingWrite.node(), crash.nanos()));
             if (lostWrite == null || lostWrite.completedNanos() >= survivingWrite.invokedNanos())
                 continue;

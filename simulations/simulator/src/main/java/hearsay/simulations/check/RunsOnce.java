@@ -89,6 +89,7 @@ final class RunsOnce extends InvariantCheck {
             Map<Request, List<LoggedCommand>> groups, History history, boolean clientsResend) {
         List<Repetition> repetitions = new ArrayList<>();
         for (var commands : groups.values()) {
+            examined(commands.size());
             if (commands.size() < 2) continue;
             if (commands.getFirst().args().stream().anyMatch(SHORTENED.asMatchPredicate())) {
                 undecidedReason =
@@ -189,9 +190,9 @@ final class RunsOnce extends InvariantCheck {
     }
 
     @Override
-    Verdict verdict() {
+    InvariantResult verdict() {
         return isViolated() || undecidedReason.isEmpty()
                 ? super.verdict()
-                : new Verdict.Unknown(INVARIANT, undecidedReason);
+                : new InvariantResult.Unknown(INVARIANT, undecidedReason);
     }
 }

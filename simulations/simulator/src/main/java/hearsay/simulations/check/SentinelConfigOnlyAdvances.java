@@ -33,6 +33,7 @@ final class SentinelConfigOnlyAdvances extends InvariantCheck {
         var current =
                 new MasterSwitch(switched.epoch(), switched.to().ip() + ":" + switched.to().port());
         var previous = latestSwitches.put(entry.source() + " " + switched.master(), current);
+        if (previous != null) examined();
         boolean isRepeat = current.equals(previous); // It crashed before saving the switch.
         if (previous == null || isRepeat || switched.epoch() > previous.epoch()) return;
         reportViolation(

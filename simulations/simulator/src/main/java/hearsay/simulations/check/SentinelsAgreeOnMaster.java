@@ -49,6 +49,7 @@ final class SentinelsAgreeOnMaster extends InvariantCheck {
 
     @Override
     void onEnd(History history, Incidents incidents) {
+        examined();
         String disagreement = context.disagreement().get();
         if (!disagreement.isEmpty()) {
             String subject = context.sentinels().isNone() ? "service" : "sentinels";

@@ -33,12 +33,14 @@ final class SnapshotDurability extends InvariantCheck {
     @Override
     void onEnd(History history, Incidents incidents) {
         if (!isGuaranteed) return;
-        for (var lostWrite : WriteAccounting.of(history).lostWrites()) {
-            if (context.durabilityOf(lostWrite.node()).mode() != PersistenceMode.SNAPSHOTS)
-                continue;
-            var crash = incidents.firstCrashAfter(lostWrite);
-            if (crash == null) continue;
-            long snapshotNanos = saves.lastSnapshotNanos(lostWrite.node(), crash.nanos());
+        var accounting = WriteAccounting.of(history);
+        examined(
+                accounting.verifiedWrites().stream()
+                        .filter(write ->
+                                write.completedNanos() < snapshotBeforeCrash(write, incidents))
+                        .count());
+        for (var lostWrite : accounting.lostWrites()) {
+            long snapshotNanos = snapshotBeforeCrash(lostWrite, incidents);
             if (lostWrite.completedNanos() >= snapshotNanos) continue;
             reportViolation(
                     lostWrite.completedNanos(),
@@ -50,5 +52,14 @@ final class SnapshotDurability extends InvariantCheck {
                             lostWrite.node(),
                             (snapshotNanos - lostWrite.completedNanos()) / 1e9));
         }
+    }
+
+    /// Returns the time of the snapshot that a write's master had when it crashed; `Long.MIN_VALUE`
+    /// if it had none, or did not crash.
+    private long snapshotBeforeCrash(Operation write, Incidents incidents) {
+        var durability = context.durabilityOf(write.node());
+        var crash = incidents.firstCrashAfter(write);
+        if (crash == null || durability.mode() != PersistenceMode.SNAPSHOTS) return Long.MIN_VALUE;
+        return saves.lastSnapshotNanos(write.node(), crash.nanos());
     }
 }

@@ -59,6 +59,7 @@ final class StaleReplicaAbstains extends InvariantCheck {
         Long requestedNanos = manualFailovers.get(entry.source());
         if (requestedNanos != null && entry.nanos() - requestedNanos < MANUAL_FAILOVER_NANOS)
             return;
+        if (limitNanos != Long.MAX_VALUE) examined();
         long ageNanos = node.dataAgeNanos();
         if (ageNanos <= limitNanos) return;
         reportViolation(

@@ -79,6 +79,7 @@ final class StreamDeliveries extends InvariantCheck {
             Map<Delivery, Operation> previousDeliveries,
             Set<Long> sentOnce,
             Incidents incidents) {
+        examined();
         var previous = previousDeliveries.put(delivery, operation);
         if (previous == null || !sentOnce.contains(delivery.message)) return;
         boolean excused =

@@ -66,6 +66,7 @@ final class WaitIsAccurate extends InvariantCheck {
             return;
         var write = writes.get(new WriteKey(wait.client(), wait.key(), wait.argument()));
         if (write == null || !write.node().equals(wait.node())) return;
+        examined();
         confirmedCount++;
         int replicasWithWrite = 0;
         for (var node : context.nodes()) {

@@ -45,6 +45,7 @@ final class WorkerGuarantees extends InvariantCheck {
     }
 
     private void checkGuarantee(Promise guarantee, List<Entry> entries) {
+        examined(entries.size());
         for (var violation : guarantee.breaches(entries)) {
             if (causeFinder.findCause(violation, guarantee.exceptions()).isPresent()) continue;
             String reason =

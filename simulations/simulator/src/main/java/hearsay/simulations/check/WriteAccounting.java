@@ -25,7 +25,7 @@ final class WriteAccounting {
     private final List<Operation> lostWrites = new ArrayList<>();
     private final List<Operation> kept = new ArrayList<>();
     private final Map<Operation, Operation> duplicates = new HashMap<>(); // never iterated
-    private long acknowledgedCount;
+    private final List<Operation> verifiedWrites = new ArrayList<>();
     private int unreadKeyCount;
 
     private WriteAccounting(History history) {
@@ -56,7 +56,12 @@ final class WriteAccounting {
 
     /// Returns the number of acknowledged writes that the final reads can verify.
     long acknowledgedCount() {
-        return acknowledgedCount;
+        return verifiedWrites.size();
+    }
+
+    /// Returns those writes, lost or not.
+    List<Operation> verifiedWrites() {
+        return verifiedWrites;
     }
 
     /// Returns the number of keys with acknowledged writes that were not read at the end.
@@ -79,7 +84,7 @@ final class WriteAccounting {
             unreadKeyCount++;
             return;
         }
-        acknowledgedCount += writes.size();
+        verifiedWrites.addAll(writes);
         switch (call) {
             case RPUSH, SADD -> accountElements(operations, writes, finalValue);
             case INCR -> accountCounter(writes, finalValue);
@@ -243,7 +248,7 @@ final class WriteAccounting {
             for (long value : numbers.values()) deliveredMessages.add(value);
         }
         if (!isRead) return;
-        acknowledgedCount += writes.size();
+        verifiedWrites.addAll(writes);
         for (var write : writes)
             if (!deliveredMessages.contains(write.argument())) lostWrites.add(write);
     }

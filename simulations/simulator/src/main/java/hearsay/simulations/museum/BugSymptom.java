@@ -1,9 +1,9 @@
 package hearsay.simulations.museum;
 
 import hearsay.simulations.check.Invariant;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.MetricId;
-import hearsay.simulations.check.Verdict;
 import hearsay.simulations.scenario.RunResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -41,7 +41,7 @@ public sealed interface BugSymptom {
         @Override
         public boolean appearsIn(RunResult result) {
             return result.verdicts().stream()
-                    .filter(Verdict.Violated.class::isInstance)
+                    .filter(InvariantResult.Violated.class::isInstance)
                     .anyMatch(verdict -> verdict.invariant().equals(invariant));
         }
     }

@@ -1,6 +1,6 @@
 package hearsay.simulations.museum;
 
-import hearsay.simulations.check.Verdict;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.scenario.ResultPair;
 import hearsay.simulations.scenario.RunResult;
@@ -32,7 +32,7 @@ public record KnownBugComparison(KnownBug knownBug, RunResult before, RunResult 
     public boolean reproducesBug() {
         return knownBug.symptom().appearsIn(before)
                 && !knownBug.symptom().appearsIn(now)
-                && now.verdicts().stream().noneMatch(Verdict.Violated.class::isInstance);
+                && now.verdicts().stream().noneMatch(InvariantResult.Violated.class::isInstance);
     }
 
     /// Describes the run under the old rule in a sentence or two.

@@ -4,11 +4,13 @@ import static hearsay.simulations.page.PageData.millis;
 
 import hearsay.simulations.answer.MetricExplanations;
 import hearsay.simulations.answer.OutcomeReport;
+import hearsay.simulations.answer.RunSummary;
 import hearsay.simulations.belief.BeliefLog;
+import hearsay.simulations.check.InvariantResult;
+import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.LostWrites;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.Operation;
-import hearsay.simulations.check.Verdict;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.eventlog.DeliveredMessage;
 import hearsay.simulations.eventlog.NodeNames;
@@ -95,7 +97,9 @@ public final class RunData implements PageData {
                         .put("hash", result.hashText());
         if (scenario.world().isCluster())
             json.put("patience", scenario.world().nodeTimeout().toMillis());
-        return json.put("answer", pods.replacePorts(OutcomeReport.of(result)))
+        RunSummary summary = RunSummary.of(result);
+        return json.put("answer", pods.replacePorts(OutcomeReport.of(List.of(summary))))
+                .put("result", summary.verdict().toJson().put("counts", summary.verdict().counts()))
                 .put("begin", millis(startNanos))
                 .put("end", millis(result.nanos()))
                 .putAll(historyJson(startNanos))
@@ -151,16 +155,27 @@ public final class RunData implements PageData {
                 .put("remark", MetricExplanations.explain(metric, result.verdicts()));
     }
 
-    private JsonObject json(Verdict verdict) {
+    private JsonObject json(InvariantResult verdict) {
         var json =
                 new JsonObject()
                         .put("name", verdict.invariant().name())
                         .put("says", verdict.invariant().description());
         return switch (verdict) {
-            case Verdict.Satisfied satisfied -> json.put("verdict", "held");
-            case Verdict.Unknown unknown ->
+            case InvariantResult.Satisfied satisfied ->
+                    json.put("verdict", verdict.label())
+                            .put(
+                                    "text",
+                                    "Examined %s: %s"
+                                            .formatted(
+                                                    Invariants.evidenceOf(
+                                                            verdict.invariant().name()),
+                                                    satisfied.evidence()));
+            case InvariantResult.NotExercised none -> json.put("verdict", verdict.label());
+            case InvariantResult.NotObservable hidden ->
+                    json.put("verdict", verdict.label()).put("text", hidden.reason());
+            case InvariantResult.Unknown unknown ->
                     json.put("verdict", "unknown").put("text", unknown.reason());
-            case Verdict.Violated violated ->
+            case InvariantResult.Violated violated ->
                     json.put("verdict", "broken")
                             .put(
                                     "text",

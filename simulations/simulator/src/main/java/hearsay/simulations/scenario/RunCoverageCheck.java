@@ -1,59 +1,115 @@
 package hearsay.simulations.scenario;
 
 import hearsay.node.fault.ClientFaults;
+import hearsay.simulations.check.CheckResults;
 import hearsay.simulations.check.History;
+import hearsay.simulations.check.InvariantResult;
+import hearsay.simulations.check.Invariants;
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Operation;
 import hearsay.simulations.fault.ClientFaultSyntax;
 import hearsay.simulations.fault.Fault;
-import hearsay.simulations.fault.ScheduledFault;
-import hearsay.simulations.fault.When;
+import hearsay.simulations.nemesis.FaultScheduler;
 import hearsay.simulations.simulated.SimulatedTestbed;
+import hearsay.simulations.status.Durability;
 import hearsay.simulations.syntax.FaultFormatter;
 import hearsay.simulations.syntax.ScenarioSection;
 import hearsay.simulations.workload.UnservedWorkloads;
 import hearsay.simulations.workload.Workload;
+import hearsay.simulations.world.WorldPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Finds what a scenario requires but a run lacked: a fault that hit no node, or clients that were
 /// never served. Such a run does not answer the scenario's question, however good its results look.
-public final class RunCoverageCheck {
+public record RunCoverageCheck(
+        Scenario scenario, History history, CheckResults findings, FaultEffects faults) {
 
-    private RunCoverageCheck() {}
-
-    /// @param appliedFaults the faults that took effect at least once
-    /// @return one sentence per problem; empty if the run is conclusive
-    public static List<String> findGaps(
-            Scenario scenario, Set<ScheduledFault> appliedFaults, History history) {
-        List<String> gaps = new ArrayList<>();
-        for (ScheduledFault scheduled : scenario.faults()) {
-            boolean isMissing =
-                    !appliedFaults.contains(scheduled)
-                            && (appliedFaults.isEmpty() || !isRandom(scheduled));
-            if (isMissing)
-                gaps.add(
-                        "The fault '%s' %s."
-                                .formatted(
-                                        FaultFormatter.summary(scheduled),
-                                        describeMiss(scheduled.fault())));
-        }
+    /// Returns one sentence per problem; empty if the run is conclusive.
+    public List<String> findGaps() {
+        List<String> gaps = new ArrayList<>(faults.gaps());
         for (Workload workload : UnservedWorkloads.of(scenario.workloads(), history))
             gaps.add(
                     "No client of the workload "
                             + ScenarioSection.keyword(workload.kind())
                             + " was ever served.");
+        if (gaps.isEmpty() && refusesAllWrites()) gaps.add("No write was ever acknowledged.");
+        if (missesAllFaults())
+            gaps.add(
+                    "The workloads end before the first fault. If the scenario is only about the data that survives, add invariants { acknowledged-writes = on }.");
+        for (String name : scenario.requiredInvariants())
+            whyUnchecked(name)
+                    .ifPresent(reason ->
+                            gaps.add(
+                                    "The invariant %s was asked for, but %s."
+                                            .formatted(name, reason)));
         if (!scenario.programs().isEmpty() && history.workerRecords().entries().isEmpty())
             gaps.add(noRecordsMessage(history.workerRecords().failure()));
         return gaps;
     }
 
-    private static String describeMiss(Fault fault) {
-        return switch (fault) {
-            case Fault.Client client -> "never matched a command";
-            case Fault.ManagedFailover failover -> "did not replace the master";
-            default -> "hit no node";
-        };
+    /// Returns the first fault that came when no client was left to notice an outage.
+    public Optional<String> findUnobservedFault() {
+        return disruptions()
+                .filter(this::isAfterClients)
+                .map(attempt -> FaultFormatter.summary(attempt.scheduled()))
+                .findFirst();
+    }
+
+    private Stream<FaultScheduler.Attempt> disruptions() {
+        return faults.effective().stream()
+                .filter(attempt ->
+                        !(attempt.injection().fault() instanceof Fault.Order
+                                || attempt.injection().fault() instanceof Fault.Heal));
+    }
+
+    private boolean isAfterClients(FaultScheduler.Attempt attempt) {
+        return scenario.programs().isEmpty()
+                && !scenario.workloads().isEmpty()
+                && scenario.workloads().stream()
+                        .allMatch(load -> load.end().compareTo(attempt.elapsed()) <= 0);
+    }
+
+    /// Writing first and crashing afterwards is a valid test of persistence or of a named
+    /// invariant, and a loss is an answer too.
+    private boolean missesAllFaults() {
+        WorldPlan world = scenario.world();
+        boolean isPersistent =
+                IntStream.rangeClosed(world.firstPort(), world.lastPort())
+                        .anyMatch(port -> !world.durabilityOf(port).equals(Durability.NONE));
+        return disruptions().findFirst().filter(this::isAfterClients).isPresent()
+                && !isPersistent
+                && scenario.requiredInvariants().isEmpty()
+                && MetricId.LOST_WRITES.find(findings.metrics()).orElse(0) == 0;
+    }
+
+    private boolean refusesAllWrites() {
+        boolean hasWrites = false;
+        for (int i = 0; i < history.size(); i++) {
+            Operation operation = history.get(i);
+            if (!operation.call().writes()) continue;
+            if (operation.isOk()) return false;
+            hasWrites = true;
+        }
+        return hasWrites;
+    }
+
+    private Optional<String> whyUnchecked(String name) {
+        for (InvariantResult result : findings.verdicts()) {
+            if (!result.invariant().name().equals(name)) continue;
+            return switch (result) {
+                case InvariantResult.NotExercised none ->
+                        Optional.of(
+                                "the run had no %s that it applies to"
+                                        .formatted(Invariants.evidenceOf(name)));
+                case InvariantResult.NotObservable hidden -> Optional.of(hidden.reason());
+                default -> Optional.empty();
+            };
+        }
+        return Optional.of("it does not apply to this scenario");
     }
 
     /// Describes the client faults that were injected but hit nothing. A fault with a random time
@@ -77,12 +133,5 @@ public final class RunCoverageCheck {
     private static String noRecordsMessage(String failure) {
         return "No worker recorded anything, so its promises were not checked."
                 + (failure.isEmpty() ? "" : " Its code failed: " + failure + ".");
-    }
-
-    /// Returns whether a fault is random. A random fault need not occur, as long as some other
-    /// fault does.
-    private static boolean isRandom(ScheduledFault scheduled) {
-        return scheduled.when() instanceof When.Between
-                || scheduled.fault() instanceof Fault.Random;
     }
 }

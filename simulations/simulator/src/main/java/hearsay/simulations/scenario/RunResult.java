@@ -3,9 +3,9 @@ package hearsay.simulations.scenario;
 import hearsay.simulations.belief.BeliefLog;
 import hearsay.simulations.check.CheckResults;
 import hearsay.simulations.check.History;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
-import hearsay.simulations.check.Verdict;
 import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.RecordedMessage;
 import hearsay.simulations.fault.ScheduledFault;
@@ -14,6 +14,7 @@ import hearsay.simulations.simulated.SimulatedTestbed;
 import hearsay.simulations.world.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// The result of running a [Scenario] with a seed.
 ///
@@ -27,12 +28,13 @@ import java.util.List;
 /// @param beliefs each node's view of the cluster, if the run was recorded
 /// @param coverageGaps one sentence for each thing that the scenario requires and the run lacked;
 ///   if there is any, the run is inconclusive
+/// @param unobservedFault the first fault that came after the clients had stopped
 /// @param caveats one sentence for each way in which the run differed from real servers, or from
 ///   what the scenario intended
 public record RunResult(
         Scenario scenario,
         long seed,
-        List<Verdict> verdicts,
+        List<InvariantResult> verdicts,
         List<Metric> metrics,
         EventLog eventLog,
         History history,
@@ -41,7 +43,9 @@ public record RunResult(
         List<ScheduledFault> injectedFaults,
         List<RecordedMessage> messages,
         BeliefLog beliefs,
+        List<FaultResult> faultResults,
         List<String> coverageGaps,
+        Optional<String> unobservedFault,
         List<String> caveats) {
 
     public RunResult {
@@ -73,8 +77,9 @@ public record RunResult(
         if (!hits.isEmpty())
             metrics.add(
                     MetricId.CLIENT_FAULT_HITS.of(hits.stream().mapToLong(Long::longValue).sum()));
-        List<String> gaps =
-                new ArrayList<>(RunCoverageCheck.findGaps(scenario, nemesis.triggered(), history));
+        var faults = new FaultEffects(scenario, nemesis, world.eventLog().entries());
+        var coverage = new RunCoverageCheck(scenario, history, findings, faults);
+        List<String> gaps = new ArrayList<>(coverage.findGaps());
         gaps.addAll(workerGaps);
         RunCoverageCheck.describeRejectedClientFaults(testbed).ifPresent(gaps::add);
         List<String> caveats = new ArrayList<>(world.caveats());
@@ -96,7 +101,9 @@ public record RunResult(
                 nemesis.injected(),
                 messages,
                 beliefs,
+                faults.results(),
                 gaps,
+                coverage.findUnobservedFault(),
                 caveats);
     }
 

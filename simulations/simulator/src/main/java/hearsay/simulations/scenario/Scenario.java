@@ -30,6 +30,8 @@ import java.util.TreeMap;
 /// @param settleTime the time allowed afterwards, with all faults healed, for the views to converge
 /// @param seed the default seed; 1 if empty
 /// @param commandLog whether the nodes log the commands of clients
+/// @param requiredInvariants those that the user has switched on by name; a run that does not check
+///   one is inconclusive
 /// @param fix the scenario's proposal, unless it is in effect already. A modified copy has none
 public record Scenario(
         String name,
@@ -44,6 +46,7 @@ public record Scenario(
         Duration settleTime,
         OptionalLong seed,
         CommandLogPlan commandLog,
+        List<String> requiredInvariants,
         Optional<Fix> fix) {
 
     public Scenario {
@@ -55,6 +58,7 @@ public record Scenario(
         programs = List.copyOf(programs);
         faults = List.copyOf(faults);
         invariants = List.copyOf(invariants);
+        requiredInvariants = List.copyOf(requiredInvariants);
         ArgumentChecks.requirePositive("lasts", duration);
         ArgumentChecks.requireNonNegative("settles", settleTime);
         Objects.requireNonNull(seed);
@@ -73,7 +77,8 @@ public record Scenario(
             Duration duration,
             Duration settleTime,
             OptionalLong seed,
-            CommandLogPlan commandLog) {
+            CommandLogPlan commandLog,
+            List<String> requiredInvariants) {
         this(
                 name,
                 description,
@@ -87,6 +92,7 @@ public record Scenario(
                 settleTime,
                 seed,
                 commandLog,
+                requiredInvariants,
                 Optional.empty());
     }
 
@@ -104,6 +110,7 @@ public record Scenario(
                 settleTime,
                 seed,
                 commandLog,
+                requiredInvariants,
                 Optional.of(newFix));
     }
 
@@ -120,10 +127,17 @@ public record Scenario(
                 duration,
                 settleTime,
                 seed,
-                commandLog);
+                commandLog,
+                requiredInvariants);
     }
 
     public Scenario with(List<String> newInvariants) {
+        return withInvariants(
+                newInvariants,
+                requiredInvariants.stream().filter(newInvariants::contains).toList());
+    }
+
+    public Scenario withInvariants(List<String> newInvariants, List<String> required) {
         return new Scenario(
                 name,
                 description,
@@ -136,7 +150,8 @@ public record Scenario(
                 duration,
                 settleTime,
                 seed,
-                commandLog);
+                commandLog,
+                required);
     }
 
     public Scenario withDuration(Duration newDuration) {
@@ -152,7 +167,8 @@ public record Scenario(
                 newDuration,
                 settleTime,
                 seed,
-                commandLog);
+                commandLog,
+                requiredInvariants);
     }
 
     /// Returns a copy with additional faults. Existing faults keep their timing and targets.
@@ -177,7 +193,8 @@ public record Scenario(
                 duration,
                 settleTime,
                 seed,
-                commandLog);
+                commandLog,
+                requiredInvariants);
     }
 
     /// Returns a copy with another world.
@@ -194,7 +211,8 @@ public record Scenario(
                 duration,
                 settleTime,
                 seed,
-                commandLog);
+                commandLog,
+                requiredInvariants);
     }
 
     public Scenario withSeed(long newSeed) {
@@ -210,7 +228,8 @@ public record Scenario(
                 duration,
                 settleTime,
                 OptionalLong.of(newSeed),
-                commandLog);
+                commandLog,
+                requiredInvariants);
     }
 
     /// Returns a copy whose runs record the command log. This does not change their history.
@@ -227,7 +246,8 @@ public record Scenario(
                 duration,
                 settleTime,
                 seed,
-                commandLog.switchedOn());
+                commandLog.switchedOn(),
+                requiredInvariants);
     }
 
     /// Returns the source of a sandbox, if a program needs one. All such programs share it.

@@ -122,8 +122,9 @@ public final class ScenarioFile {
         }
         ScenarioSection invariantSection = root.section("invariants");
         CommandLogPlan commandLog = CommandLogReader.read(root, invariantSection);
+        List<String> required = new ArrayList<>();
         List<String> invariants =
-                readInvariants(invariantSection, world, workloads, programs, commandLog);
+                readInvariants(invariantSection, required, world, workloads, programs, commandLog);
         ScenarioSection fix = root.section("fix");
         String fixDescription = root.has("fix") ? fix.required("about", "", String::strip) : "";
         SortedMap<String, String> fixSettings = readFixSettings(root, fix, parameters);
@@ -146,7 +147,8 @@ public final class ScenarioFile {
                                 duration,
                                 settleTime,
                                 seed,
-                                commandLog));
+                                commandLog,
+                                required));
         errors.throwIfAny();
         if (isFixed || values.entrySet().containsAll(fixSettings.entrySet()))
             return scenario.orElseThrow();
@@ -312,8 +314,11 @@ public final class ScenarioFile {
     }
 
     /// Returns the invariants that apply to this kind of world and are not disabled.
+    ///
+    /// @param required receives those that are switched on by name
     private static List<String> readInvariants(
             ScenarioSection section,
+            List<String> required,
             WorldPlan world,
             List<Workload> workloads,
             List<Program> programs,
@@ -332,6 +337,7 @@ public final class ScenarioFile {
             boolean enabled =
                     section.read(
                             invariant, Invariants.isOnByDefault(invariant), ScenarioSection::flag);
+            if (enabled && section.has(invariant)) required.add(invariant);
             boolean applies =
                     Invariants.appliesToPrograms(invariant)
                             ? !programs.isEmpty()

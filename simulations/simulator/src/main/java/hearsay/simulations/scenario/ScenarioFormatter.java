@@ -48,7 +48,9 @@ public final class ScenarioFormatter {
         for (String invariant : Invariants.names()) {
             boolean isOn = scenario.invariants().contains(invariant);
             if (!invariant.equals(CommandLogReader.RUNS_ONCE)) {
-                if (isOn != Invariants.isOnByDefault(invariant))
+                if (scenario.requiredInvariants().contains(invariant))
+                    entries.add(invariant + " = on");
+                else if (isOn != Invariants.isOnByDefault(invariant))
                     entries.add(invariant + (isOn ? " = on" : " = off"));
             } else if (isOn) {
                 entries.add(CommandLogReader.formatRunsOnce(scenario.commandLog()));

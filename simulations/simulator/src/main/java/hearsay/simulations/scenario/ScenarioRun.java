@@ -8,10 +8,12 @@ import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.check.CheckResults;
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.Invariant;
+import hearsay.simulations.check.InvariantContext;
 import hearsay.simulations.check.InvariantMonitor;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.RecordedCommands;
-import hearsay.simulations.check.Verdict;
+import hearsay.simulations.check.RunMonitor;
 import hearsay.simulations.eventlog.RecordedMessage;
 import hearsay.simulations.nemesis.FaultScheduler;
 import hearsay.simulations.simulated.SimulatedTestbed;
@@ -58,7 +60,7 @@ public final class ScenarioRun {
     private final WorkloadRunner workloadRunner;
     private final SimulatedTestbed testbed;
     private final FaultScheduler nemesis;
-    private final InvariantMonitor monitor;
+    private final RunMonitor monitor;
     private List<RecordedMessage> messages = List.of();
     private long checkpointNanos;
     private long settleDeadlineNanos;
@@ -70,7 +72,7 @@ public final class ScenarioRun {
     private @Nullable LockKeyRecorder lockKeyRecorder;
 
     /// Runs the world until all nodes are serving, then sets up clients, faults and checks.
-    private ScenarioRun(Scenario scenario, World world, long seed) {
+    private ScenarioRun(Scenario scenario, World world, long seed, RunMonitor.Factory monitors) {
         this.seed = seed;
         this.scenario = scenario;
         this.world = world;
@@ -93,8 +95,11 @@ public final class ScenarioRun {
         testbed = new SimulatedTestbed(world);
         nemesis = new FaultScheduler(testbed, world.simulation().nextRandom());
         monitor =
-                InvariantMonitor.of(
-                        world, scenario.checkedInvariants(), scenario.settleTime().toNanos());
+                monitors.create(
+                        InvariantContext.of(world, scenario.settleTime().toNanos()),
+                        scenario.invariants(),
+                        world.plan().observations());
+        monitor.attach(world);
         world.network().setTap(monitor.tap());
         history.setListener(monitor::onOperation);
     }
@@ -110,6 +115,19 @@ public final class ScenarioRun {
     /// invariants detect it.
     public static RunResult of(Scenario scenario, long seed, ProcessBehavior behavior) {
         return run(scenario, seed, behavior, false);
+    }
+
+    /// Runs a scenario with another monitor.
+    public static RunResult monitoredBy(Scenario scenario, long seed, RunMonitor.Factory monitors) {
+        return withRun(
+                scenario,
+                seed,
+                ProcessBehavior.DEFAULT,
+                monitors,
+                run -> {
+                    run.execute();
+                    return run.result();
+                });
     }
 
     /// Runs a scenario while recording each node's view and, for diagrams, the messages through
@@ -135,7 +153,7 @@ public final class ScenarioRun {
                         String text = String.valueOf(e.getMessage());
                         if (!text.startsWith(ServerException.ENDLESS_TURN)) throw e;
                         var violation =
-                                new Verdict.Violated(
+                                new InvariantResult.Violated(
                                         responsiveness, text, run.world.nanos(), "a real server");
                         return run.result(new CheckResults(List.of(violation), List.of()));
                     }
@@ -215,10 +233,19 @@ public final class ScenarioRun {
             long seed,
             ProcessBehavior behavior,
             Function<ScenarioRun, T> action) {
+        return withRun(scenario, seed, behavior, InvariantMonitor::new, action);
+    }
+
+    private static <T> T withRun(
+            Scenario scenario,
+            long seed,
+            ProcessBehavior behavior,
+            RunMonitor.Factory monitors,
+            Function<ScenarioRun, T> action) {
         Supplier<T> simulation =
                 () -> {
                     try (var world = createWorld(scenario, seed, behavior)) {
-                        var run = new ScenarioRun(scenario, world, seed);
+                        var run = new ScenarioRun(scenario, world, seed, monitors);
                         try {
                             T result = action.apply(run);
                             if (run.sandbox != null) run.sandbox.requireNoLostAssertion();

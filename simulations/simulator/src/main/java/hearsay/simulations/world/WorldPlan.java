@@ -9,12 +9,15 @@ import hearsay.simulations.fault.ArgumentChecks;
 import hearsay.simulations.fault.Latency;
 import hearsay.simulations.fault.Topology;
 import hearsay.simulations.status.Durability;
+import hearsay.simulations.status.Observation;
+import hearsay.simulations.status.Observer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -288,6 +291,12 @@ public record WorldPlan(
                 heartbeats,
                 managed,
                 platform.withServers(servers));
+    }
+
+    /// Returns what can be seen of this world in virtual time.
+    public Set<Observation> observations() {
+        return (servers().hasRealServers() ? Observer.SIMULATED_SERVERS : Observer.MODEL)
+                .observations(masters);
     }
 
     public ServerPlan servers() {

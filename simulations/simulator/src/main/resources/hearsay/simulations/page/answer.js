@@ -9,7 +9,7 @@ export const FIRST = ["failover", "outage", "lost acknowledged writes", "refused
 // What the answer says already: an outage needs no second figure.
 const TOLD = ["failover", "outage", "lost acknowledged writes"];
 
-const VERDICTS = { held: "held", broken: "VIOLATED", unknown: "unknown" };
+const VERDICTS = { held: "held", broken: "VIOLATED", unknown: "unknown", "not exercised": "not exercised", "not observable": "not observable" };
 
 // What a reader takes away stands by itself.
 const ADVICE = "What helps: ";
@@ -33,13 +33,15 @@ function figures(run, moment) {
   const all = run.figures ?? [];
   const known = new Map(all.map((figure) => [figure.name, figure]));
   const chips = FIRST.filter((name) => !TOLD.includes(name)).map((name) => known.get(name)).filter((figure) => figure?.number).map((figure) => make("span", { className: "chip" }, make("b", {}, amount(figure)), ` ${figure.name}`));
-  const broken = (run.laws ?? []).filter((law) => law.verdict !== "held");
+  const broken = (run.laws ?? []).filter((law) => ["broken", "unknown"].includes(law.verdict));
   const laws = broken.length
     ? broken.map((law) => make("button", { type: "button", className: "chip bad", title: law.text ?? "", onclick: () => law.t !== undefined && moment.goTo(law.t) }, make("b", {}, VERDICTS[law.verdict]), ` ${law.name}`))
     : run.breaches?.length
       ? [make("span", { className: "chip bad" }, make("b", {}, String(run.breaches.length)), " × a promise was violated")]
-      : run.laws?.length
-      ? [make("span", { className: "chip" }, make("b", {}, String(run.laws.length)), " invariants held")]
+      : run.result?.outcome === "inconclusive"
+      ? [make("span", { className: "chip bad" }, make("b", {}, "inconclusive"))]
+      : run.result
+      ? [make("span", { className: "chip" }, run.result.counts)]
       : [];
   if (all.length === 0) return "";
   return make("div", { className: "figures" }, ...laws, ...chips, details(run, moment));
@@ -58,11 +60,12 @@ export function details(run, moment) {
     const text = law.text ? make("pre", {}, law.text) : "";
     return make("tr", { className: law.verdict }, make("td", {}, VERDICTS[law.verdict]), make("td", {}, make("b", {}, law.name), make("div", {}, law.says), text, when));
   });
+  const faultRows = (run.result?.faults ?? []).map((fault) => make("tr", {}, make("td", {}, fault.fault), make("td", { className: "number" }, `hits: ${fault.hits}`), make("td", { className: "hint" }, fault.whyNoEffect)));
   return make(
     "details",
     {},
     make("summary", {}, "All metrics and invariants"),
-    make("div", { className: "tables" }, make("table", {}, ...figureRows), make("table", {}, ...lawRows)),
+    make("div", { className: "tables" }, make("table", {}, ...figureRows, ...faultRows), make("table", {}, ...lawRows)),
   );
 }
 

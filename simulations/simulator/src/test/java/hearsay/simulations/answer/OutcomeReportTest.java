@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.check.ClientCall;
 import hearsay.simulations.check.History;
+import hearsay.simulations.check.Invariant;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.Operation;
 import hearsay.simulations.check.OperationOutcome;
-import hearsay.simulations.check.Verdict;
 import hearsay.simulations.scenario.FailoverTimeline;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioCatalogue;
@@ -21,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -54,9 +56,14 @@ class OutcomeReportTest {
                 Optional.empty(),
                 List.of(),
                 List.of(),
-                List.of(violatedInvariants),
-                List.of(),
-                List.of(),
+                Verdict.of(
+                        Stream.of(violatedInvariants)
+                                .<InvariantResult>map(name ->
+                                        new InvariantResult.Violated(
+                                                new Invariant(name, ""), "", 0, ""))
+                                .toList(),
+                        List.of()),
+                Optional.empty(),
                 List.of(),
                 0,
                 List.of());
@@ -142,9 +149,10 @@ class OutcomeReportTest {
                         Optional.empty(),
                         List.of(),
                         List.of(),
-                        List.of(),
-                        List.of(),
-                        List.of("The fault 'at = 2s, crash = 7000' hit no node."),
+                        Verdict.of(
+                                List.of(),
+                                List.of("The fault 'at = 2s, crash = 7000' hit no node.")),
+                        Optional.empty(),
                         List.of(),
                         0,
                         List.of());
@@ -290,16 +298,19 @@ class OutcomeReportTest {
         var invariant = Objects.requireNonNull(Invariants.findByName("linearizable"));
         var metric = Metric.count("keys not linearizable", 16);
 
-        assertThat(MetricExplanations.explain(metric, List.of(new Verdict.Satisfied(invariant))))
+        assertThat(
+                        MetricExplanations.explain(
+                                metric, List.of(new InvariantResult.Satisfied(invariant, 1))))
                 .isEqualTo("Redis is linearizable only without faults, so the invariant holds");
         assertThat(
                         MetricExplanations.explain(
-                                metric, List.of(new Verdict.Violated(invariant, "", 0, ""))))
+                                metric,
+                                List.of(new InvariantResult.Violated(invariant, "", 0, ""))))
                 .isEmpty();
         assertThat(
                         MetricExplanations.explain(
                                 Metric.count("keys not linearizable", 0),
-                                List.of(new Verdict.Satisfied(invariant))))
+                                List.of(new InvariantResult.Satisfied(invariant, 1))))
                 .isEmpty();
     }
 }

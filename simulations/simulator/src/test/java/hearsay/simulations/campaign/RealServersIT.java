@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import hearsay.simulations.answer.Outcome;
+import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.binary.ServerProgram;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.MetricId;
-import hearsay.simulations.check.Verdict;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.preload.PreloadedProgram;
 import hearsay.simulations.scenario.RealServers;
@@ -286,7 +288,7 @@ class RealServersIT {
         RunResult result = ScenarioRun.of(on(ONE_NODE.formatted("", crash), program(version)), 1);
         new OutputDirectory(out).write(result);
 
-        assertThat(ExitCode.of(result)).isEqualTo(ExitCode.VIOLATED);
+        assertThat(Verdict.of(result).exitCode()).isEqualTo(Outcome.VIOLATED.exitCode());
         assertThat(ViolationFormatter.formatAll(result, ""))
                 .contains("VIOLATED no-server-crash", "is not true");
         assertThat(out.resolve("7000.log"))
@@ -377,7 +379,7 @@ class RealServersIT {
     }
 
     private static void assertAllHeld(RunResult result) {
-        assertThat(result.verdicts()).isNotEmpty().allMatch(Verdict.Satisfied.class::isInstance);
+        assertThat(result.verdicts()).isNotEmpty().noneMatch(InvariantResult::isFailure);
         assertThat(result.coverageGaps()).isEmpty();
     }
 

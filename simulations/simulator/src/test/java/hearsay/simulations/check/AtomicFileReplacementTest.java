@@ -29,6 +29,6 @@ class AtomicFileReplacementTest {
                         new LogLine(
                                 "== CRITICAL == This server is sending an error to its AOF-loading-client: 'no'")));
 
-        assertThat(check.verdict()).isInstanceOf(Verdict.Violated.class);
+        assertThat(check.verdict()).isInstanceOf(InvariantResult.Violated.class);
     }
 }

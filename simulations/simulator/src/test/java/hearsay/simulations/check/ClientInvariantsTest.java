@@ -35,7 +35,7 @@ class ClientInvariantsTest {
                     .readBack("set", ClientCall.SMEMBERS, Ok.numbers(2))
                     .readBack("counter", ClientCall.GET, Ok.number(1))
                     .readBack("register", ClientCall.GET, Ok.number(5))
-                    .assertHolds()
+                    .assertNotViolated()
                     .assertMetric("acknowledged writes", 6)
                     .assertMetric("lost acknowledged writes", 0);
         }
@@ -65,7 +65,7 @@ class ClientInvariantsTest {
             run.request(1, "b", ClientCall.RPUSH, 1, Ok.number(1))
                     .logEvent(run.node(7003), new ClusterLogEvent.ElectionWon())
                     .readBack("b", ClientCall.LRANGE, Ok.numbers())
-                    .assertHolds()
+                    .assertNotViolated()
                     .assertMetric("lost acknowledged writes", 1);
         }
 
@@ -102,7 +102,7 @@ class ClientInvariantsTest {
         @Test
         void gaps_from_unanswered_increments_do_not_shift_the_blame_to_later_ones() {
             regrowCounterWithGaps(5);
-            run.assertHolds();
+            run.assertNotViolated();
         }
 
         @Test
@@ -125,7 +125,7 @@ class ClientInvariantsTest {
             run.request(1, "counter", ClientCall.INCR, 1, Ok.number(8), "7003")
                     .request(
                             Operation.READ_BACK, "counter", ClientCall.GET, 0, Ok.number(8), "7003")
-                    .assertHolds()
+                    .assertNotViolated()
                     .assertMetric("lost acknowledged writes", 2);
         }
 
@@ -134,7 +134,7 @@ class ClientInvariantsTest {
             run.history.add(incr(1, 10, 30, 2));
             run.history.add(incr(2, 10, 40, 1));
             run.readBack("counter", ClientCall.GET, Ok.number(2))
-                    .assertHolds()
+                    .assertNotViolated()
                     .assertMetric("lost acknowledged writes", 0);
         }
 
@@ -157,7 +157,7 @@ class ClientInvariantsTest {
             run.request(1, "list", ClientCall.WAIT, 1, Ok.number(1));
             simulateFailover(run);
             run.readBack("list", ClientCall.LRANGE, Ok.numbers())
-                    .assertHolds()
+                    .assertNotViolated()
                     .assertMetric("lost acknowledged writes", 1)
                     .assertMetric("lost by crash", 1)
                     .assertMetric("lost before the failover, at most", 3)
@@ -171,7 +171,7 @@ class ClientInvariantsTest {
             run.logEvent(run.node(7003), new ClusterLogEvent.ElectionWon()).advance(5);
             run.logEvent(run.node(7000), new ClusterLogEvent.Follows(run.node(7003).toName()));
             run.readBack("list", ClientCall.LRANGE, Ok.numbers())
-                    .assertHolds()
+                    .assertNotViolated()
                     .assertMetric("lost by partition", 1);
         }
 
@@ -183,14 +183,14 @@ class ClientInvariantsTest {
             run.logEvent(run.node(7000), new ClusterLogEvent.Follows(run.node(7003).toName()))
                     .advance(1);
             run.readBack("list", ClientCall.LRANGE, Ok.numbers())
-                    .assertHolds()
+                    .assertNotViolated()
                     .assertMetric("lost by pause", 1);
         }
 
         @Test
         void ignores_writes_to_keys_not_read_back() {
             run.request(1, "list", ClientCall.RPUSH, 1, Ok.number(1))
-                    .assertHolds()
+                    .assertNotViolated()
                     .assertMetric("keys that could not be read back", 1);
         }
     }
@@ -203,7 +203,7 @@ class ClientInvariantsTest {
         void holds_when_unanswered_write_was_applied() {
             run.request(1, "counter", ClientCall.INCR, 1, OperationOutcome.PENDING)
                     .request(1, "counter", ClientCall.INCR, 1, Ok.number(2))
-                    .assertHolds();
+                    .assertNotViolated();
         }
 
         @Test
@@ -250,7 +250,7 @@ class ClientInvariantsTest {
         void counts_stale_read_as_metric_after_failover() {
             simulateFailover(run);
             staleRead()
-                    .assertHolds()
+                    .assertNotViolated()
                     .assertMetric("keys not linearizable", 1)
                     .assertMetric("breaches of linearizable", 1);
         }
@@ -272,7 +272,7 @@ class ClientInvariantsTest {
             run.request(1, "c", ClientCall.GET, 0, Ok.number(7))
                     .request(2, "c", ClientCall.GET, 0, Ok.number(6))
                     .request(1, "c", ClientCall.GET, 0, Ok.number(5), "7003")
-                    .assertHolds();
+                    .assertNotViolated();
         }
 
         @Test
@@ -288,7 +288,7 @@ class ClientInvariantsTest {
             run.request(1, "c", ClientCall.GET, 0, Ok.number(7));
             simulateFailover(run);
             run.request(1, "c", ClientCall.GET, 0, Ok.number(6))
-                    .assertHolds()
+                    .assertNotViolated()
                     .assertMetric("counters that ran backwards over a failover", 1);
         }
     }
@@ -302,7 +302,7 @@ class ClientInvariantsTest {
             run.request(1, "s", ClientCall.XADD, 1, Ok.DONE)
                     .request(2, "s", ClientCall.XREADGROUP, 0, Ok.numbers(1))
                     .request(3, "s", ClientCall.XAUTOCLAIM, 0, Ok.numbers(1))
-                    .assertHolds();
+                    .assertNotViolated();
         }
 
         @Test
@@ -344,7 +344,7 @@ class ClientInvariantsTest {
                     .request(2, "s", ClientCall.XREADGROUP, 0, Ok.numbers(1));
             simulateFailover(run);
             run.request(3, "s", ClientCall.XREADGROUP, 0, Ok.numbers(1), "7003")
-                    .assertHolds()
+                    .assertNotViolated()
                     .assertMetric("messages delivered again over a failover", 1);
         }
 
@@ -354,7 +354,7 @@ class ClientInvariantsTest {
             run.logEvent(run.node(7003), new ClusterLogEvent.ElectionWon());
             run.request(2, "s", ClientCall.XREADGROUP, 0, Ok.numbers(1), "7000")
                     .request(3, "s", ClientCall.XREADGROUP, 0, Ok.numbers(1), "7003")
-                    .assertHolds()
+                    .assertNotViolated()
                     .assertMetric("messages delivered again over a failover", 1);
         }
 
@@ -364,7 +364,7 @@ class ClientInvariantsTest {
                     .request(2, "s", ClientCall.XREADGROUP, 0, Ok.numbers(1));
             simulateFailover(run);
             run.readBack("s", ClientCall.XRANGE, Ok.numbers(1))
-                    .assertHolds()
+                    .assertNotViolated()
                     .assertMetric("messages delivered again over a failover", 0);
         }
 
@@ -390,7 +390,7 @@ class ClientInvariantsTest {
                     .request(1, "bank", ClientCall.MSET, 2000, Ok.DONE)
                     .request(1, "bank", ClientCall.TRANSFER, 10, Ok.DONE)
                     .request(1, "bank", ClientCall.MGET, 0, Ok.numbers(990, 1010))
-                    .assertHolds();
+                    .assertNotViolated();
         }
 
         @Test
@@ -424,7 +424,7 @@ class ClientInvariantsTest {
             run.request(1, "bank", ClientCall.MSET, 2000, Ok.DONE);
             simulateFailover(run);
             run.request(1, "bank", ClientCall.MGET, 0, Ok.numbers(-10, 10))
-                    .assertHolds()
+                    .assertNotViolated()
                     .assertMetric("counts of accounts that were lost altogether", 1);
         }
     }
@@ -441,7 +441,7 @@ class ClientInvariantsTest {
         void holds_when_replica_has_write() {
             run.node(7003).elements.add(7L);
             push().request(1, "list", ClientCall.WAIT, 7, Ok.number(1))
-                    .assertHolds()
+                    .assertNotViolated()
                     .assertMetric("writes confirmed by WAIT", 1);
         }
 
@@ -467,7 +467,7 @@ class ClientInvariantsTest {
             run.request(1, "r", ClientCall.SET, 1, Ok.DONE)
                     .request(2, "r", ClientCall.SET, 2, Ok.DONE);
             run.node(7003).number = 2L;
-            run.request(1, "r", ClientCall.WAIT, 1, Ok.number(1)).assertHolds();
+            run.request(1, "r", ClientCall.WAIT, 1, Ok.number(1)).assertNotViolated();
         }
 
         @Test

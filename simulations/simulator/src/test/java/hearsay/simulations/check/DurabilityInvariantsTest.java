@@ -49,7 +49,7 @@ class DurabilityInvariantsTest {
     @Test
     void everysec_allows_losing_last_two_seconds() {
         var fixture = add(run(AofDurability.INVARIANT, PersistenceMode.SYNCED_EVERY_SECOND), 1, 4);
-        readBackElements(crashAndRestart(fixture), 1, 2, 3).assertHolds();
+        readBackElements(crashAndRestart(fixture), 1, 2, 3).assertNotViolated();
     }
 
     @Test
@@ -82,7 +82,7 @@ class DurabilityInvariantsTest {
     void incomplete_snapshot_guarantees_nothing() {
         var fixture = add(run(SnapshotDurability.INVARIANT, PersistenceMode.SNAPSHOTS), 1, 2);
         fixture.logLine("7000", "Background saving started");
-        readBackElements(crashAndRestart(add(fixture, 3, 3))).assertHolds();
+        readBackElements(crashAndRestart(add(fixture, 3, 3))).assertNotViolated();
     }
 
     @Test
@@ -101,7 +101,7 @@ class DurabilityInvariantsTest {
                                 run(RecoversPrefix.INVARIANT, PersistenceMode.SYNCED_EVERY_SECOND),
                                 1,
                                 3));
-        readBackElements(add(fixture, 4, 4), 1, 2, 4).assertHolds();
+        readBackElements(add(fixture, 4, 4), 1, 2, 4).assertNotViolated();
     }
 
     @Test

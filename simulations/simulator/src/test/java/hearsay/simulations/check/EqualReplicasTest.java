@@ -30,7 +30,7 @@ class EqualReplicasTest {
 
         assertThat(ScenarioRun.of(scenario, seed).verdicts())
                 .hasSize(2)
-                .allMatch(Verdict.Satisfied.class::isInstance);
+                .noneMatch(InvariantResult::isFailure);
     }
 
     @Test
@@ -50,7 +50,7 @@ class EqualReplicasTest {
         assertThat(ScenarioRun.of(scenario, 2).verdicts())
                 .singleElement()
                 .isInstanceOfSatisfying(
-                        Verdict.Unknown.class,
+                        InvariantResult.Unknown.class,
                         verdict -> assertThat(verdict.reason()).contains("still on its way"));
     }
 }

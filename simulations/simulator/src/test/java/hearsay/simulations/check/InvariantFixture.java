@@ -1,5 +1,6 @@
 package hearsay.simulations.check;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
@@ -142,14 +143,15 @@ final class InvariantFixture {
         return results;
     }
 
-    InvariantFixture assertHolds() {
+    InvariantFixture assertNotViolated() {
         var verdict = finish().verdicts().getFirst();
-        assertInstanceOf(Verdict.Satisfied.class, verdict, verdict::toString);
+        assertThat(verdict.isFailure()).as("%s", verdict).isFalse();
         return this;
     }
 
     InvariantFixture assertViolated(String text) {
-        var verdict = assertInstanceOf(Verdict.Violated.class, finish().verdicts().getFirst());
+        var verdict =
+                assertInstanceOf(InvariantResult.Violated.class, finish().verdicts().getFirst());
         assertEquals(invariant, verdict.invariant());
         assertEquals(text, verdict.text());
         return this;

@@ -32,7 +32,7 @@ class MemberInvariantsTest {
             promote(4);
             run.deliver(successor, successor.ping())
                     .deliver(oldMaster, oldMaster.ping())
-                    .assertHolds();
+                    .assertNotViolated();
         }
 
         @Test
@@ -67,7 +67,7 @@ class MemberInvariantsTest {
             promote(1);
             run.logEvent(successor, new ClusterLogEvent.TakeoverAccepted())
                     .deliver(successor, successor.ping())
-                    .assertHolds()
+                    .assertNotViolated()
                     .assertMetric("slots claimed twice under one epoch", 1);
         }
     }
@@ -86,7 +86,7 @@ class MemberInvariantsTest {
         void holds_for_different_epochs_and_voters() {
             vote(7001, 7003, 4);
             vote(7002, 7003, 4);
-            vote(7001, 7004, 5).assertHolds();
+            vote(7001, 7004, 5).assertNotViolated();
         }
 
         @Test
@@ -108,7 +108,7 @@ class MemberInvariantsTest {
             run.logEvent(
                     run.node(7001),
                     new ClusterLogEvent.IdentityCreated(new NodeId("f".repeat(40))));
-            vote(7001, 7004, 4).assertHolds();
+            vote(7001, 7004, 4).assertNotViolated();
         }
     }
 
@@ -128,7 +128,7 @@ class MemberInvariantsTest {
 
         @Test
         void holds_with_two_of_three_votes() {
-            elect(7001, 7002).assertHolds();
+            elect(7001, 7002).assertNotViolated();
         }
 
         @Test
@@ -169,7 +169,7 @@ class MemberInvariantsTest {
         void holds_when_second_master_reports_failure() {
             report(7002, 7001);
             run.advance(1);
-            markFailed(7001).assertHolds();
+            markFailed(7001).assertNotViolated();
         }
 
         @Test
@@ -209,14 +209,14 @@ class MemberInvariantsTest {
             run.node(7001).differences.add(Difference.REPORT_TIMES_ARE_ROUNDED_UP);
             report(7002, 7001);
             run.advance(5);
-            markFailed(7001).assertHolds();
+            markFailed(7001).assertNotViolated();
         }
 
         @Test
         void holds_when_valkey_finds_another_id_at_the_address() {
             run.node(7001).differences.add(Difference.REPLACED_NODE_FAILS);
             run.node(7001).peersWithoutAddress.add(failedNode.id);
-            markFailed(7001).assertHolds();
+            markFailed(7001).assertNotViolated();
         }
 
         @Test
@@ -248,7 +248,7 @@ class MemberInvariantsTest {
             run.advance(6);
             run.node(7001).saving = false;
             run.advance(1);
-            markFailed(7001).assertHolds();
+            markFailed(7001).assertNotViolated();
         }
 
         @Test
@@ -271,7 +271,7 @@ class MemberInvariantsTest {
             report(7002, 7001);
             run.node(7001).clockErrorNanos = -10 * SECOND;
             run.advance(6);
-            markFailed(7001).assertHolds();
+            markFailed(7001).assertNotViolated();
         }
     }
 
@@ -285,7 +285,7 @@ class MemberInvariantsTest {
             node.currentEpoch = 9;
             node.lastVoteEpoch = 9;
             run.advance(1).deliver(node, node.ping());
-            run.drop(node, run.node(7001), node.ping()).advance(1).assertHolds();
+            run.drop(node, run.node(7001), node.ping()).advance(1).assertNotViolated();
         }
 
         @Test
@@ -309,7 +309,7 @@ class MemberInvariantsTest {
             run.advance(0.1);
             node.startCount++;
             node.lastVoteEpoch = 0;
-            run.advance(0.1).assertHolds();
+            run.advance(0.1).assertNotViolated();
         }
 
         @Test
@@ -337,7 +337,7 @@ class MemberInvariantsTest {
             node.currentEpoch = 6;
             node.startCount++;
             run.advance(1)
-                    .assertHolds()
+                    .assertNotViolated()
                     .assertMetric(
                             "current epochs that were only heard and forgotten in a crash", 1);
         }
@@ -366,7 +366,7 @@ class MemberInvariantsTest {
             var replica = run.node(7005);
             run.deliver(replica, replica.ping()).advance(1);
             replica.master = run.node(7000);
-            run.deliver(replica, replica.ping()).advance(1).assertHolds();
+            run.deliver(replica, replica.ping()).advance(1).assertNotViolated();
         }
     }
 
@@ -378,7 +378,7 @@ class MemberInvariantsTest {
         @Test
         void holds_when_data_age_is_within_limit() {
             replica.dataAgeNanos = 32 * SECOND;
-            run.logEvent(replica, new ClusterLogEvent.ElectionStarted(4)).assertHolds();
+            run.logEvent(replica, new ClusterLogEvent.ElectionStarted(4)).assertNotViolated();
         }
 
         @Test
@@ -393,7 +393,7 @@ class MemberInvariantsTest {
         void holds_for_forced_failover() {
             replica.dataAgeNanos = 60 * SECOND;
             run.logEvent(replica, new ClusterLogEvent.ForcedFailoverAccepted());
-            run.logEvent(replica, new ClusterLogEvent.ElectionStarted(4)).assertHolds();
+            run.logEvent(replica, new ClusterLogEvent.ElectionStarted(4)).assertNotViolated();
         }
     }
 
@@ -419,7 +419,7 @@ class MemberInvariantsTest {
         @Test
         void holds_while_all_masters_are_reachable() {
             exchangePings(10, 7000, 7001, 7002);
-            run.assertHolds();
+            run.assertNotViolated();
         }
 
         @Test
@@ -436,7 +436,7 @@ class MemberInvariantsTest {
             exchangePings(4, 7001, 7002);
             isolatedMaster.ok = false;
             exchangePings(10, 7001, 7002);
-            run.assertHolds();
+            run.assertNotViolated();
         }
 
         @Test
@@ -446,7 +446,7 @@ class MemberInvariantsTest {
                 exchangePings(0.5, 7000, 7005);
                 exchangePings(0.5, 7001, 7002, 7005);
             }
-            run.assertHolds();
+            run.assertNotViolated();
         }
 
         /// Messages that arrive while the node is blocked on its disk are processed afterwards.
@@ -454,7 +454,7 @@ class MemberInvariantsTest {
         void holds_when_slow_disk_delays_received_messages() {
             receiveWhileSaving();
             exchangePings(4.5, 7001, 7002);
-            run.assertHolds();
+            run.assertNotViolated();
         }
 
         private void receiveWhileSaving() {
@@ -480,7 +480,7 @@ class MemberInvariantsTest {
             exchangePings(10, 7001, 7002);
             isolatedMaster.running = true;
             exchangePings(3, 7001, 7002);
-            run.assertHolds();
+            run.assertNotViolated();
         }
     }
 }

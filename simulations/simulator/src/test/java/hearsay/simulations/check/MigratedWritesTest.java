@@ -37,7 +37,7 @@ class MigratedWritesTest {
                 1);
     }
 
-    private static Verdict verdict(RunResult result) {
+    private static InvariantResult verdict(RunResult result) {
         return result.verdicts().stream()
                 .filter(verdict -> verdict.invariant().equals(AcknowledgedWrites.INVARIANT))
                 .findFirst()
@@ -49,7 +49,7 @@ class MigratedWritesTest {
     void crash_of_the_migration_target_explains_their_loss(String kind) {
         var result = run(kind, "2s", "");
 
-        assertThat(verdict(result)).isInstanceOf(Verdict.Satisfied.class);
+        assertThat(verdict(result)).isInstanceOf(InvariantResult.Satisfied.class);
         assertThat(MetricId.lostBy("crash").require(result.metrics()))
                 .isPositive()
                 .isEqualTo(MetricId.ACKNOWLEDGED_WRITES.require(result.metrics()));
@@ -75,7 +75,7 @@ class MigratedWritesTest {
 
         var result = ScenarioRun.of(ScenarioFile.read(text, "m.conf", new TreeMap<>()), 1);
 
-        assertThat(verdict(result)).isInstanceOf(Verdict.Violated.class);
+        assertThat(verdict(result)).isInstanceOf(InvariantResult.Violated.class);
     }
 
     @ParameterizedTest
@@ -83,6 +83,6 @@ class MigratedWritesTest {
     void later_crash_does_not_explain_writes_that_were_already_gone(String kind, String until) {
         var result = run(kind, until, "{ at = 700ms, send = 7001, command = FLUSHALL }");
 
-        assertThat(verdict(result)).isInstanceOf(Verdict.Violated.class);
+        assertThat(verdict(result)).isInstanceOf(InvariantResult.Violated.class);
     }
 }

@@ -19,7 +19,7 @@ class QuiescentInvariantsTest {
             run.heal().advance(3);
             run.node(7001).ok = true;
             run.advance(10)
-                    .assertHolds()
+                    .assertNotViolated()
                     .assertMetric("views agree after the last fault healed", 3100);
         }
 
@@ -91,7 +91,7 @@ class QuiescentInvariantsTest {
         @Test
         void ignores_config_epochs_of_replicas() {
             run.node(7003).configEpoch = 1;
-            run.assertHolds();
+            run.assertNotViolated();
         }
 
         @Test
@@ -119,7 +119,7 @@ class QuiescentInvariantsTest {
             run.deliver(successor, successor.ping());
             run.node(7000).slots = SlotSet.EMPTY;
             for (var node : run.nodes) node.owners = FakeInspectedNode.ownersOf(run.nodes);
-            run.assertHolds();
+            run.assertNotViolated();
         }
 
         @Test
@@ -134,7 +134,7 @@ class QuiescentInvariantsTest {
         @Test
         void holds_when_claim_was_never_delivered() {
             promote();
-            run.drop(successor, run.node(7001), successor.ping()).assertHolds();
+            run.drop(successor, run.node(7001), successor.ping()).assertNotViolated();
         }
     }
 
@@ -145,7 +145,7 @@ class QuiescentInvariantsTest {
         @Test
         void tolerates_offset_lag_of_one_ping() {
             run.node(7001).offset += 14;
-            run.assertHolds();
+            run.assertNotViolated();
         }
 
         @Test

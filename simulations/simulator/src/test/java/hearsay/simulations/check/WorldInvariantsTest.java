@@ -39,7 +39,7 @@ class WorldInvariantsTest {
 
     private static void assertAllHold(CheckResults results) {
         assertTrue(
-                results.verdicts().stream().allMatch(Verdict.Satisfied.class::isInstance),
+                results.verdicts().stream().noneMatch(InvariantResult::isFailure),
                 results::toString);
         assertEquals(INVARIANTS.size(), results.verdicts().size());
     }
@@ -103,8 +103,8 @@ class WorldInvariantsTest {
         assertEquals(
                 List.of(Convergence.INVARIANT, MembersAgree.INVARIANT),
                 results.verdicts().stream()
-                        .filter(Verdict.Violated.class::isInstance)
-                        .map(Verdict::invariant)
+                        .filter(InvariantResult.Violated.class::isInstance)
+                        .map(InvariantResult::invariant)
                         .toList());
     }
 }

@@ -2,7 +2,7 @@ package hearsay.simulations.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.check.Verdict;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
@@ -29,6 +29,6 @@ class UnsyncedReplicaSnapshotTest {
     @ValueSource(longs = {1, 3, 4})
     void power_cut_leaves_no_partial_snapshot_to_load(long seed) {
         assertThat(ScenarioRun.of(SCENARIO, seed).verdicts())
-                .noneMatch(verdict -> verdict instanceof Verdict.Violated);
+                .noneMatch(verdict -> verdict instanceof InvariantResult.Violated);
     }
 }

@@ -5,7 +5,7 @@ import static hearsay.simulations.museum.ExhibitsTest.scenario;
 import static hearsay.simulations.museum.ExhibitsTest.shortName;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.check.Verdict;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.tiers.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,7 +39,8 @@ class ExhibitsIT {
         assertThat(exhibit.symptom().appearsIn(comparison.now()))
                 .as(comparison.describeAfter())
                 .isFalse();
-        assertThat(comparison.now().verdicts()).noneMatch(Verdict.Violated.class::isInstance);
+        assertThat(comparison.now().verdicts())
+                .noneMatch(InvariantResult.Violated.class::isInstance);
         assertThat(comparison.describeBefore() + comparison.describeAfter())
                 .doesNotContain("{", "}");
         assertThat(comparison.divergedAt()).isPositive();

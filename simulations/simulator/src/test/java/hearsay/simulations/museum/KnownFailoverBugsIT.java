@@ -3,8 +3,8 @@ package hearsay.simulations.museum;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.gossip.member.Member;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Metric;
-import hearsay.simulations.check.Verdict;
 import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioFile;
@@ -235,8 +235,8 @@ class KnownFailoverBugsIT {
 
     private static RunResult runScenario(String text, long seed) {
         var result = ScenarioRun.of(ScenarioFile.read(text, "here", new TreeMap<>()), seed);
-        for (Verdict verdict : result.verdicts()) {
-            assertThat(verdict).as("seed %d", seed).isNotInstanceOf(Verdict.Violated.class);
+        for (InvariantResult verdict : result.verdicts()) {
+            assertThat(verdict).as("seed %d", seed).isNotInstanceOf(InvariantResult.Violated.class);
         }
         return result;
     }

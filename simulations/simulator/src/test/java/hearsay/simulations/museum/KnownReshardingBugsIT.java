@@ -3,7 +3,7 @@ package hearsay.simulations.museum;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.gossip.member.Member;
-import hearsay.simulations.check.Verdict;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.network.NetworkRoute;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioCatalogue;
@@ -187,8 +187,8 @@ class KnownReshardingBugsIT {
     private static RunResult runScenario(String name, long seed) {
         var scenario = ScenarioCatalogue.scenario(name, new TreeMap<>());
         var result = ScenarioRun.of(scenario, seed);
-        for (Verdict verdict : result.verdicts()) {
-            assertThat(verdict).as("seed %d", seed).isNotInstanceOf(Verdict.Violated.class);
+        for (InvariantResult verdict : result.verdicts()) {
+            assertThat(verdict).as("seed %d", seed).isNotInstanceOf(InvariantResult.Violated.class);
         }
         return result;
     }

@@ -3,7 +3,7 @@ package hearsay.simulations.pattern;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.answer.OutcomeReport;
-import hearsay.simulations.check.Verdict;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioRun;
@@ -36,11 +36,11 @@ class RandomFaultsOnPatternsIT {
             var result = ScenarioRun.of(loaded, seed);
             assertThat(verdict(result))
                     .as("%s, seed %s: %s", scenario, seed, OutcomeReport.of(result))
-                    .isInstanceOf(Verdict.Satisfied.class);
+                    .isInstanceOf(InvariantResult.Satisfied.class);
         }
     }
 
-    private static Verdict verdict(RunResult result) {
+    private static InvariantResult verdict(RunResult result) {
         return result.verdicts().stream()
                 .filter(candidate -> candidate.invariant().name().equals("kept-promises"))
                 .findFirst()

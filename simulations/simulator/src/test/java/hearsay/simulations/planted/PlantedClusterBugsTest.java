@@ -3,7 +3,7 @@ package hearsay.simulations.planted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.gossip.rules.Rules;
-import hearsay.simulations.check.Verdict;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.world.ProcessBehavior;
@@ -63,8 +63,8 @@ class PlantedClusterBugsTest {
     private static List<Violation> findViolations(Scenario scenario, Rules rules, long seed) {
         var result = ScenarioRun.of(scenario, seed, ProcessBehavior.DEFAULT.with(rules));
         var violations = new ArrayList<Violation>();
-        for (Verdict verdict : result.verdicts()) {
-            if (!(verdict instanceof Verdict.Violated violation)) continue;
+        for (InvariantResult verdict : result.verdicts()) {
+            if (!(verdict instanceof InvariantResult.Violated violation)) continue;
             var text = result.eventLog().names().replaceIds(violation.text());
             violations.add(
                     new Violation(violation.invariant().name(), violation.nanos() / 1e9, text));

@@ -3,7 +3,7 @@ package hearsay.simulations.planted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.disk.Disk;
-import hearsay.simulations.check.Verdict;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.world.ProcessBehavior;
@@ -110,7 +110,7 @@ class PlantedDiskBugsTest {
         var behavior = ProcessBehavior.DEFAULT.with(bug.disk());
         for (int seed = 1; seed <= MAX_SEEDS; seed++) {
             for (var verdict : ScenarioRun.of(scenario, seed, behavior).verdicts()) {
-                if (verdict instanceof Verdict.Violated violated
+                if (verdict instanceof InvariantResult.Violated violated
                         && violated.invariant().name().equals(bug.invariant())) {
                     System.out.printf("%s: seed %d, %s%n", bug, seed, violated.text());
                     return;

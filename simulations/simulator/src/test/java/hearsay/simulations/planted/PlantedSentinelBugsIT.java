@@ -3,7 +3,7 @@ package hearsay.simulations.planted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.sentinel.rules.SentinelRules;
-import hearsay.simulations.check.Verdict;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.world.ProcessBehavior;
@@ -58,13 +58,13 @@ class PlantedSentinelBugsIT {
         }
     }
 
-    private static List<Verdict.Violated> findViolations(
+    private static List<InvariantResult.Violated> findViolations(
             Scenario scenario, SentinelRules rules, long seed) {
         return ScenarioRun.of(scenario, seed, ProcessBehavior.DEFAULT.with(rules))
                 .verdicts()
                 .stream()
-                .filter(Verdict.Violated.class::isInstance)
-                .map(Verdict.Violated.class::cast)
+                .filter(InvariantResult.Violated.class::isInstance)
+                .map(InvariantResult.Violated.class::cast)
                 .toList();
     }
 }

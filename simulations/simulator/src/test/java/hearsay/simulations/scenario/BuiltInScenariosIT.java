@@ -2,7 +2,7 @@ package hearsay.simulations.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.campaign.ExitCode;
+import hearsay.simulations.answer.Verdict;
 import java.io.IOException;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +31,7 @@ class BuiltInScenariosIT {
         assertThat(StoredHashesTest.storedLines())
                 .filteredOn(line -> line.startsWith(name + " 1 "))
                 .containsExactly(name + " 1 " + result.hashText());
-        assertThat(ExitCode.of(result.verdicts(), !result.coverageGaps().isEmpty()))
+        assertThat(Verdict.of(result).exitCode())
                 .as("%s: %s %s", name, result.verdicts(), result.coverageGaps())
                 .isEqualTo(VIOLATING_SCENARIOS.contains(name) ? 1 : 0);
     }

@@ -9,8 +9,8 @@ import static hearsay.simulations.scenario.ScenarioFixture.saveAndLoad;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.MetricId;
-import hearsay.simulations.check.Verdict;
 import hearsay.simulations.story.BadStory;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -46,7 +46,7 @@ class ClientFaultScenarioTest {
         assertThat(failedInvariants(result)).containsExactly("nothing-twice", "runs-once");
         assertThat(answer(result))
                 .contains("Client faults hit 2 commands.", "2 repeated executions", "resend = no");
-        assertThat(((Verdict.Violated) result.verdicts().getLast()).text())
+        assertThat(((InvariantResult.Violated) result.verdicts().getLast()).text())
                 .matches(
                         "INCR counter:\\d was executed on 7000 at .* \\(reply lost\\), and again on 7000 .*");
     }
@@ -67,7 +67,7 @@ class ClientFaultScenarioTest {
                 """;
 
         assertThat(run(text + RUNS_ONCE).verdicts().getLast())
-                .isInstanceOf(Verdict.Unknown.class)
+                .isInstanceOf(InvariantResult.Unknown.class)
                 .asString()
                 .contains("more often than it was acknowledged");
     }
@@ -77,7 +77,7 @@ class ClientFaultScenarioTest {
         String faults = "{ at = 1s, drop-reply = all, times = 3, command = INCR }";
 
         assertThat(run(scenario("resend = no", faults, RUNS_ONCE)).verdicts().getLast())
-                .isInstanceOf(Verdict.Satisfied.class);
+                .isInstanceOf(InvariantResult.Satisfied.class);
     }
 
     @ParameterizedTest
@@ -174,7 +174,7 @@ class ClientFaultScenarioTest {
             })
     void runs_once_is_undecided_if_the_log_is_full_or_nothing_matches(String more) {
         assertThat(run(scenario("", "", more)).verdicts().getLast())
-                .isInstanceOf(Verdict.Unknown.class);
+                .isInstanceOf(InvariantResult.Unknown.class);
     }
 
     @ParameterizedTest

@@ -2,8 +2,7 @@ package hearsay.simulations.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.answer.RunSummary;
-import hearsay.simulations.check.Verdict;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.tiers.Soak;
 import java.util.List;
 import java.util.Map;
@@ -76,10 +75,9 @@ class FeaturePairsTest {
     }
 
     private void count(Combination combination, RunResult result) {
-        if (!RunSummary.of(result).coverageGaps().isEmpty())
-            counts.merge("inconclusive", 1, Integer::sum);
-        for (Verdict verdict : result.verdicts()) {
-            if (!(verdict instanceof Verdict.Violated violation)) continue;
+        if (!result.coverageGaps().isEmpty()) counts.merge("inconclusive", 1, Integer::sum);
+        for (InvariantResult verdict : result.verdicts()) {
+            if (!(verdict instanceof InvariantResult.Violated violation)) continue;
             counts.merge(violation.invariant().name(), 1, Integer::sum);
             System.out.printf(
                     "%s in %s: %s%n",
@@ -87,15 +85,17 @@ class FeaturePairsTest {
         }
     }
 
-    private static List<Verdict.Violated> unexplainedViolations(String text, RunResult result) {
+    private static List<InvariantResult.Violated> unexplainedViolations(
+            String text, RunResult result) {
         return result.verdicts().stream()
-                .filter(Verdict.Violated.class::isInstance)
-                .map(Verdict.Violated.class::cast)
+                .filter(InvariantResult.Violated.class::isInstance)
+                .map(InvariantResult.Violated.class::cast)
                 .filter(violation -> !happensOnRealServers(text, violation))
                 .toList();
     }
 
-    private static boolean happensOnRealServers(String scenario, Verdict.Violated violation) {
+    private static boolean happensOnRealServers(
+            String scenario, InvariantResult.Violated violation) {
         return switch (violation.invariant().name()) {
             // A node without its nodes.conf has a new ID, and does not rejoin its cluster.
             case "views-converge" ->

@@ -2,7 +2,7 @@ package hearsay.simulations.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.check.Verdict;
+import hearsay.simulations.check.InvariantResult;
 import org.junit.jupiter.api.Test;
 
 /// The race at the handover of an atomic slot migration, valkey#2724, with the manual's seed.
@@ -13,7 +13,7 @@ class HandoverRaceTest {
         var result = ScenarioRun.of(ScenarioCatalogue.scenario("atomic-migration-race"), 2);
 
         assertThat(result.verdicts())
-                .filteredOn(Verdict.Violated.class::isInstance)
+                .filteredOn(InvariantResult.Violated.class::isInstance)
                 .extracting(verdict -> verdict.invariant().name())
                 .contains("acknowledged-writes");
     }

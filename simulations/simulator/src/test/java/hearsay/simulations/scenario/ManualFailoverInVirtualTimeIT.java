@@ -2,8 +2,8 @@ package hearsay.simulations.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Metric;
-import hearsay.simulations.check.Verdict;
 import hearsay.tiers.Randomized;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
@@ -131,10 +131,10 @@ class ManualFailoverInVirtualTimeIT {
 
     private static RunResult runWithoutViolations(Scenario scenario, long seed) {
         var result = ScenarioRun.of(scenario, seed);
-        for (Verdict verdict : result.verdicts()) {
+        for (InvariantResult verdict : result.verdicts()) {
             assertThat(verdict)
                     .as("%s, seed %d", scenario.name(), seed)
-                    .isNotInstanceOf(Verdict.Violated.class);
+                    .isNotInstanceOf(InvariantResult.Violated.class);
         }
         return result;
     }

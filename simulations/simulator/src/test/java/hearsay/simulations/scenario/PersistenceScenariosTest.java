@@ -2,8 +2,8 @@ package hearsay.simulations.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Metric;
-import hearsay.simulations.check.Verdict;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.tiers.Randomized;
 import java.util.List;
@@ -210,7 +210,7 @@ class PersistenceScenariosTest {
     /// Returns the names of the violated invariants.
     private static List<String> violatedInvariants(RunResult result) {
         return result.verdicts().stream()
-                .filter(Verdict.Violated.class::isInstance)
+                .filter(InvariantResult.Violated.class::isInstance)
                 .map(verdict -> verdict.invariant().name())
                 .toList();
     }

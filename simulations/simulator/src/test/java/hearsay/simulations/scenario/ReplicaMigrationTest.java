@@ -2,7 +2,7 @@ package hearsay.simulations.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.check.Verdict;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventNames;
 import hearsay.tiers.Randomized;
@@ -48,10 +48,10 @@ class ReplicaMigrationTest {
 
     private static RunResult runWithoutViolations(String scenario, long seed) {
         var result = ScenarioRun.of(ScenarioCatalogue.scenario(scenario), seed);
-        for (Verdict verdict : result.verdicts()) {
+        for (InvariantResult verdict : result.verdicts()) {
             assertThat(verdict)
                     .as("%s, seed %d", scenario, seed)
-                    .isNotInstanceOf(Verdict.Violated.class);
+                    .isNotInstanceOf(InvariantResult.Violated.class);
         }
         return result;
     }

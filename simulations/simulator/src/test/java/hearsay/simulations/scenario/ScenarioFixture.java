@@ -2,7 +2,6 @@ package hearsay.simulations.scenario;
 
 import hearsay.simulations.answer.OutcomeReport;
 import hearsay.simulations.check.MetricId;
-import hearsay.simulations.check.Verdict;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -30,7 +29,7 @@ final class ScenarioFixture {
     /// Returns the names of the invariants that are violated or undecided.
     static List<String> failedInvariants(RunResult result) {
         return result.verdicts().stream()
-                .filter(verdict -> !(verdict instanceof Verdict.Satisfied))
+                .filter(verdict -> verdict.isFailure())
                 .map(verdict -> verdict.invariant().name())
                 .toList();
     }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import hearsay.simulations.check.Metric;
-import hearsay.simulations.check.Verdict;
 import hearsay.tiers.Randomized;
 import hearsay.tiers.Soak;
 import java.util.Map;
@@ -67,9 +66,7 @@ class SentinelScenariosIT {
         for (int seed = 0; seed < SEED_COUNT; seed++) {
             var result = ScenarioRun.of(ScenarioCatalogue.scenario(name), seed);
             for (var verdict : result.verdicts()) {
-                assertTrue(
-                        verdict instanceof Verdict.Satisfied,
-                        name + " seed " + seed + ": " + verdict);
+                assertTrue(!verdict.isFailure(), name + " seed " + seed + ": " + verdict);
             }
         }
     }

@@ -29,6 +29,6 @@ class SentinelVersionFailoverTest {
                 RunSummary.of(
                         ScenarioRun.of(ScenarioFile.read(text, "it.conf", new TreeMap<>()), 1));
         assertThat(run.failoverMillis()).isPresent();
-        assertThat(run.violated()).isEmpty();
+        assertThat(run.verdict().violated()).isEmpty();
     }
 }

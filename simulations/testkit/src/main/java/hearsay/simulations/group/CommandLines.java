@@ -2,6 +2,7 @@ package hearsay.simulations.group;
 
 import hearsay.client.connection.Reply;
 import hearsay.node.fault.LoggedCommand;
+import hearsay.simulations.text.CommandRedactor;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;

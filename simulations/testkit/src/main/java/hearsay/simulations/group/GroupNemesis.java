@@ -9,6 +9,7 @@ import hearsay.simulations.nemesis.NodeControl;
 import hearsay.simulations.syntax.FaultRequest;
 import hearsay.simulations.testbed.LiveTestbed;
 import hearsay.simulations.testbed.Target;
+import hearsay.simulations.text.CommandRedactor;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;

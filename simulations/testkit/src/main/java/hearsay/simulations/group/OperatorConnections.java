@@ -7,6 +7,7 @@ import hearsay.client.connection.Endpoint;
 import hearsay.client.connection.Ports;
 import hearsay.client.connection.Reply;
 import hearsay.node.fault.InternalLinks;
+import hearsay.simulations.text.CommandRedactor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

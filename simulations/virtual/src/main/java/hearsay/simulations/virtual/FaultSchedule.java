@@ -72,7 +72,8 @@ final class FaultSchedule {
                         plan.timeLimit(),
                         Duration.ZERO,
                         OptionalLong.empty(),
-                        CommandLogPlan.OFF);
+                        CommandLogPlan.OFF,
+                        List.of());
         for (String text : texts)
             scenario = scenario.withExtraFaults(List.of(parse(text, scenario)));
         try {

@@ -1,10 +1,10 @@
 package hearsay.simulations.claim.metric;
 
 import hearsay.client.demonstration.Entry;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.StandardMetrics;
-import hearsay.simulations.check.Verdict;
 import hearsay.simulations.pattern.SessionLine;
 import hearsay.simulations.scenario.RunResult;
 import java.util.ArrayList;
@@ -19,7 +19,12 @@ import java.util.stream.Stream;
 /// @param measurements metrics that have no value in a run that lacks them, such as the duration of
 ///   a failover
 /// @param tallies metrics of events, which are 0 in a run that lacks them, such as `MOVED errors`
-public record RunMetrics(List<Metric> measurements, List<Metric> tallies) {
+/// @param gaps what makes the run inconclusive
+public record RunMetrics(List<Metric> measurements, List<Metric> tallies, List<String> gaps) {
+
+    public RunMetrics(List<Metric> measurements, List<Metric> tallies) {
+        this(measurements, tallies, List.of());
+    }
 
     /// The kind of entry that a worker [records][hearsay.client.demonstration.Worker#notes] to add
     /// to a counter. The entry's subject becomes the name of a metric.
@@ -33,8 +38,11 @@ public record RunMetrics(List<Metric> measurements, List<Metric> tallies) {
         if (MetricId.LOST_WRITES.find(run.metrics()).isPresent())
             for (MetricId detail : StandardMetrics.lossDetails())
                 if (detail.find(run.metrics()).isEmpty()) measurements.add(detail.of(0));
-        for (Verdict verdict : run.verdicts()) {
-            int violations = verdict instanceof Verdict.Violated ? 1 : 0;
+        for (InvariantResult verdict : run.verdicts()) {
+            // An invariant that was not checked has no count, which leaves the claim undecided.
+            if (!(verdict instanceof InvariantResult.Satisfied
+                    || verdict instanceof InvariantResult.Violated)) continue;
+            int violations = verdict instanceof InvariantResult.Violated ? 1 : 0;
             measurements.add(MetricId.violationsOf(verdict.invariant()).of(violations));
         }
         Map<MetricId, Integer> events = new LinkedHashMap<>();
@@ -50,7 +58,7 @@ public record RunMetrics(List<Metric> measurements, List<Metric> tallies) {
         for (MetricCollector collector : collectors)
             (collector == MetricCollector.VIOLATIONS ? tallies : measurements)
                     .addAll(collector.collect(run));
-        return new RunMetrics(measurements, tallies);
+        return new RunMetrics(measurements, tallies, run.coverageGaps());
     }
 
     /// Returns the totals of the workers' counters; see [#COUNTER_ENTRY].

@@ -1,8 +1,8 @@
 package hearsay.simulations.experiment.compare;
 
 import hearsay.simulations.campaign.SeedResult;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.MetricId;
-import hearsay.simulations.check.Verdict;
 import hearsay.simulations.run.sample.MedianConfidenceInterval;
 import hearsay.simulations.statistics.Sample;
 import java.util.ArrayList;
@@ -57,7 +57,7 @@ record ModelComparison(List<SeedResult> model, List<SeedResult> real) {
             for (var verdict : result.failedVerdicts())
                 problems.merge(
                         verdict.invariant().name()
-                                + (verdict instanceof Verdict.Violated
+                                + (verdict instanceof InvariantResult.Violated
                                         ? " is violated"
                                         : " is undecided"),
                         result.seed(),

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.campaign.SeedResult;
 import hearsay.simulations.check.Invariant;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.MetricId;
-import hearsay.simulations.check.Verdict;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -22,7 +22,7 @@ class ModelComparisonTest {
 
     @Test
     void a_violation_on_one_side_is_a_difference() {
-        var violated = new Verdict.Violated(new Invariant("views-converge", ""), "", 0, "");
+        var violated = new InvariantResult.Violated(new Invariant("views-converge", ""), "", 0, "");
         assertThat(new ModelComparison(runs(1000), runs(1000, violated)).differences())
                 .containsExactly("only on the binary: views-converge is violated (seed 1)");
         assertThat(new ModelComparison(runs(1000, violated), runs(1000, violated)).differences())
@@ -35,7 +35,7 @@ class ModelComparisonTest {
         assertThat(new ModelComparison(failed, failed).differences()).isNotEmpty();
     }
 
-    private static List<SeedResult> runs(double outage, Verdict... failed) {
+    private static List<SeedResult> runs(double outage, InvariantResult... failed) {
         return LongStream.rangeClosed(1, 7)
                 .mapToObj(seed ->
                         new SeedResult(

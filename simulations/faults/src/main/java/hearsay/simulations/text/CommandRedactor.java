@@ -1,4 +1,4 @@
-package hearsay.simulations.group;
+package hearsay.simulations.text;
 
 import hearsay.node.config.ConfigTokenizer;
 import java.util.ArrayList;
@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/// Formats commands for the report of a failed test, redacting anything that may be a password.
+/// Formats commands for logs and reports, redacting anything that may be a password.
 public final class CommandRedactor {
 
     /// Keywords after which all remaining arguments are redacted.
@@ -43,7 +43,7 @@ public final class CommandRedactor {
         return String.join(" ", redact(List.of(args)));
     }
 
-    static List<String> redact(List<String> args) {
+    public static List<String> redact(List<String> args) {
         for (int i = 0; i + 1 < args.size(); i++) {
             if (!isSecretKeyword(args.get(i))) continue;
             var shown = new ArrayList<>(args.subList(0, i + 1));

@@ -1,0 +1,27 @@
+package hearsay.simulations.answer;
+
+import java.util.Locale;
+
+/// The overall result of a run, or of many. A later constant takes precedence over an earlier one.
+public enum Outcome {
+    PASSED(0),
+    /// An invariant could not be decided.
+    UNDECIDED(2),
+    /// The run lacked something that it set out to try.
+    INCONCLUSIVE(4),
+    VIOLATED(1);
+
+    private final int exitCode;
+
+    Outcome(int exitCode) {
+        this.exitCode = exitCode;
+    }
+
+    public int exitCode() {
+        return exitCode;
+    }
+
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

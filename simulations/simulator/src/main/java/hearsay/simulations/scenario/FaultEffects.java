@@ -1,0 +1,158 @@
+package hearsay.simulations.scenario;
+
+import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.eventlog.EventNames;
+import hearsay.simulations.fault.Fault;
+import hearsay.simulations.fault.ScheduledFault;
+import hearsay.simulations.fault.When;
+import hearsay.simulations.nemesis.FaultScheduler;
+import hearsay.simulations.nemesis.FaultScheduler.Attempt;
+import hearsay.simulations.syntax.FaultFormatter;
+import hearsay.simulations.testbed.Fact;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Determines what each fault of a run has achieved, and whether the run fails to answer its
+/// question without it.
+///
+/// A scenario may show that a fault is harmless, or that a command is refused. So most faults
+/// without effect are only named.
+public final class FaultEffects {
+
+    /// Chance often orders one or two failovers at a moment when they cannot work.
+    private static final int MIN_FUTILE_RANDOM_ORDERS = 5;
+
+    /// The logs of real processes have whole milliseconds.
+    private static final long LOG_RESOLUTION_NANOS = 1_000_000;
+
+    private final Scenario scenario;
+    private final List<EventLogEntry> promotions;
+    private final List<EventLogEntry> misspeltCommands;
+    private final List<Attempt> effective;
+    private final List<FaultResult> results = new ArrayList<>();
+    private final List<String> gaps = new ArrayList<>();
+
+    public FaultEffects(Scenario scenario, FaultScheduler scheduler, List<EventLogEntry> entries) {
+        this.scenario = scenario;
+        promotions =
+                entries.stream()
+                        .filter(entry ->
+                                entry.isPromotion()
+                                        || entry.is(EventNames.ELECTED)
+                                        || entry.is(EventNames.TAKEOVER))
+                        .toList();
+        misspeltCommands =
+                entries.stream()
+                        .filter(entry -> entry.is(Fact.Kind.COMMAND_NOT_UNDERSTOOD))
+                        .toList();
+        List<Attempt> attempts = scheduler.attempts();
+        effective = attempts.stream().filter(attempt -> hitsOf(attempt) > 0).toList();
+        Set<ScheduledFault> triggered = scheduler.triggered();
+        for (ScheduledFault scheduled : new LinkedHashSet<>(scenario.faults())) {
+            // A random fault need not occur, as long as some other fault does.
+            boolean isMissing =
+                    !triggered.contains(scheduled) && (triggered.isEmpty() || !isRandom(scheduled));
+            add(
+                    scheduled,
+                    attempts.stream().filter(each -> each.scheduled().equals(scheduled)).toList(),
+                    isMissing);
+        }
+    }
+
+    public List<FaultResult> results() {
+        return results;
+    }
+
+    /// Returns one sentence for each fault whose absence makes the run inconclusive.
+    List<String> gaps() {
+        return gaps;
+    }
+
+    /// Returns the injections that had an effect, in the order of time.
+    List<Attempt> effective() {
+        return effective;
+    }
+
+    private void add(ScheduledFault scheduled, List<Attempt> attempts, boolean isMissing) {
+        String name = FaultFormatter.summary(scheduled);
+        if (attempts.isEmpty())
+            results.add(new FaultResult(name, 0, 0, "it was never due, or had no target"));
+        Map<String, List<Attempt>> byKind = new LinkedHashMap<>();
+        for (Attempt attempt : attempts) {
+            String choice =
+                    scheduled.fault() instanceof Fault.Random
+                            ? " " + FaultFormatter.keyword(attempt.injection().fault())
+                            : "";
+            byKind.computeIfAbsent(name + choice, key -> new ArrayList<>()).add(attempt);
+        }
+        int gapCount = gaps.size();
+        byKind.forEach((kind, own) -> {
+            long hits = own.stream().mapToLong(this::hitsOf).sum();
+            var result =
+                    new FaultResult(
+                            kind, own.size(), hits, hits > 0 ? "" : whyNoEffect(own.getLast()));
+            results.add(result);
+            if (hits == 0 && isEssential(own, isMissing)) gaps.add(result.describeMiss());
+        });
+        if (isMissing && gaps.size() == gapCount)
+            gaps.add("The fault '%s' %s.".formatted(name, describeMiss(scheduled.fault())));
+    }
+
+    private static String describeMiss(Fault fault) {
+        return switch (fault) {
+            case Fault.Client client -> "never matched a command";
+            case Fault.ManagedFailover failover -> "did not replace the master";
+            default -> "hit no node";
+        };
+    }
+
+    /// Another fault may be meant to stop a failover or a migration.
+    private boolean isEssential(List<Attempt> attempts, boolean isMissing) {
+        boolean isAlwaysRefused =
+                attempts.size() >= MIN_FUTILE_RANDOM_ORDERS
+                        && attempts.stream().allMatch(each -> each.injection().hits() == 0);
+        return switch (attempts.getFirst().injection().fault()) {
+            case Fault.ManualFailover failover ->
+                    isMissing || effective.isEmpty() || isAlwaysRefused;
+            case Fault.Reshard reshard -> effective.isEmpty();
+            // A scenario may show that a command has been switched off.
+            case Fault.Order order ->
+                    !scenario.world().directives().containsKey("rename-command")
+                            && attempts.stream()
+                                    .allMatch(each -> isFollowedBy(each, misspeltCommands, true));
+            default -> false;
+        };
+    }
+
+    /// A failover that was accepted can still time out.
+    private long hitsOf(Attempt attempt) {
+        boolean isIncomplete =
+                attempt.injection().fault() instanceof Fault.ManualFailover
+                        && !isFollowedBy(attempt, promotions, scenario.world().isCluster());
+        return isIncomplete ? 0 : attempt.injection().hits();
+    }
+
+    private static boolean isFollowedBy(
+            Attempt attempt, List<EventLogEntry> entries, boolean isOnTarget) {
+        List<String> targets =
+                attempt.injection().target().ports().stream().map(String::valueOf).toList();
+        return entries.stream()
+                .filter(entry -> entry.nanos() >= attempt.nanos() - LOG_RESOLUTION_NANOS)
+                .anyMatch(entry -> !isOnTarget || targets.contains(entry.source()));
+    }
+
+    private static String whyNoEffect(Attempt attempt) {
+        return attempt.injection().hits() > 0
+                ? "no replica was promoted after the order"
+                : attempt.injection().whyNoHits();
+    }
+
+    private static boolean isRandom(ScheduledFault scheduled) {
+        return scheduled.when() instanceof When.Between
+                || scheduled.fault() instanceof Fault.Random;
+    }
+}
