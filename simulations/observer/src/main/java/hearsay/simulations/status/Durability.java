@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 
-/// The durability that a master without replicas guarantees across a crash, derived from its
+/// The durability that a master that is not replaced guarantees across a crash, derived from its
 /// configuration.
 ///
 /// @param mode how acknowledged writes are persisted
@@ -27,7 +27,7 @@ public record Durability(
         SYNCED_BY_OS
     }
 
-    /// No guarantee: there is no persistence, or a failover may lose writes.
+    /// No guarantee: there is no persistence.
     public static final Durability NONE = new Durability(PersistenceMode.NOT, 0, false);
 
     private static final long SECOND_NANOS = 1_000_000_000;

@@ -7,10 +7,13 @@ import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.eventlog.SentinelMilestoneEvent;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.serverlog.ServerEvent;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 
 /// Finds masters that lost their data in a crash and restarted before a replica took over. Their
@@ -23,14 +26,17 @@ final class EmptyRestartDetector {
 
     private record Restart(String node, long crashedNanos) {}
 
+    /// @param wasCopied whether a replica then fetched all its data
+    record EmptyRestart(String node, boolean wasCopied) {}
+
     private EmptyRestartDetector() {}
 
-    /// Returns the sorted names of the masters that restarted empty.
-    static List<String> of(RunResult result) {
+    /// Returns the masters that restarted empty, and went on as masters.
+    static List<EmptyRestart> of(RunResult result) {
         List<Restart> restarts = findRestarts(result.eventLog().entries());
         if (restarts.isEmpty()) return List.of();
         List<Operation> lostWrites = LostWrites.of(result.history());
-        var emptiedNodes = new TreeSet<String>();
+        var emptiedNodes = new LinkedHashSet<EmptyRestart>();
         for (Restart restart : restarts) {
             long count =
                     lostWrites.stream()
@@ -39,9 +45,20 @@ final class EmptyRestartDetector {
                             .limit(MIN_LOST_WRITES)
                             .count();
             if (count == MIN_LOST_WRITES && !hasPersistence(result, restart.node))
-                emptiedNodes.add(restart.node);
+                confirm(restart, result.eventLog().entries()).ifPresent(emptiedNodes::add);
         }
         return List.copyOf(emptiedNodes);
+    }
+
+    /// A master that is replaced after all has emptied nobody.
+    private static Optional<EmptyRestart> confirm(Restart restart, List<EventLogEntry> entries) {
+        for (EventLogEntry entry : entries) {
+            if (entry.nanos() < restart.crashedNanos || !entry.isFrom(restart.node)) continue;
+            if (entry.serverEvent() == ServerEvent.FULL_SYNC_SERVED)
+                return Optional.of(new EmptyRestart(restart.node, true));
+            if (entry.is(WorldEvent.BECOMES_REPLICA)) return Optional.empty();
+        }
+        return Optional.of(new EmptyRestart(restart.node, false));
     }
 
     private static boolean hasPersistence(RunResult result, String node) {

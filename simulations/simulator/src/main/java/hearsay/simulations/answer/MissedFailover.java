@@ -1,16 +1,22 @@
 package hearsay.simulations.answer;
 
+import hearsay.gossip.eventlog.ClusterLogEvent;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventNames;
+import hearsay.simulations.eventlog.LogLine;
+import hearsay.simulations.eventlog.MemberEvent;
 import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.serverlog.SentinelLine;
 import hearsay.simulations.text.Durations;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Explains why no replica took over while a master was down.
@@ -27,12 +33,16 @@ record MissedFailover(String reason, String remedy) {
         private final RunResult result;
         private final Set<String> masters = new LinkedHashSet<>();
         private final Map<String, Long> downSince = new LinkedHashMap<>();
+        private final Set<String> stoppedNodes = new LinkedHashSet<>();
         private int maxMastersDown;
         private boolean isDetected;
         private boolean isReplaced;
         private @Nullable EventLogEntry deniedVote;
         private @Nullable Restart firstRestart;
         private long servingNanos;
+        private String firstDown = "";
+        private String obstacle = "";
+        private boolean hasElection;
 
         Analyzer(RunResult result) {
             this.result = result;
@@ -43,16 +53,22 @@ record MissedFailover(String reason, String remedy) {
             // A fork or a save is routine, and no reason to expect a failover.
             if (PlatformEvents.detail(entry, PlatformEvents.NANOS, Long.class).isPresent()) return;
             String node = entry.source();
+            if (!downSince.isEmpty()) findObstacle(entry).ifPresent(found -> obstacle = found);
             switch (entry.type()) {
+                case EventNames.ASKS_FOR_VOTES -> hasElection = true;
                 // Promoted without an election, possibly by an operator.
                 case WorldEvent.BECOMES_MASTER ->
-                        isReplaced |= masters.add(node) && !downSince.isEmpty();
+                        isReplaced |=
+                                masters.add(node) && entry.isPromotion() && !firstDown.isEmpty();
                 case WorldEvent.BECOMES_REPLICA -> masters.remove(node);
                 case WorldEvent.CRASH,
                         WorldEvent.POWER_CUT,
                         WorldEvent.EXITED,
                         WorldEvent.PAUSE -> {
+                    stoppedNodes.add(node);
                     if (masters.contains(node)) downSince.putIfAbsent(node, entry.nanos());
+                    if (firstDown.isEmpty() && masters.contains(node) && isDataNode(node))
+                        firstDown = node;
                     maxMastersDown = Math.max(maxMastersDown, downSince.size());
                 }
                 case WorldEvent.START, WorldEvent.RESTART, WorldEvent.RESUME -> {
@@ -72,8 +88,81 @@ record MissedFailover(String reason, String remedy) {
             }
         }
 
+        private boolean isDataNode(String node) {
+            var world = result.scenario().world();
+            int port = Integer.parseInt(node);
+            return port >= world.firstPort() && port <= world.lastPort();
+        }
+
+        private Optional<String> findObstacle(EventLogEntry entry) {
+            if (entry.content() instanceof MemberEvent(ClusterLogEvent.ElectionStalled(var reason))
+                    && reason == ClusterLogEvent.CantFailoverReason.DATA_AGE)
+                return Optional.of(
+                        "the data of %s is too old for cluster-replica-validity-factor"
+                                .formatted(entry.source()));
+            if (!(entry.content() instanceof LogLine(String text))) return Optional.empty();
+            String type = SentinelLine.read(text, SentinelLine::type).orElse("");
+            isDetected |= type.equals("+odown");
+            hasElection |= type.equals("+try-failover");
+            return switch (type) {
+                case "-failover-abort-no-good-slave" ->
+                        Optional.of("the Sentinels found no replica that they may promote");
+                case "-failover-abort-not-elected" ->
+                        obstacle.isEmpty()
+                                ? Optional.of("no Sentinel got the votes of a majority")
+                                : Optional.empty();
+                case "-failover-abort-slave-timeout" ->
+                        Optional.of("the chosen replica did not confirm its promotion");
+                default -> Optional.empty();
+            };
+        }
+
         private Optional<MissedFailover> conclude() {
-            if (isReplaced) return Optional.empty();
+            if (isReplaced || firstDown.isEmpty()) return Optional.empty();
+            if (replicaPorts().isEmpty())
+                return explanation(
+                        "No failover is possible, because %s has no replica.".formatted(firstDown),
+                        "a replica for each master");
+            Optional<MissedFailover> ofCluster =
+                    result.scenario().world().isCluster() ? explainInCluster() : Optional.empty();
+            return ofCluster.or(() ->
+                    explanation("No replica takes over: %s.".formatted(describeObstacle()), ""));
+        }
+
+        private List<Integer> replicaPorts() {
+            var world = result.scenario().world();
+            int master = Integer.parseInt(firstDown);
+            return IntStream.rangeClosed(world.firstPort(), world.lastPort())
+                    .filter(port ->
+                            port != master
+                                    && world.shardIndexOf(port) == world.shardIndexOf(master))
+                    .boxed()
+                    .toList();
+        }
+
+        private String describeObstacle() {
+            var world = result.scenario().world();
+            if (!obstacle.isEmpty()) return obstacle;
+            if (world.managed().isPresent())
+                return "the managed service did not replace " + firstDown;
+            if (!isDetected)
+                return (world.isCluster() ? "no majority of masters" : "no quorum of Sentinels")
+                        + " agreed that %s was down".formatted(firstDown);
+            if (hasElection) return "no election led to a promotion in time";
+            boolean isForbidden =
+                    replicaPorts().stream()
+                            .map(port ->
+                                    world.directivesOf(port).get("cluster-replica-no-failover"))
+                            .allMatch("yes"::equalsIgnoreCase);
+            if (isForbidden)
+                return "the replicas of %s have cluster-replica-no-failover yes"
+                        .formatted(firstDown);
+            return replicaPorts().stream().map(String::valueOf).allMatch(stoppedNodes::contains)
+                    ? "the replicas of %s went down too".formatted(firstDown)
+                    : "no election began, and the event log does not show why";
+        }
+
+        private Optional<MissedFailover> explainInCluster() {
             int masterCount = result.scenario().world().masters();
             if (maxMastersDown > 0 && masterCount - maxMastersDown <= masterCount / 2)
                 return explanation(
@@ -104,10 +193,8 @@ record MissedFailover(String reason, String remedy) {
         }
     }
 
-    /// Analyzes a run in which no replica took over. Empty if the event log does not show why.
+    /// Analyzes a run in which no replica took over. Empty if no master was down.
     static Optional<MissedFailover> of(RunResult result) {
-        return result.scenario().world().isCluster()
-                ? new Analyzer(result).conclude()
-                : Optional.empty();
+        return new Analyzer(result).conclude();
     }
 }

@@ -1,5 +1,6 @@
 package hearsay.simulations.answer;
 
+import hearsay.simulations.check.Invariants;
 import hearsay.simulations.scenario.FailoverTimeline;
 import hearsay.simulations.scenario.FaultResult;
 import hearsay.simulations.scenario.RunResult;
@@ -260,8 +261,7 @@ public final class OutcomeReport {
             count++;
             failoverTimes.add(run.failoverMillis().getAsDouble() * 1e6, run.seed());
         }
-        if (runs.size() == 1)
-            runs.getFirst().missedFailover().ifPresent(cause -> addSentence(cause.reason()));
+        reportMissedFailovers();
         if (count == 0) return;
         Optional<FailoverTimeline> timeline =
                 runs.size() == 1 ? runs.getFirst().timeline() : Optional.empty();
@@ -283,6 +283,21 @@ public final class OutcomeReport {
                         + length
                         + breakdown(timeline.get())
                         + ".");
+    }
+
+    private void reportMissedFailovers() {
+        var missed = runs.stream().filter(run -> run.missedFailover().isPresent()).toList();
+        if (missed.isEmpty()) return;
+        String reason = missed.getFirst().missedFailover().orElseThrow().reason();
+        addSentence(
+                runs.size() == 1
+                        ? reason
+                        : "%s of %s runs had no failover. With seed %s: %s"
+                                .formatted(
+                                        missed.size(),
+                                        runs.size(),
+                                        missed.getFirst().seed(),
+                                        reason));
     }
 
     /// Returns the breakdown of a failover: `: 3.2 s until a majority detected the failure, …`.
@@ -356,12 +371,28 @@ public final class OutcomeReport {
 
     private void reportLossCauses(List<RunSummary> lossyRuns, RunSummary worst) {
         var emptiedNodes = new TreeSet<String>();
-        for (RunSummary run : lossyRuns) emptiedNodes.addAll(run.emptyRestarts());
+        // A loss that violates the invariant has none of the usual causes.
+        var restarts =
+                lossyRuns.stream()
+                        .filter(run ->
+                                !run.verdict()
+                                        .violated()
+                                        .contains(Invariants.ACKNOWLEDGED_WRITES.name()))
+                        .flatMap(run -> run.emptyRestarts().stream())
+                        .toList();
+        boolean wasCopied =
+                restarts.stream().anyMatch(EmptyRestartDetector.EmptyRestart::wasCopied);
+        for (var restart : restarts)
+            if (restart.wasCopied() == wasCopied) emptiedNodes.add(restart.node());
         Optional<StaleMaster> staleMaster =
                 runs.size() == 1 ? worst.staleMaster() : Optional.empty();
         if (emptiedNodes.isEmpty()) {
             staleMaster.ifPresent(cause -> addSentence(cause.describe()));
             addSentence("The number depends on the load: here " + worst.clientLoad() + ".");
+            return;
+        }
+        if (!wasCopied) {
+            addSentence(String.join(", ", emptiedNodes) + " restarted empty.");
             return;
         }
         boolean isSingle = emptiedNodes.size() == 1;

@@ -46,7 +46,7 @@ public record RunSummary(
         String clientLoad,
         Optional<MissedFailover> missedFailover,
         Optional<StaleMaster> staleMaster,
-        List<String> emptyRestarts,
+        List<EmptyRestartDetector.EmptyRestart> emptyRestarts,
         List<String> remedies,
         Verdict verdict,
         Optional<String> unobservedFault,
@@ -74,13 +74,17 @@ public record RunSummary(
         List<Outage> outages = Outage.of(result.history(), result.scenario().world());
         OptionalDouble takeover = MetricId.FAILOVER.find(result.metrics());
         OptionalDouble lost = MetricId.LOST_WRITES.find(result.metrics());
-        boolean failoverMissed = takeover.isEmpty() && !outages.isEmpty();
+        boolean failoverMissed =
+                takeover.isEmpty()
+                        && (!outages.isEmpty()
+                                || result.scenario().workloads().isEmpty()
+                                        && result.scenario().programs().isEmpty());
         var missedFailover =
                 failoverMissed ? MissedFailover.of(result) : Optional.<MissedFailover>empty();
         var staleMaster =
                 lost.orElse(0) > 0 ? StaleMaster.of(result) : Optional.<StaleMaster>empty();
         Optional<FailoverTimeline> timeline = FailoverTimeline.findLongest(result.eventLog());
-        List<String> emptyRestarts = EmptyRestartDetector.of(result);
+        List<EmptyRestartDetector.EmptyRestart> emptyRestarts = EmptyRestartDetector.of(result);
         var advice = new AdviceCollector(result);
         missedFailover.ifPresent(advice::onMissedFailover);
         if (!emptyRestarts.isEmpty()) advice.onEmptyRestart();

@@ -29,9 +29,15 @@ record StaleMaster(String node, boolean wasPartitioned, long writes, boolean ack
         List<Operation> lostWrites = LostWrites.of(result.history());
         Map<String, Integer> writesWhilePartitioned = new TreeMap<>();
         Map<String, Integer> writesAfterResume = new TreeMap<>();
+        Map<String, Long> demotedNanos = new HashMap<>(); // never iterated
+        for (var entry : entries)
+            if (entry.is(WorldEvent.BECOMES_REPLICA))
+                demotedNanos.put(entry.source(), entry.nanos());
         var states = new NodeStateTracker(entries);
         for (Operation write : lostWrites) {
             states.advanceTo(write.completedNanos());
+            if (demotedNanos.getOrDefault(write.node(), Long.MIN_VALUE) < write.invokedNanos())
+                continue;
             if (states.isPartitioned(write.node()))
                 writesWhilePartitioned.merge(write.node(), 1, Integer::sum);
             else if (states.hasResumed(write.node()))

@@ -7,15 +7,16 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Checks that every acknowledged write survives, unless its master crashed or was replaced after
-/// the acknowledgement. After a migration, its master is the node that received the key. Losses
-/// with such a cause are reported as metrics.
+/// Checks that every acknowledged write survives, unless a crash or a failover can have lost it,
+/// which [WriteCustody] decides. After a migration, its master is the node that received the key.
+/// Losses with such a cause are reported as metrics.
 ///
 /// Source: Redis Cluster specification, "Write safety".
 final class AcknowledgedWrites extends InvariantCheck {
@@ -23,10 +24,11 @@ final class AcknowledgedWrites extends InvariantCheck {
     static final Invariant INVARIANT =
             new Invariant(
                     "acknowledged-writes",
-                    "An acknowledged write is lost only in a failover or a crash of its master.");
+                    "An acknowledged write is lost only in a crash of its master, or in a failover to a replica that lacks it.");
 
     private final MigratedWrites migratedWrites;
     private final AffectedShards affectedShards;
+    private final WriteCustody custody;
 
     /// Counters that have lost an increment however their replies are read.
     private final Set<String> unexplainedKeys = new HashSet<>(); // never iterated
@@ -35,15 +37,22 @@ final class AcknowledgedWrites extends InvariantCheck {
     private int unreadKeyCount;
 
     AcknowledgedWrites(InvariantContext context) {
-        super(INVARIANT, EventKind.EVENT_LOG);
+        super(INVARIANT, EventKind.EVENT_LOG, EventKind.TIME);
         migratedWrites = new MigratedWrites(context);
         affectedShards = new AffectedShards(context.nodes());
+        custody = new WriteCustody(context, affectedShards);
+    }
+
+    @Override
+    void onTick(long nanos) {
+        custody.onTick(nanos);
     }
 
     @Override
     void onLogEntry(EventLogEntry entry) {
         migratedWrites.onLogEntry(entry);
         affectedShards.onLogEntry(entry);
+        custody.onLogEntry(entry);
     }
 
     @Override
@@ -59,13 +68,21 @@ final class AcknowledgedWrites extends InvariantCheck {
             var write = selectLostWrite(lostWrite, accounting, history, incidents);
             if (accounting.isConfirmed(write)) confirmedCount++;
             var masterLoss = findMasterLoss(write, history, incidents);
-            if (masterLoss == null && migratedWrites.mayHaveCrashedWith(write)) {
+            Optional<String> objection =
+                    masterLoss == null && incidents.findMasterLoss(write, affectedShards) != null
+                            ? custody.findObjection(write, history, incidents)
+                            : Optional.empty();
+            if (masterLoss == null
+                    && objection.isEmpty()
+                    && migratedWrites.mayHaveCrashedWith(write)) {
                 if (undecidedWrite == null) undecidedWrite = write;
                 continue;
             }
             if (masterLoss == null) {
                 reportViolation(
-                        write.completedNanos(), write.key(), describeUnexplainedLoss(write));
+                        write.completedNanos(),
+                        write.key(),
+                        describeUnexplainedLoss(write, objection));
                 continue;
             }
             causes.merge(findCause(incidents, write, masterLoss), 1, Integer::sum);
@@ -132,6 +149,8 @@ final class AcknowledgedWrites extends InvariantCheck {
     private @Nullable Incident findMasterLoss(
             Operation write, History history, Incidents incidents) {
         var masterLoss = incidents.findMasterLoss(write, affectedShards);
+        if (masterLoss != null && custody.findObjection(write, history, incidents).isPresent())
+            masterLoss = null;
         var targetCrash = migratedWrites.findCrash(write, history);
         if (masterLoss == null || targetCrash == null)
             return masterLoss == null ? targetCrash : masterLoss;
@@ -146,12 +165,13 @@ final class AcknowledgedWrites extends InvariantCheck {
         return failure == null ? Incidents.FAILOVER : failure.type();
     }
 
-    private static String describeUnexplainedLoss(Operation write) {
+    private static String describeUnexplainedLoss(Operation write, Optional<String> objection) {
         return String.format(
                 Locale.ROOT,
-                "%s by %s at %.6f s was lost, although that master neither failed nor was replaced afterwards",
+                "%s by %s at %.6f s was lost, although %s",
                 write,
                 write.node(),
-                write.completedNanos() / 1e9);
+                write.completedNanos() / 1e9,
+                objection.orElse("that master neither failed nor was replaced afterwards"));
     }
 }

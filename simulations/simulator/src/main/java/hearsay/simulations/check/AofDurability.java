@@ -8,7 +8,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/// Checks that a master without replicas recovers what its AOF settings guarantee after a crash.
+/// Checks that a master that is not replaced recovers what its AOF settings guarantee after a
+/// crash.
 ///
 /// Source: Redis documentation of persistence, "How durable is the append only file?"
 final class AofDurability extends InvariantCheck {
@@ -42,10 +43,10 @@ final class AofDurability extends InvariantCheck {
         var accounting = WriteAccounting.of(history);
         examined(
                 accounting.verifiedWrites().stream()
-                        .filter(write -> ageIfSynced(write, incidents).isPresent())
+                        .filter(write -> ageIfSynced(write, history, incidents).isPresent())
                         .count());
         for (var lostWrite : accounting.lostWrites()) {
-            OptionalLong ageNanos = ageIfSynced(lostWrite, incidents);
+            OptionalLong ageNanos = ageIfSynced(lostWrite, history, incidents);
             if (ageNanos.isEmpty()) continue;
             reportViolation(
                     lostWrite.completedNanos(),
@@ -61,11 +62,11 @@ final class AofDurability extends InvariantCheck {
     }
 
     /// Returns the age of a write at the crash of its master, if it had to be on disk by then.
-    private OptionalLong ageIfSynced(Operation write, Incidents incidents) {
+    private OptionalLong ageIfSynced(Operation write, History history, Incidents incidents) {
         var node = nodes.get(write.node());
         if (node == null) return OptionalLong.empty();
         var durability = node.durability();
-        var crash = incidents.firstCrashAfter(write);
+        var crash = incidents.crashBeforeReload(write, durability, history);
         if (crash == null) return OptionalLong.empty();
         long sinceNanos = write.completedNanos();
         if (durability.pauses())

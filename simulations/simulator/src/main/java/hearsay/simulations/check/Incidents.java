@@ -1,15 +1,21 @@
 package hearsay.simulations.check;
 
 import hearsay.gossip.eventlog.ClusterLogEvent;
+import hearsay.gossip.model.SlotSet;
+import hearsay.gossip.routing.HashSlot;
 import hearsay.sentinel.model.Milestone;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.eventlog.MemberEvent;
+import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.eventlog.SentinelMilestoneEvent;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.status.Durability;
 import hearsay.simulations.testbed.Fact;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The faults and role changes of a run: the events that may excuse the loss of an acknowledged
@@ -107,7 +113,16 @@ final class Incidents {
     /// such a change, so the role changes themselves count as incidents.
     private boolean hasSupervisor;
 
+    private final Set<String> damagedNodes = new HashSet<>(); // never iterated
+    private SlotSet movedSlots = SlotSet.EMPTY;
+    private boolean hasOrderedRoles;
+
     void onLogEntry(EventLogEntry entry) {
+        if (damagesFiles(entry) || PlatformEvents.has(entry, PlatformEvents.HAS_EMPTY_VOLUME, true))
+            damagedNodes.add(entry.source());
+        if (entry.fact() instanceof Fact.SlotsMoving(int first, int last))
+            movedSlots = movedSlots.union(SlotSet.range(first, last));
+        hasOrderedRoles |= entry.is(Fact.Kind.ROLES_ORDERED);
         if (entry.content() instanceof SentinelMilestoneEvent(var milestone)) {
             hasSupervisor = true;
             if (milestone instanceof Milestone.PromotionRequested promotion) {
@@ -227,11 +242,34 @@ final class Incidents {
         return replacedNanos;
     }
 
+    /// Returns whether an operator has moved a key's slot, or has assigned roles or slots by hand.
+    boolean mayHaveBeenMoved(String key) {
+        return hasOrderedRoles || movedSlots.contains(HashSlot.of(key));
+    }
+
+    /// Returns the crash after which a write had to come back from its master's files; null if
+    /// there is none. With replicas, those files matter only if the master has kept them and its
+    /// role.
+    @Nullable Incident crashBeforeReload(Operation write, Durability durability, History history) {
+        Incident crash = firstCrashAfter(write);
+        if (crash == null || !durability.hasReplicas()) return crash;
+        boolean hasChangedRole =
+                incidents.stream()
+                        .filter(incident -> incident.subject.equals(write.node()))
+                        .anyMatch(incident ->
+                                incident.isPromotion() || incident.type.equals(FOLLOWS));
+        if (hasChangedRole || damagedNodes.contains(write.node()) || mayHaveBeenMoved(write.key()))
+            return null;
+        return WriteAccounting.finalReaderOf(write.key(), history).equals(write.node())
+                ? crash
+                : null;
+    }
+
     /// Returns the first crash that may have lost the write: that of the process that acknowledged
     /// it, or a later one. Null if there is none.
     ///
     /// A reply that was in flight during the crash counts as sent.
-    @Nullable Incident firstCrashAfter(Operation write) {
+    private @Nullable Incident firstCrashAfter(Operation write) {
         Incident crash = null;
         for (var incident : incidents) {
             if (!incident.subject.equals(write.node())) continue;

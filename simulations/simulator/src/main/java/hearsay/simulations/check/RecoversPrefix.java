@@ -40,7 +40,9 @@ final class RecoversPrefix extends InvariantCheck {
         for (var lostWrite : accounting.lostWrites()) {
             if (!isElementWrite(lostWrite)) continue;
             if (context.durabilityOf(lostWrite.node()).mode() == PersistenceMode.NOT) continue;
-            var crash = incidents.firstCrashAfter(lostWrite);
+            var crash =
+                    incidents.crashBeforeReload(
+                            lostWrite, context.durabilityOf(lostWrite.node()), history);
             if (crash == null) continue;
             firstLost.merge(
                     new Incarnation(lostWrite.node(), crash.nanos()),
@@ -49,7 +51,9 @@ final class RecoversPrefix extends InvariantCheck {
         }
 
         for (var survivingWrite : accounting.survivingWrites()) {
-            var crash = incidents.firstCrashAfter(survivingWrite);
+            var crash =
+                    incidents.crashBeforeReload(
+                            survivingWrite, context.durabilityOf(survivingWrite.node()), history);
             if (crash == null) continue;
             examined();
             var lostWrite = firstLost.get(new Incarnation(survivingWrite.node(), crash.nanos()));

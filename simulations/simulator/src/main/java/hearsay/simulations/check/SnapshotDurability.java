@@ -4,7 +4,8 @@ import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.status.Durability.PersistenceMode;
 import java.util.Locale;
 
-/// Checks that a master without replicas recovers everything in its last snapshot after a crash.
+/// Checks that a master that is not replaced recovers everything in its last snapshot after a
+/// crash.
 ///
 /// Source: Redis documentation of persistence, "RDB disadvantages".
 final class SnapshotDurability extends InvariantCheck {
@@ -37,10 +38,11 @@ final class SnapshotDurability extends InvariantCheck {
         examined(
                 accounting.verifiedWrites().stream()
                         .filter(write ->
-                                write.completedNanos() < snapshotBeforeCrash(write, incidents))
+                                write.completedNanos()
+                                        < snapshotBeforeCrash(write, history, incidents))
                         .count());
         for (var lostWrite : accounting.lostWrites()) {
-            long snapshotNanos = snapshotBeforeCrash(lostWrite, incidents);
+            long snapshotNanos = snapshotBeforeCrash(lostWrite, history, incidents);
             if (lostWrite.completedNanos() >= snapshotNanos) continue;
             reportViolation(
                     lostWrite.completedNanos(),
@@ -56,9 +58,9 @@ final class SnapshotDurability extends InvariantCheck {
 
     /// Returns the time of the snapshot that a write's master had when it crashed; `Long.MIN_VALUE`
     /// if it had none, or did not crash.
-    private long snapshotBeforeCrash(Operation write, Incidents incidents) {
+    private long snapshotBeforeCrash(Operation write, History history, Incidents incidents) {
         var durability = context.durabilityOf(write.node());
-        var crash = incidents.firstCrashAfter(write);
+        var crash = incidents.crashBeforeReload(write, durability, history);
         if (crash == null || durability.mode() != PersistenceMode.SNAPSHOTS) return Long.MIN_VALUE;
         return saves.lastSnapshotNanos(write.node(), crash.nanos());
     }

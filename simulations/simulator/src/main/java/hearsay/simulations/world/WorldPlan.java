@@ -195,7 +195,7 @@ public record WorldPlan(
     }
 
     public Durability durabilityOf(int port) {
-        return replicas > 0 ? Durability.NONE : Durability.of(directivesOf(port), flush, false);
+        return Durability.of(directivesOf(port), flush, replicaCount() > 0);
     }
 
     /// Splits the value of a directive into one value for each line of redis.conf.

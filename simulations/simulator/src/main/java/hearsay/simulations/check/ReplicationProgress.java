@@ -1,0 +1,78 @@
+package hearsay.simulations.check;
+
+import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.serverlog.ServerEvent;
+import hearsay.simulations.status.InspectedNode;
+import hearsay.simulations.status.ReplicationPosition;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// Samples the replication offsets of all nodes, to prove later that a replica had a write.
+///
+/// A write does not report its offset. But it lies before the first offset that its master showed
+/// afterwards, so a replica that has reached that offset has the write. Nothing can be proved for
+/// the writes after a master's last sample.
+final class ReplicationProgress {
+
+    /// A position that a node has shown from one sample until another.
+    private record Sample(long firstNanos, ReplicationPosition last) {}
+
+    private final List<? extends InspectedNode> nodes;
+
+    /// The samples of each node, by the time of their last query.
+    private final Map<String, TreeMap<Long, Sample>> samples = new HashMap<>(); // never iterated
+
+    private final Map<String, Long> dataDroppedNanos = new HashMap<>(); // never iterated
+
+    ReplicationProgress(List<? extends InspectedNode> nodes) {
+        this.nodes = nodes;
+    }
+
+    void onTick(long nanos) {
+        for (var node : nodes)
+            if (node.isRunning())
+                node.position(nanos).ifPresent(position -> add(node.name(), position, nanos));
+    }
+
+    private void add(String node, ReplicationPosition position, long nanos) {
+        var own = samplesOf(node);
+        long firstNanos = nanos;
+        if (!own.isEmpty()) {
+            var previous = own.lastEntry().getValue().last;
+            if (previous.offset() == position.offset() && previous.id().equals(position.id()))
+                firstNanos = own.pollLastEntry().getValue().firstNanos;
+        }
+        own.put(position.nanos(), new Sample(firstNanos, position));
+    }
+
+    void onLogEntry(EventLogEntry entry) {
+        if (Incidents.isTermination(entry.type())
+                || entry.serverEvent() == ServerEvent.FULL_SYNC_STARTED)
+            dataDroppedNanos.put(entry.source(), entry.nanos());
+    }
+
+    /// Returns the last position of a node, unless it may have dropped its data since.
+    Optional<ReplicationPosition> positionOf(String node) {
+        return Optional.ofNullable(samplesOf(node).lastEntry())
+                .map(sample -> sample.getValue().last)
+                .filter(position ->
+                        position.nanos() > dataDroppedNanos.getOrDefault(node, Long.MIN_VALUE));
+    }
+
+    /// Returns whether a position certainly includes all that a master had at some time.
+    ///
+    /// @param untilNanos the end of the master's term
+    boolean includes(ReplicationPosition position, String master, long nanos, long untilNanos) {
+        var next = samplesOf(master).higherEntry(nanos);
+        if (next == null || next.getValue().firstNanos >= untilNanos) return false;
+        var written = next.getValue().last;
+        return written.id().equals(position.id()) && written.offset() <= position.offset();
+    }
+
+    private TreeMap<Long, Sample> samplesOf(String node) {
+        return samples.computeIfAbsent(node, key -> new TreeMap<>());
+    }
+}

@@ -1,0 +1,159 @@
+package hearsay.simulations.check;
+
+import hearsay.gossip.eventlog.ClusterLogEvent;
+import hearsay.gossip.model.NodeId;
+import hearsay.simulations.check.Incidents.Incident;
+import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.eventlog.EventNames;
+import hearsay.simulations.eventlog.MemberEvent;
+import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.status.ReplicationPosition;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/// Follows a write from its master through each failover, to tell whether one of them can have lost
+/// it.
+///
+/// ```
+///   master ──had it──▶ promoted replica ──had it──▶ last holder
+///        └─ may not have had it: excused               ├─ exits: excused, if it was not durable
+///                                                      ├─ yields to a rival master: excused
+///                                                      └─ otherwise the write must survive
+/// ```
+///
+/// Source: Redis Cluster specification, "Write safety"; "High availability with Redis Sentinel",
+/// "Consistency under partitions".
+final class WriteCustody {
+
+    /// @param position how far the replica is known to have come
+    /// @param formerMaster the node that it replicated, if that is known
+    private record Promotion(
+            Incident incident,
+            Optional<ReplicationPosition> position,
+            Optional<String> formerMaster) {}
+
+    /// The times at which one kind of event has happened to each node.
+    private static final class Times {
+        private final Map<String, TreeSet<Long>> byNode = new HashMap<>(); // never iterated
+
+        void add(EventLogEntry entry) {
+            byNode.computeIfAbsent(entry.source(), key -> new TreeSet<>()).add(entry.nanos());
+        }
+
+        long next(String node, long fromNanos) {
+            var times = byNode.get(node);
+            Long next = times == null ? null : times.ceiling(fromNanos);
+            return next == null ? Operation.NEVER : next;
+        }
+    }
+
+    private final InvariantContext context;
+    private final AffectedShards shards;
+    private final ReplicationProgress progress;
+    private final List<Promotion> promotions = new ArrayList<>();
+    private final Times exits = new Times();
+    private final Times demotions = new Times();
+    private final Times newIdentities = new Times();
+    private final Map<NodeId, String> namesById = new HashMap<>(); // never iterated
+    private final Map<String, NodeId> lastMasters = new HashMap<>(); // never iterated
+
+    WriteCustody(InvariantContext context, AffectedShards shards) {
+        this.context = context;
+        this.shards = shards;
+        progress = new ReplicationProgress(context.nodes());
+        onTick(context.nanos());
+    }
+
+    void onTick(long nanos) {
+        progress.onTick(nanos);
+        for (var node : context.nodes()) {
+            if (!node.isRunning() || node.shardId() == null) continue;
+            namesById.put(node.id(), node.name());
+            NodeId master = node.master();
+            if (master != null) lastMasters.put(node.name(), master);
+        }
+    }
+
+    private boolean isCluster() {
+        return !namesById.isEmpty();
+    }
+
+    void onLogEntry(EventLogEntry entry) {
+        progress.onLogEntry(entry);
+        var incident = new Incident(entry.nanos(), entry.type(), entry.source());
+        if (incident.isTermination()) exits.add(entry);
+        if (entry.is(EventNames.FOLLOWS) || entry.is(WorldEvent.BECOMES_REPLICA))
+            demotions.add(entry);
+        if (entry.content() instanceof MemberEvent(ClusterLogEvent event)
+                && (event instanceof ClusterLogEvent.IdentityCreated
+                        || event instanceof ClusterLogEvent.IdentityReset))
+            newIdentities.add(entry);
+        if (isCluster() ? incident.isPromotion() : entry.isPromotion())
+            promotions.add(
+                    new Promotion(
+                            incident,
+                            progress.positionOf(entry.source()),
+                            Optional.ofNullable(lastMasters.get(entry.source()))
+                                    .map(namesById::get)));
+    }
+
+    /// Returns why the failovers and crashes after a write cannot have lost it; empty if one can.
+    Optional<String> findObjection(Operation write, History history, Incidents incidents) {
+        if (incidents.mayHaveBeenMoved(write.key())) return Optional.empty();
+        String holder = write.node();
+        long sinceNanos = write.invokedNanos();
+        for (Promotion promotion : promotions) {
+            Incident incident = promotion.incident;
+            if (incident.nanos() < write.invokedNanos() || !shards.affects(incident, write.key()))
+                continue;
+            if (promotion.position.isEmpty()
+                    || !progress.includes(
+                            promotion.position.get(),
+                            holder,
+                            Math.max(sinceNanos, write.completedNanos()),
+                            endOfTerm(holder, sinceNanos))) return Optional.empty();
+            holder = incident.subject();
+            sinceNanos = incident.nanos();
+        }
+        long demotedNanos = demotions.next(holder, sinceNanos);
+        // The invariants about persistence judge what a restart may lose.
+        if (exits.next(holder, sinceNanos) < demotedNanos) return Optional.empty();
+        if (demotedNanos == Operation.NEVER
+                && WriteAccounting.finalReaderOf(write.key(), history).equals(holder))
+            return Optional.of(
+                    "%s had received it before its promotion, and has been the master since"
+                            .formatted(holder));
+        // Sentinels and managed services demote one of two masters, whichever has the write.
+        if (!isCluster() || hasRival(holder, write, demotedNanos)) return Optional.empty();
+        return Optional.of(
+                "%s had it, and gave up its slot without a crash or a failover".formatted(holder));
+    }
+
+    private long endOfTerm(String master, long sinceNanos) {
+        return Math.min(exits.next(master, sinceNanos), demotions.next(master, sinceNanos));
+    }
+
+    /// Returns whether a failover has left another node that takes itself for the master. The
+    /// greater epoch then wins, whichever of them has the write.
+    private boolean hasRival(String holder, Operation write, long untilNanos) {
+        for (Promotion promotion : promotions) {
+            Incident incident = promotion.incident;
+            if (incident.nanos() > untilNanos || !shards.affects(incident, write.key())) continue;
+            for (String node : List.of(incident.subject(), promotion.formerMaster.orElse(holder))) {
+                boolean isStillMaster =
+                        demotions.next(node, incident.nanos()) >= write.invokedNanos();
+                if (!node.equals(holder)
+                        && isStillMaster
+                        && newIdentities.next(
+                                        node,
+                                        node.equals(incident.subject()) ? incident.nanos() : 0)
+                                >= untilNanos) return true;
+            }
+        }
+        return false;
+    }
+}
