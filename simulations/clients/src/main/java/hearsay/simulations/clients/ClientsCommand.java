@@ -25,6 +25,7 @@ import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.OutputPath;
+import hearsay.simulations.console.OwnedFiles;
 import hearsay.simulations.console.ProgramVersion;
 import hearsay.simulations.console.Table;
 import hearsay.simulations.embedded.EmbeddedHosting;
@@ -213,7 +214,13 @@ public final class ClientsCommand implements Callable<Integer> {
         }
     }
 
-    private void checkOut() {
+    private void checkOut() throws IOException {
+        boolean isReport =
+                OwnedFiles.hasNearStart(out.resolve("index.html"), "in a failover</title>");
+        Optional<String> conflict =
+                new OwnedFiles(out, name -> isReport)
+                        .findConflict(List.of("index.html", "table.md", "results.json"));
+        if (conflict.isPresent()) throw CommandFailedException.usage(conflict.get());
         OutputPath.findWriteProblem(out)
                 .ifPresent(problem -> {
                     throw CommandFailedException.usage(

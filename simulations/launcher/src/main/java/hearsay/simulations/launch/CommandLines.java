@@ -2,6 +2,7 @@ package hearsay.simulations.launch;
 
 import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.console.CommandFailedException;
+import hearsay.simulations.console.CommandOptions;
 import hearsay.simulations.console.InterruptHook;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.JsonOption;
@@ -104,6 +105,7 @@ public final class CommandLines {
 
     /// Runs the selected command; with `--json`, its output is a [JsonReport].
     private static int execute(ParseResult parsed) {
+        parsed.asCommandLineList().forEach(CommandOptions::check);
         Integer helpExitCode = CommandLine.executeHelpRequest(parsed);
         if (helpExitCode != null) return helpExitCode;
         List<CommandLine> path = parsed.asCommandLineList();

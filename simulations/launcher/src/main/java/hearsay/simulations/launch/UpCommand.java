@@ -3,6 +3,7 @@ package hearsay.simulations.launch;
 import hearsay.gossip.topology.ClusterPlan;
 import hearsay.node.host.HeapSize;
 import hearsay.simulations.console.CommandFailedException;
+import hearsay.simulations.console.CommandOptions;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.PasswordPrompt;
@@ -355,6 +356,14 @@ public final class UpCommand implements Callable<Integer> {
 
     private Topology topology() {
         boolean hasSentinels = sentinelCount > 0;
+        if (sentinelCount == 0)
+            CommandOptions.refuse(
+                    spec, "a launch without --sentinels", "--sentinel-port", "--failover-timeout");
+        if (sentinelCount == 0 && !managed.isPresent())
+            CommandOptions.refuse(
+                    spec, "a launch without --sentinels or --managed", "--down-after");
+        if (likeOption.isPresent()) CommandOptions.refuse(spec, "--like", "--replicas");
+        else CommandOptions.refuse(spec, "a launch without --like", "--places");
         if (likeOption.isPresent()) {
             if (hasSentinels || masterCount.isPresent() || clusterMode.equals(Optional.of("no")))
                 throw CommandFailedException.usage(

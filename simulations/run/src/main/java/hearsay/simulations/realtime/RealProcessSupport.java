@@ -3,10 +3,14 @@ package hearsay.simulations.realtime;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.ScenarioKeys;
 import hearsay.simulations.testbed.RuntimeKind;
+import hearsay.simulations.world.HeartbeatMode;
 import hearsay.simulations.world.WorldPlan;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -15,6 +19,59 @@ public final class RealProcessSupport {
 
     /// Matches an IP address, which in a scenario is that of a simulated machine.
     private static final Pattern VIRTUAL_ONLY = Pattern.compile("\\d+(\\.\\d+){3}");
+
+    /// The keys and sections that real processes apply. Any other is refused, including a new one.
+    private static final List<String> APPLIED_KEYS =
+            List.of(
+                    "about",
+                    "lasts",
+                    "settles",
+                    "seed",
+                    "workloads",
+                    "faults",
+                    "invariants",
+                    "world.masters",
+                    "world.replicas",
+                    "world.node-timeout",
+                    "world.first-port",
+                    "world.machines",
+                    "world.zones",
+                    "world.nodes",
+                    "world.redis-conf",
+                    "world.sentinels.count",
+                    "world.sentinels.quorum",
+                    "world.sentinels.down-after",
+                    "world.sentinels.failover-timeout",
+                    "world.sentinels.parallel-syncs",
+                    "world.sentinels.priorities",
+                    "world.sentinels.clients-know");
+
+    private static final List<String> PRIVATE_NETWORK_KEYS =
+            List.of("world.network.latency", "world.network.loss");
+
+    /// Words for the keys and sections whose path would say little.
+    private static final Map<String, String> FEATURES =
+            Map.of(
+                    "world.managed",
+                    "a managed primary",
+                    "world.data",
+                    "a declared data size",
+                    "world.kubernetes",
+                    "Kubernetes",
+                    "command-log",
+                    "the command log",
+                    "world.nat",
+                    "address translation",
+                    "world.network.between-zones",
+                    "a slow network between zones",
+                    "world.network.latency",
+                    "a network with latency, as --on network has",
+                    "world.network.loss",
+                    "a network that loses messages",
+                    "world.network.duplication",
+                    "a network that duplicates or reorders messages",
+                    "world.network.reordering",
+                    "a network that duplicates or reorders messages");
 
     private RealProcessSupport() {}
 
@@ -66,20 +123,29 @@ public final class RealProcessSupport {
                 || world.directives().values().stream()
                         .anyMatch(value -> WorldPlan.valuesOf(value).size() > 1))
             unsupported.add("rename-command, user and directives with several values");
-        if (!world.sentinelPlan().options().isEmpty()) unsupported.add("sentinel-conf");
+
         if (!world.observedNodes().isEmpty() && !NodeListWriter.canLaunch(world))
             unsupported.add("nodes with individual settings");
-        if (world.managed().isPresent()) unsupported.add("a managed primary");
-        if (world.platform().data().isPresent()) unsupported.add("a declared data size");
-        if (world.platform().kubernetes().isPresent()) unsupported.add("Kubernetes");
-        if (scenario.commandLog().isOn()) unsupported.add("the command log");
-        if (world.nat()) unsupported.add("address translation");
-        if (world.layout().betweenZones().isPresent())
-            unsupported.add("a slow network between zones");
-        if (!hasPrivateNetwork && world.loss() > 0)
-            unsupported.add("a network that loses messages");
-        if (world.duplication() + world.reordering() > 0)
-            unsupported.add("a network that duplicates or reorders messages");
+        ScenarioKeys.of(scenario).stream()
+                .filter(key -> !isApplied(key, world, kind))
+                .map(RealProcessSupport::describe)
+                .distinct()
+                .forEach(unsupported::add);
         return unsupported;
+    }
+
+    private static boolean isApplied(String key, WorldPlan world, WorldKind kind) {
+        if (key.equals("world.heartbeats"))
+            return world.heartbeats().equals(Optional.of(HeartbeatMode.EXACT));
+        return APPLIED_KEYS.stream().anyMatch(section -> ScenarioKeys.isWithin(key, section))
+                || (kind.hasPrivateNetwork() && PRIVATE_NETWORK_KEYS.contains(key));
+    }
+
+    private static String describe(String key) {
+        return FEATURES.entrySet().stream()
+                .filter(feature -> ScenarioKeys.isWithin(key, feature.getKey()))
+                .map(Map.Entry::getValue)
+                .findAny()
+                .orElse(key);
     }
 }

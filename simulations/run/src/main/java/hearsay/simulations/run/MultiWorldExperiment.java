@@ -7,6 +7,7 @@ import static hearsay.simulations.run.option.NumberOption.SEEDS;
 import hearsay.simulations.campaign.MultiSeedRun;
 import hearsay.simulations.console.IndentedJson;
 import hearsay.simulations.console.JsonReport;
+import hearsay.simulations.console.OwnedFiles;
 import hearsay.simulations.process.ParallelTasks;
 import hearsay.simulations.realtime.RealRunOutcome;
 import hearsay.simulations.realtime.WorldKind;
@@ -138,7 +139,10 @@ final class MultiWorldExperiment {
         JsonReport.putAll(out, json);
         if (outputDir.isPresent()) {
             Path file = Files.createDirectories(outputDir.get()).resolve(COMPARISON_FILE);
-            Files.writeString(file, IndentedJson.of(json));
+            new OwnedFiles(outputDir.get(), name -> OwnedFiles.hasNearStart(file, "\"story\""))
+                    .write(
+                            List.of(COMPARISON_FILE),
+                            () -> Files.writeString(file, IndentedJson.of(json)));
             out.println("written to " + outputDir.get());
         }
         page.addComparison(comparison);

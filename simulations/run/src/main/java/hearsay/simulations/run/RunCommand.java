@@ -8,10 +8,12 @@ import static hearsay.simulations.run.option.NumberOption.TIMEOUT;
 
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.binary.ServerProgram;
+import hearsay.simulations.campaign.OutputDirectory;
 import hearsay.simulations.campaign.ResultJson;
 import hearsay.simulations.campaign.ServerOption;
 import hearsay.simulations.campaign.SimCommand;
 import hearsay.simulations.console.CommandFailedException;
+import hearsay.simulations.console.CommandOptions;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.OutputPath;
 import hearsay.simulations.deployment.ReportedVersion;
@@ -169,7 +171,11 @@ public class RunCommand implements Callable<Integer> {
         if ((tls || login) && isVirtualOnly)
             throw options.usageError(
                     "--tls and --login do not apply to virtual time. Use --on jvms or --on redis-server.");
+        if (isVirtualOnly || versions.isPresent())
+            CommandOptions.refuse(spec, "virtual time", "--until-failover", "--port", "--timeout");
+        if (versions.isPresent()) CommandOptions.refuse(spec, "--version", "--parallel");
         Scenario loaded = find(name, Map.of());
+        loaded.seed().ifPresent(options::setDefaultSeed);
         if (versions.isPresent()) return runVersions(loaded, isVirtualOnly);
         if (isVirtualOnly) return runVirtual(name);
         try {
@@ -223,6 +229,10 @@ public class RunCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         ScenarioExperiment experiment = newExperiment(loaded, world, newPortAllocator(loaded));
         experiment.checkPrerequisites();
+        if (outputDir != null && options.get(RUNS) == 1) {
+            Optional<String> conflict = OutputDirectory.findConflict(outputDir, false);
+            if (conflict.isPresent()) throw options.usageError(conflict.get());
+        }
         out.println(loaded.name() + ": " + loaded.description());
         int runs = options.get(RUNS);
         var writer = ScenarioExperiment.writingTo(Optional.ofNullable(outputDir), runs);
@@ -328,6 +338,8 @@ public class RunCommand implements Callable<Integer> {
             arguments.add("--out");
             arguments.add(outputDir.toString());
         }
+        if (spec.commandLine().getParseResult().hasMatchedOption("--parallel"))
+            arguments.add("--parallel=" + options.get(AT_ONCE));
         if (showAll) arguments.add("--all");
         arguments.addAll(servers.toArguments());
         arguments.addAll(report.toArgs());

@@ -271,6 +271,12 @@ public final class ScenarioExperiment {
         List<RunResult> results = results(outcomes);
         for (String sentence : OutcomeReport.of(results.stream().map(RunSummary::of).toList()))
             out.println(sentence);
+        scenarios
+                .apply(0)
+                .fix()
+                .ifPresent(fix ->
+                        out.println(
+                                "The scenario's fix was not run; only sim does that. To try it here, pass its parameters with --set."));
         out.println();
         var metrics = WorldMetrics.of(launch.world(), results);
         var table = new Table("metric", "min", "median", "p90", "max", "runs");

@@ -48,7 +48,11 @@ final class DistributionPlot {
         chart.getStyler().setYAxisMin(0.0);
         chart.getStyler().setYAxisMax(100.0);
         chart.addSeries(metric.name(), values, percents).setMarker(SeriesMarkers.NONE);
-        Path file = directory.resolve(metric.name().replaceAll("[^a-z0-9]+", "-") + ".png");
+        Path file = directory.resolve(fileNameOf(metric));
         BitmapEncoder.saveBitmap(chart, file.toString(), BitmapFormat.PNG);
+    }
+
+    static String fileNameOf(MetricId metric) {
+        return metric.name().replaceAll("[^a-z0-9]+", "-") + ".png";
     }
 }

@@ -4,6 +4,7 @@ import hearsay.node.fault.CommandFilter;
 import hearsay.node.fault.CommandLog;
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.Operation;
+import hearsay.simulations.console.OwnedFiles;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFormatter;
@@ -12,7 +13,9 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /// Writes the files of `--out DIR`.
@@ -36,10 +39,38 @@ public final class OutputDirectory {
     static final String SCENARIO_FILE = "story.conf";
     static final String METRICS_FILE = "figures.json";
 
+    private static final List<String> RUN_FILES =
+            List.of(
+                    SCENARIO_FILE,
+                    METRICS_FILE,
+                    "diary.txt",
+                    "diary.jsonl",
+                    "shiviz.log",
+                    "trace.json",
+                    "history.txt");
+    private static final List<String> CAMPAIGN_FILES =
+            List.of(SCENARIO_FILE, METRICS_FILE, "figures.txt");
+
     private final Path directory;
 
     public OutputDirectory(Path directory) throws IOException {
         this.directory = Files.createDirectories(directory);
+    }
+
+    /// Returns a message if the results would replace a file of the user, so that a command can
+    /// stop before its work. Writing checks this again, also in subdirectories.
+    public static Optional<String> findConflict(Path directory, boolean isCampaign)
+            throws IOException {
+        return filesOf(directory).findConflict(isCampaign ? CAMPAIGN_FILES : RUN_FILES);
+    }
+
+    private static OwnedFiles filesOf(Path directory) {
+        return new OwnedFiles(
+                directory,
+                name ->
+                        OwnedFiles.hasNearStart(
+                                directory.resolve(METRICS_FILE),
+                                name.matches("[0-9]+\\.log") ? "\"servers\"" : "\"story\""));
     }
 
     OutputDirectory forSeed(long seed) throws IOException {
@@ -47,6 +78,13 @@ public final class OutputDirectory {
     }
 
     public void write(RunResult result) throws IOException {
+        List<String> names = new ArrayList<>(RUN_FILES);
+        result.eventLog().serverLogs().keySet().forEach(node -> names.add(node + ".log"));
+        if (result.history().commands().isPresent()) names.add("commands.txt");
+        filesOf(directory).write(names, () -> writeRun(result));
+    }
+
+    private void writeRun(RunResult result) throws IOException {
         write(result.scenario());
         EventLogFiles.write(
                 directory,
@@ -60,12 +98,21 @@ public final class OutputDirectory {
         ResultJson.of(result).writeTo(directory.resolve(METRICS_FILE));
     }
 
-    void write(Scenario scenario) throws IOException {
+    private void write(Scenario scenario) throws IOException {
         Files.writeString(directory.resolve(SCENARIO_FILE), ScenarioFormatter.of(scenario));
     }
 
     /// Writes the results of many seeds, with a plot of each metric that varies.
     void write(Scenario scenario, List<SeedResult> summaries, MetricTable table)
+            throws IOException {
+        List<String> names = new ArrayList<>(CAMPAIGN_FILES);
+        table.varyingMetrics()
+                .keySet()
+                .forEach(metric -> names.add(DistributionPlot.fileNameOf(metric)));
+        filesOf(directory).write(names, () -> writeCampaign(scenario, summaries, table));
+    }
+
+    private void writeCampaign(Scenario scenario, List<SeedResult> summaries, MetricTable table)
             throws IOException {
         write(scenario);
         Files.writeString(directory.resolve("figures.txt"), table.format(true));

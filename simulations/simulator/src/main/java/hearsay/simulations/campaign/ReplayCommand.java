@@ -142,7 +142,7 @@ public final class ReplayCommand implements Callable<Integer> {
                 options.loadScenario(file),
                 file,
                 seed,
-                isDirectory ? recordedHash(directory) : hash);
+                isDirectory && hash == null ? recordedHash(directory) : hash);
     }
 
     /// Replays a scenario file that names its seed, as written by sim --save.
@@ -173,7 +173,12 @@ public final class ReplayCommand implements Callable<Integer> {
         List<EventLogEntry> shown;
         if (around != null) {
             long nanos = parseNanos("--around", around);
-            Excerpt excerpt = Excerpt.around(entries, nanos, LINES_AROUND, LINES_AROUND);
+            Excerpt excerpt =
+                    Excerpt.around(
+                            entries.stream().filter(entryFilter()).toList(),
+                            nanos,
+                            LINES_AROUND,
+                            LINES_AROUND);
             shown =
                     excerpt.parts().stream()
                             .filter(Excerpt.Included.class::isInstance)

@@ -4,6 +4,7 @@ import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.branch.Branch;
 import hearsay.simulations.check.InvariantResult;
+import hearsay.simulations.console.CommandOptions;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.JsonReport;
@@ -166,6 +167,8 @@ public final class SimCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
+        if (list && !scenarioName.isEmpty())
+            throw usageError("--list runs nothing. Remove it, or the scenario.");
         if (list) return listScenarios();
         if (scenarioName.isEmpty())
             throw usageError(
@@ -212,6 +215,14 @@ public final class SimCommand implements Callable<Integer> {
 
     private int runKnownBug(KnownBugRunner run) throws Exception {
         if (seeds != null)
+            CommandOptions.refuse(
+                    spec,
+                    "a museum scenario with --seeds",
+                    "--out",
+                    "--report",
+                    "--watch",
+                    "--all");
+        if (seeds != null)
             return run.runSeeds(parseRange(seeds), threadCount.orElse(WorldPool.CORES), errors());
         return run.runSeed(
                 seed == null ? run.defaultSeed() : parseSeed(seed),
@@ -235,7 +246,7 @@ public final class SimCommand implements Callable<Integer> {
                     "--save: the file name must end in .conf, as in " + saveFile + ".conf");
     }
 
-    private void checkOutput() {
+    private void checkOutput() throws IOException {
         Optional<String> problem =
                 Optional.ofNullable(outputDirectory).flatMap(OutputPath::findWriteProblem);
         if (problem.isPresent()) throw usageError("--out: " + problem.get() + ".");
@@ -247,6 +258,11 @@ public final class SimCommand implements Callable<Integer> {
                     "--out would overwrite the input "
                             + scenarioName
                             + ". Name another directory.");
+        if (outputDirectory != null) {
+            Optional<String> conflict =
+                    OutputDirectory.findConflict(outputDirectory, seeds != null);
+            if (conflict.isPresent()) throw usageError(conflict.get());
+        }
         Path parent = saveFile == null ? null : saveFile.toAbsolutePath().getParent();
         if (parent != null
                 && (!Files.isDirectory(parent) || OutputPath.findWriteProblem(parent).isPresent()))

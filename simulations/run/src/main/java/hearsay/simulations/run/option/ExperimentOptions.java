@@ -132,6 +132,12 @@ public final class ExperimentOptions {
         return Optional.ofNullable(option(option.flag).getValue());
     }
 
+    /// Sets the seed, unless the command line has one.
+    public void setDefaultSeed(long seed) {
+        if (!command.commandLine().getParseResult().hasMatchedOption(SEED))
+            option(SEED).setValue(seed);
+    }
+
     public long seed() {
         return option(SEED).<Long>getValue();
     }

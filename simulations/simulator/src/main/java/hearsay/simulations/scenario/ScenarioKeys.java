@@ -1,0 +1,36 @@
+package hearsay.simulations.scenario;
+
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.Config;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// Lists the keys of the scenario language that a scenario uses, so that a runtime can refuse those
+/// that it does not apply.
+public final class ScenarioKeys {
+
+    private ScenarioKeys() {}
+
+    /// Returns the paths of the keys whose values are not the defaults, such as `world.disk.sync`.
+    /// A list counts as one key.
+    public static SortedSet<String> of(Scenario scenario) {
+        Config defaults =
+                toConfig(ScenarioFile.read("about = defaults", "defaults.conf", new TreeMap<>()));
+        SortedSet<String> keys = new TreeSet<>();
+        for (var entry : toConfig(scenario).entrySet())
+            if (!defaults.hasPath(entry.getKey())
+                    || !defaults.getValue(entry.getKey()).equals(entry.getValue()))
+                keys.add(entry.getKey());
+        return keys;
+    }
+
+    /// Returns whether a key is the given one, or lies within its section.
+    public static boolean isWithin(String key, String section) {
+        return key.equals(section) || key.startsWith(section + ".");
+    }
+
+    private static Config toConfig(Scenario scenario) {
+        return ConfigFactory.parseString(ScenarioFormatter.of(scenario));
+    }
+}
