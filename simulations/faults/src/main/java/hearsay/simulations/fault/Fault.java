@@ -107,13 +107,6 @@ public sealed interface Fault {
         public Restart(boolean withDisk) {
             this(withDisk, false);
         }
-
-        /// The fault's random choices are seeded with this text, as for [When.On]. Changing it
-        /// would change the history of every seed.
-        @Override
-        public String toString() {
-            return "Restart[withDisk=%s%s]".formatted(withDisk, bySigterm ? ", bySigterm" : "");
-        }
     }
 
     /// Crashes a node, and starts it with the files that it had when the scenario began, as from an
@@ -151,19 +144,6 @@ public sealed interface Fault {
         public RollingRestart(
                 Order order, Step step, boolean bySigterm, Duration down, Duration gap) {
             this(order, step, bySigterm, down, gap, Optional.empty());
-        }
-
-        /// This text seeds random choices and must stay stable, as for [Restart].
-        @Override
-        public String toString() {
-            return "RollingRestart[order=%s, step=%s, bySigterm=%s, down=%s, gap=%s%s]"
-                    .formatted(
-                            order,
-                            step,
-                            bySigterm,
-                            down,
-                            gap,
-                            version.map(value -> ", version=" + value).orElse(""));
         }
 
         /// The restart order, based on the roles at each step.
@@ -268,12 +248,6 @@ public sealed interface Fault {
             WITH_OTHERS,
             /// Clients alternate between the targets' side and the other side.
             BOTH_SIDES;
-
-            /// Keeps the released text, from which the nemesis derives a fault's seed.
-            @Override
-            public String toString() {
-                return this == WITH_TARGETS ? "WITH_AIMED" : name();
-            }
         }
 
         @Override
@@ -586,16 +560,6 @@ public sealed interface Fault {
             return first + "-" + last;
         }
 
-        /// The text seeds the fault's random generator, so that of a key-by-key reshard is fixed.
-        @Override
-        public String toString() {
-            String atomic =
-                    method == MigrationMethod.KEY_BY_KEY
-                            ? ""
-                            : ", method=" + method + ", hold=" + hold;
-            return "Reshard[first=" + first + ", last=" + last + atomic + "]";
-        }
-
         @Override
         public List<Capability> requirements() {
             return hold.isPresent() ? List.of(Capability.HELD_MIGRATIONS) : List.of();
@@ -722,13 +686,6 @@ public sealed interface Fault {
                         target.shiftPorts(offset),
                         atLeast,
                         atMost);
-            }
-
-            /// Keeps the released text, from which the nemesis derives a fault's seed.
-            @Override
-            public String toString() {
-                return "Choice[weight=%s, fault=%s, aim=%s, atLeast=%s, atMost=%s]"
-                        .formatted(weight, fault, target, atLeast, atMost);
             }
         }
 

@@ -62,11 +62,4 @@ public record ScheduledFault(
             default -> false;
         };
     }
-
-    /// The random choices of a fault are seeded with this text. Changing it would change every run.
-    @Override
-    public String toString() {
-        return "Trouble[when=%s, fault=%s, aim=%s, lasting=%s]"
-                .formatted(when, fault, target, duration);
-    }
 }

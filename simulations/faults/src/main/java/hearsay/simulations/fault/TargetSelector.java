@@ -142,12 +142,6 @@ public sealed interface TargetSelector {
             if (selectors.isEmpty())
                 throw new IllegalArgumentException("a target must select at least one node");
         }
-
-        /// Keeps the released text, from which the nemesis derives a fault's seed.
-        @Override
-        public String toString() {
-            return "Several[aims=%s]".formatted(selectors);
-        }
     }
 
     /// The targets of the last fault, or, for a [When.On], the node that the triggering event is

@@ -53,15 +53,6 @@ public sealed interface When {
                 throw new IllegalArgumentException("times must be at least 1, but was " + times);
             ArgumentChecks.requireNonNegative("from", from);
         }
-
-        /// The fault's random choices are seeded with this text; see `Nemesis`. A zero `from` is
-        /// omitted so that the text, and with it the history of every seed, stays unchanged.
-        @Override
-        public String toString() {
-            String fromSuffix = from.isZero() ? "" : ", from=" + from;
-            return "On[event=%s, delay=%s, nth=%s, times=%s%s]"
-                    .formatted(event, delay, nth, times, fromSuffix);
-        }
     }
 
     /// Returns this schedule shifted later by the given duration.

@@ -36,8 +36,6 @@ public final class FaultScheduler {
     public record Attempt(
             ScheduledFault scheduled, Injection injection, long nanos, Duration elapsed) {}
 
-    private static final long FNV_PRIME = 0x100000001B3L;
-
     private final ScenarioTestbed testbed;
     private final long seed;
     private final Nemesis nemesis;
@@ -72,9 +70,7 @@ public final class FaultScheduler {
     }
 
     private RandomGenerator randomFor(ScheduledFault scheduled) {
-        long hash = seed + occurrences.merge(scheduled, 1, Integer::sum);
-        String text = scheduled.toString();
-        for (int i = 0; i < text.length(); i++) hash = (hash ^ text.charAt(i)) * FNV_PRIME;
+        long hash = FaultSeed.of(scheduled, seed + occurrences.merge(scheduled, 1, Integer::sum));
         return RandomGeneratorFactory.of("L64X128MixRandom").create(hash);
     }
 

@@ -3,6 +3,8 @@ package hearsay.simulations.eventlog;
 /// A running 64-bit hash: FNV-1a over characters, with the MurmurHash3 finalizer for numbers so
 /// that a small difference affects all bits.
 ///
+/// It covers the time, source, type and fields of each event, but not its text.
+///
 /// Strings are hashed in full rather than by `hashCode`, whose 32 bits would collide too easily.
 /// The result does not depend on the JVM.
 final class EventLogDigest {
@@ -18,10 +20,17 @@ final class EventLogDigest {
         entriesHash = hashString(entriesHash, entry.source());
         entriesHash = mix(entriesHash ^ entry.level().ordinal());
         entriesHash = hashString(entriesHash, entry.type());
-        entriesHash = hashString(entriesHash, LegacyEventText.of(entry));
+
         for (EntryContent.Detail detail : entry.details()) {
+            // A reason is a sentence.
+            if (detail.name().equals("reason")) continue;
             entriesHash = hashString(entriesHash, detail.name());
-            entriesHash = hashString(entriesHash, detail.value().toString());
+            entriesHash =
+                    hashString(
+                            entriesHash,
+                            detail.value() instanceof Enum<?> constant
+                                    ? constant.name()
+                                    : detail.value().toString());
         }
     }
 

@@ -3,6 +3,7 @@ package hearsay.simulations.campaign;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.typesafe.config.ConfigFactory;
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.console.JsonOption;
@@ -24,6 +25,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -122,6 +126,9 @@ public final class ReplayCommand implements Callable<Integer> {
     @Option(names = "--hash", paramLabel = "HASH", description = "The hash that the run must have.")
     private @Nullable String hash;
 
+    /// The metrics of a run whose hash another version has computed.
+    private Optional<Map<String, Object>> earlierMetrics = Optional.empty();
+
     @Override
     public Integer call() throws Exception {
         String error = report.validationError();
@@ -138,6 +145,19 @@ public final class ReplayCommand implements Callable<Integer> {
                         : scenarioName;
         long seed = isDirectory ? recordedSeed(directory) : parseSeed(seedOrPath);
         if (isDirectory) requireRecordedServers(directory);
+        if (isDirectory
+                && hash == null
+                && readRecordedField(directory, ResultJson.HASH_FORMAT) == null) {
+            earlierMetrics =
+                    Optional.of(
+                            ConfigFactory.parseFile(
+                                            directory
+                                                    .resolve(OutputDirectory.METRICS_FILE)
+                                                    .toFile())
+                                    .getObject("figures")
+                                    .unwrapped());
+            return replay(options.loadScenario(file), file, seed, null);
+        }
         return replay(
                 options.loadScenario(file),
                 file,
@@ -160,11 +180,12 @@ public final class ReplayCommand implements Callable<Integer> {
         writer().print(
                         ViolationFormatter.formatAll(
                                 result, options.commandLineBuilder(file).replayCommand(seed)));
-        boolean hashMatches = verifyHash(scenario, seed, result, recordedHash);
+        boolean isSame = verifyHash(scenario, seed, result, recordedHash);
+        if (earlierMetrics.isPresent()) isSame &= verifyMetrics(earlierMetrics.get(), result);
         report.write(
                 new RunData(result, options.commandLineBuilder(file).simCommand(seed)), writer());
         writer().flush();
-        return hashMatches ? Verdict.of(result).exitCode() : Outcome.VIOLATED.exitCode();
+        return isSame ? Verdict.of(result).exitCode() : Outcome.VIOLATED.exitCode();
     }
 
     private void print(RunResult result) {
@@ -223,6 +244,28 @@ public final class ReplayCommand implements Callable<Integer> {
                         hashMatches ? reference : "NOT " + reference + ": " + expected);
         JsonReport.put(writer(), "hashMatches", hashMatches);
         return hashMatches;
+    }
+
+    private boolean verifyMetrics(Map<String, Object> recorded, RunResult result) {
+        var current =
+                ConfigFactory.parseString(ResultJson.of(result.metrics()).toString())
+                        .root()
+                        .unwrapped();
+        List<String> different =
+                recorded.keySet().stream()
+                        .filter(name -> !Objects.equals(recorded.get(name), current.get(name)))
+                        .sorted()
+                        .toList();
+        writer().println(
+                        "Another version of Hearsay recorded this run, so its hash cannot be compared. "
+                                + (different.isEmpty()
+                                        ? "All its %s metrics are the same."
+                                                .formatted(recorded.size())
+                                        : "These metrics differ: %s."
+                                                .formatted(String.join(", ", different))));
+        JsonReport.put(writer(), "recordedByAnotherVersion", true);
+        JsonReport.put(writer(), "differentMetrics", different);
+        return different.isEmpty();
     }
 
     /// The scenario file does not name real servers, because their paths belong to one machine.

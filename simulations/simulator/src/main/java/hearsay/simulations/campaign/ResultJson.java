@@ -15,12 +15,17 @@ public final class ResultJson {
     /// The field that names the real servers. A run of the model does not have it.
     static final String SERVERS = "servers";
 
+    /// The field that says how the hash was computed. The hashes of d8e96002 and earlier, which
+    /// lack it, covered the text of events.
+    static final String HASH_FORMAT = "hashFormat";
+
     private ResultJson() {}
 
     public static JsonObject of(RunResult result) {
         return describe(result.scenario())
                 .put("seed", result.seed())
                 .put("hash", result.hashText())
+                .put(HASH_FORMAT, 2)
                 .put("result", Verdict.of(result).toJson())
                 .put(
                         "verdicts",

@@ -178,8 +178,8 @@ public final class History {
                 mix(keyIndices.values().length);
                 for (long value : keyIndices.values()) mix(value);
             }
-            case OperationOutcome.Refused(var error) -> mix(error.hashCode());
-            case OperationOutcome.Unknown(var reason) -> mix(~reason.hashCode());
+            case OperationOutcome.Refused(var error) -> mix(-1);
+            case OperationOutcome.Unknown(var reason) -> mix(-2);
         }
     }
 

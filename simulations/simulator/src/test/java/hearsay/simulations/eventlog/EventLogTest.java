@@ -136,7 +136,13 @@ class EventLogTest {
     void hash_is_stable_across_jvms() {
         now = 1_500_000_000;
         eventLog.note("7000", WorldEvent.of("votes", "votes for 7003").withDetail("epoch", 7));
-        assertThat(eventLog.hash()).isEqualTo(-4166920816425450570L);
+        assertThat(eventLog.hash()).isEqualTo(1079418799125194756L);
+    }
+
+    @Test
+    void rewording_an_event_keeps_the_hash() {
+        assertThat(hashOf(0, "7000", WorldEvent.of("votes", "x"), 0))
+                .isEqualTo(hashOf(0, "7000", WorldEvent.of("votes", "y"), 0));
     }
 
     @Test
@@ -146,7 +152,7 @@ class EventLogTest {
         hashes.add(hashOf(1, "7000", WorldEvent.of("votes", "x"), 0));
         hashes.add(hashOf(0, "7001", WorldEvent.of("votes", "x"), 0));
         hashes.add(hashOf(0, "7000", WorldEvent.of("voted", "x"), 0));
-        hashes.add(hashOf(0, "7000", WorldEvent.of("votes", "y"), 0));
+
         hashes.add(hashOf(0, "7000", WorldEvent.of("votes", "x").withDetail("epoch", 1), 0));
         hashes.add(hashOf(0, "7000", WorldEvent.of("votes", "x").withDetail("epoch", 2), 0));
         hashes.add(hashOf(0, "7000", WorldEvent.of("votes", "x"), 1));
