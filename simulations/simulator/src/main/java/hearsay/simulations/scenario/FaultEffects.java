@@ -110,14 +110,14 @@ public final class FaultEffects {
         };
     }
 
-    /// Another fault may be meant to stop a failover or a migration.
+    /// A scenario may show that an accepted failover times out, or that another fault stops a
+    /// migration.
     private boolean isEssential(List<Attempt> attempts, boolean isMissing) {
         boolean isAlwaysRefused =
                 attempts.size() >= MIN_FUTILE_RANDOM_ORDERS
                         && attempts.stream().allMatch(each -> each.injection().hits() == 0);
         return switch (attempts.getFirst().injection().fault()) {
-            case Fault.ManualFailover failover ->
-                    isMissing || effective.isEmpty() || isAlwaysRefused;
+            case Fault.ManualFailover failover -> isMissing || isAlwaysRefused;
             case Fault.Reshard reshard -> effective.isEmpty();
             // A scenario may show that a command has been switched off.
             case Fault.Order order ->
