@@ -151,6 +151,8 @@ class ReleasedInterfaceIT {
         assertThat(CliResult.run("replay", search.resolve(finding).toString()).output())
                 .contains(
                         "VIOLATED members-agree",
+                        "Another version of Hearsay recorded this run",
+                        "metrics are the same",
                         "7000 lists the masters 7000 and 7001 in one shard");
     }
 

@@ -72,10 +72,12 @@ record MissedFailover(String reason, String remedy) {
                     maxMastersDown = Math.max(maxMastersDown, downSince.size());
                 }
                 case WorldEvent.START, WorldEvent.RESTART, WorldEvent.RESUME -> {
+                    if (downSince.isEmpty()) stoppedNodes.remove(node);
                     Long since = downSince.remove(node);
                     if (since != null && firstRestart == null && !isDetected)
                         firstRestart = new Restart(node, entry.nanos() - since, entry.nanos());
                 }
+                case "born" -> stoppedNodes.add(node);
                 case EventNames.FAILED -> isDetected = true;
                 case EventNames.REFUSES_VOTE -> {
                     if (deniedVote == null && !downSince.isEmpty()) deniedVote = entry;
@@ -158,7 +160,8 @@ record MissedFailover(String reason, String remedy) {
                 return "the replicas of %s have cluster-replica-no-failover yes"
                         .formatted(firstDown);
             return replicaPorts().stream().map(String::valueOf).allMatch(stoppedNodes::contains)
-                    ? "the replicas of %s went down too".formatted(firstDown)
+                    ? "the replicas of %s were down too, or had lost their nodes.conf"
+                            .formatted(firstDown)
                     : "no election began, and the event log does not show why";
         }
 

@@ -108,8 +108,7 @@ final class WriteCustody {
         long sinceNanos = write.invokedNanos();
         for (Promotion promotion : promotions) {
             Incident incident = promotion.incident;
-            if (incident.nanos() < write.invokedNanos() || !shards.affects(incident, write.key()))
-                continue;
+            if (incident.nanos() < write.invokedNanos() || !concerns(promotion, write)) continue;
             if (promotion.position.isEmpty()
                     || !progress.includes(
                             promotion.position.get(),
@@ -133,6 +132,11 @@ final class WriteCustody {
                 "%s had it, and gave up its slot without a crash or a failover".formatted(holder));
     }
 
+    private boolean concerns(Promotion promotion, Operation write) {
+        return promotion.formerMaster.equals(Optional.of(write.node()))
+                || shards.affects(promotion.incident, write.key());
+    }
+
     private long endOfTerm(String master, long sinceNanos) {
         return Math.min(exits.next(master, sinceNanos), demotions.next(master, sinceNanos));
     }
@@ -142,7 +146,7 @@ final class WriteCustody {
     private boolean hasRival(String holder, Operation write, long untilNanos) {
         for (Promotion promotion : promotions) {
             Incident incident = promotion.incident;
-            if (incident.nanos() > untilNanos || !shards.affects(incident, write.key())) continue;
+            if (incident.nanos() > untilNanos || !concerns(promotion, write)) continue;
             for (String node : List.of(incident.subject(), promotion.formerMaster.orElse(holder))) {
                 boolean isStillMaster =
                         demotions.next(node, incident.nanos()) >= write.invokedNanos();

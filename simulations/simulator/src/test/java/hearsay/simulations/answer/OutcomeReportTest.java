@@ -301,7 +301,7 @@ class OutcomeReportTest {
         assertThat(
                         MetricExplanations.explain(
                                 metric, List.of(new InvariantResult.Satisfied(invariant, 1))))
-                .isEqualTo("Redis is linearizable only without faults, so the invariant holds");
+                .isEqualTo("Redis is linearizable only without faults, so this is no violation");
         assertThat(
                         MetricExplanations.explain(
                                 metric,
