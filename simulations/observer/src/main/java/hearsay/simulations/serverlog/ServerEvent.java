@@ -54,7 +54,7 @@ public enum ServerEvent {
     public static ServerEvent parse(String message) {
         for (var prefix : PREFIXES)
             if (message.startsWith(prefix.getKey())) return prefix.getValue();
-        if (message.endsWith("sync: Flushing old data")) return FULL_SYNC_STARTED;
+        if (message.endsWith("Flushing old data")) return FULL_SYNC_STARTED;
         if (message.contains(" crashed by signal")) return CRASHED;
         return message.contains(REPLAY_ERROR) ? REPLAY_FAILED : OTHER;
     }

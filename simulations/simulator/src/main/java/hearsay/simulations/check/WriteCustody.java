@@ -109,6 +109,8 @@ final class WriteCustody {
         for (Promotion promotion : promotions) {
             Incident incident = promotion.incident;
             if (incident.nanos() < write.invokedNanos() || !concerns(promotion, write)) continue;
+            // A later election does not excuse a demotion that has already dropped the write.
+            if (incident.nanos() > demotions.next(holder, sinceNanos)) break;
             if (promotion.position.isEmpty()
                     || !progress.includes(
                             promotion.position.get(),

@@ -165,6 +165,17 @@ class ClientInvariantsTest {
         }
 
         @Test
+        void later_election_does_not_excuse_a_demotion_without_a_failover() {
+            run.request(1, "b", ClientCall.RPUSH, 1, Ok.number(1)).advance(1);
+            run.logEvent(run.node(7000), new ClusterLogEvent.Follows(run.node(7001).toName()))
+                    .advance(1);
+            run.logEvent(run.node(7000), new ClusterLogEvent.ElectionWon());
+            run.readBack("b", ClientCall.LRANGE, Ok.numbers())
+                    .assertViolated(
+                            "RPUSH b 1 → 1 by 7000 at 1.001000 s was lost, although 7000 had it, and gave up its slot without a crash or a failover");
+        }
+
+        @Test
         void attributes_loss_on_isolated_master_to_partition() {
             run.logWorldEvent("world", WorldEvent.PARTITION).advance(1);
             run.request(1, "list", ClientCall.RPUSH, 1, Ok.number(1));

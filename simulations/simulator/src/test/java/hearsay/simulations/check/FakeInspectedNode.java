@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class FakeInspectedNode implements InspectedNode {
 
     Durability durability = Durability.NONE;
-    @Nullable String streamId;
+
     final Set<Difference> differences = new HashSet<>();
     final Set<NodeId> peersWithoutAddress = new HashSet<>();
 
@@ -267,7 +267,6 @@ final class FakeInspectedNode implements InspectedNode {
 
     @Override
     public Optional<ReplicationPosition> position(long nanos) {
-        return Optional.ofNullable(streamId)
-                .map(stream -> new ReplicationPosition(stream, offset(), nanos));
+        return Optional.empty();
     }
 }
