@@ -21,10 +21,8 @@ final class WorldVerdicts {
         JsonReport.put(
                 out,
                 "result",
-                new JsonObject()
-                        .put("outcome", worst.label())
-                        .put("exitCode", worst.exitCode())
-                        .put("worlds", byWorld));
+                new JsonObject().put("outcome", worst.label()).put("worlds", byWorld));
+
         return worst.exitCode();
     }
 }

@@ -3,13 +3,13 @@ package hearsay.simulations.answer;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.console.Table;
 import hearsay.simulations.scenario.FaultResult;
 import hearsay.simulations.scenario.RunResult;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import hearsay.simulations.console.Table;
 import java.util.Map;
 import java.util.Set;
 
@@ -172,7 +172,6 @@ public record Verdict(
     public JsonObject toJson() {
         return new JsonObject()
                 .put("outcome", outcome().label())
-                .put("exitCode", exitCode())
                 .put("inconclusiveBecause", gaps)
                 .put("violated", violated())
                 .put("undecided", undecided())
