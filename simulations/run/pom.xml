@@ -21,6 +21,24 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <hearsay.node.home>${maven.multiModuleProjectDirectory}/node/target</hearsay.node.home>
+          </systemPropertyVariables>
+          <!-- Launched nodes exit before the C2 compiler would pay off. -->
+          <environmentVariables>
+            <HEARSAY_JAVA_OPTS>-XX:TieredStopAtLevel=1</HEARSAY_JAVA_OPTS>
+          </environmentVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
     <profile>
       <id>tests</id>

@@ -93,7 +93,7 @@ class DocumentationTest {
     @Test
     void the_reference_lists_exactly_the_invariants_that_exist() throws IOException {
         var page = readPage("reference/invariants.md");
-        var rows = FIRST_CELL.matcher(page.substring(0, page.indexOf("## Metrics"))).results();
+        var rows = FIRST_CELL.matcher(page.substring(0, page.indexOf("## Results"))).results();
         assertThat(rows.map(row -> row.group(1)))
                 .containsExactlyInAnyOrderElementsOf(Invariants.names());
     }

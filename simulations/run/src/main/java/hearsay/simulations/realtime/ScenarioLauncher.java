@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
@@ -75,10 +74,7 @@ public record ScenarioLauncher(
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        var directives = new TreeMap<>(plan.directives());
-        if (world.usesRedisServer())
-            directives.keySet().removeIf(RealProcessSupport::isHearsayDirective);
-        group.launch(launchPlan(group, plan, directives));
+        group.launch(launchPlan(plan, group.directory()));
     }
 
     private static LaunchPlan topologyOf(WorldPlan plan, Path directory) {
@@ -92,11 +88,11 @@ public record ScenarioLauncher(
         }
     }
 
-    private LaunchPlan launchPlan(
-            ProcessGroup group, WorldPlan plan, Map<String, String> directives) {
-        var up =
-                world.configure(
-                        topologyOf(plan, group.directory()), plan.firstPort(), timeoutSeconds);
+    LaunchPlan launchPlan(WorldPlan plan, Path directory) {
+        var directives = new TreeMap<>(plan.directives());
+        if (world.usesRedisServer())
+            directives.keySet().removeIf(RealProcessSupport::isHearsayDirective);
+        var up = world.configure(topologyOf(plan, directory), plan.firstPort(), timeoutSeconds);
         up.tls(tls);
         if (login) up.directive("requirepass", randomPassword());
         // On a private network, digest requests come from this machine but not through its
