@@ -57,7 +57,8 @@ class NetworkFaultExperimentIT {
         assertThat(output.toString())
                 .contains(
                         "cut off: " + PORT + " | " + (PORT + 1), "packets take 40ms, " + (PORT + 2))
-                .containsPattern("([0-9]+) of \\1 invariants held; failover")
+                .containsPattern(
+                        "[0-9]+ invariants held; [0-9]+ were not exercised; 3 were not observable; failover")
                 .containsPattern("latency median \\(ms\\) +([4-9][0-9]|[0-9]{3,})");
         assertThat(exitCode).isZero();
     }

@@ -57,7 +57,7 @@ class ProcessExperimentIT {
                 .contains("short: A master is killed", "run 1 of 1, seed 1: 15s")
                 .contains(PORT + "     crash            is killed (SIGKILL")
                 .contains((PORT + 2) + "     pause            is paused (SIGSTOP)")
-                .containsPattern("([0-9]+) of \\1 invariants held")
+                .containsPattern("[0-9]+ invariants held; [0-9]+ were not exercised")
                 .contains(
                         "failover",
                         "acknowledged writes",

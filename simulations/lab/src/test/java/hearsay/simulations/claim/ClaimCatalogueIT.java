@@ -49,6 +49,7 @@ class ClaimCatalogueIT {
                                 List.of(),
                                 step -> {})
                         .run();
+        assertThat(outcome.gaps()).isEmpty();
         assertThat(outcome.verdict())
                 .as(() -> OutcomeFormatter.of(outcome))
                 .isEqualTo(outcome.claim().verdict());
