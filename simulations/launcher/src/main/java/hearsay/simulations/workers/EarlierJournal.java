@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import hearsay.simulations.campaign.SeedResult;
+import hearsay.simulations.check.Metric;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
@@ -33,7 +34,7 @@ public final class EarlierJournal {
     private static final String SELECT_EVENTS = "SELECT \"event_payload\" FROM \"event_journal\"";
 
     /// @param failedInvariants the names of the violated and undecided invariants
-    private record Outcome(long hash, List<String> failedInvariants) {}
+    private record Outcome(long hash, List<String> failedInvariants, List<Double> metrics) {}
 
     private final Path file;
     private final Map<Long, Outcome> outcomes = new HashMap<>();
@@ -83,9 +84,11 @@ public final class EarlierJournal {
         List<String> invariants = new ArrayList<>();
         for (JsonNode verdict : result.path("failedVerdicts"))
             invariants.add(verdict.at("/invariant/name").asText());
+        List<Double> metrics = new ArrayList<>();
+        for (JsonNode metric : result.path("metrics")) metrics.add(metric.path("value").asDouble());
         outcomes.put(
                 result.path("seed").asLong(),
-                new Outcome(result.path("hash").asLong(), invariants));
+                new Outcome(result.path("hash").asLong(), invariants, metrics));
     }
 
     private void readSeedsFile() throws IOException {
@@ -110,12 +113,13 @@ public final class EarlierJournal {
             in.readLong(); // time
             readBytes(in); // subject
         }
+        List<Double> values = new ArrayList<>();
         for (int metrics = in.readInt(); metrics > 0; metrics--) {
             readBytes(in); // name
-            in.readDouble();
+            values.add(in.readDouble());
             readBytes(in); // unit
         }
-        outcomes.put(seed, new Outcome(in.readLong(), invariants));
+        outcomes.put(seed, new Outcome(in.readLong(), invariants, values));
     }
 
     private static byte[] readBytes(DataInputStream in) throws IOException {
@@ -143,7 +147,13 @@ public final class EarlierJournal {
                         .map(verdict -> verdict.invariant().name())
                         .toList();
         comparedCount++;
-        if (outcome.equals(new Outcome(result.hash(), invariants))) sameCount++;
+        // The hashes of d8e96002 and earlier were computed in another way.
+        boolean hasSameMetrics =
+                !outcome.metrics.isEmpty()
+                        && outcome.metrics.equals(
+                                result.metrics().stream().map(Metric::value).toList());
+        if (outcome.failedInvariants.equals(invariants)
+                && (outcome.hash == result.hash() || hasSameMetrics)) sameCount++;
     }
 
     public synchronized String describeComparison() {
@@ -151,7 +161,7 @@ public final class EarlierJournal {
                 sameCount > 0 && sameCount == outcomes.size()
                         ? "the file can be deleted"
                         : "the file may belong to other parameters or seeds, or the simulator has changed";
-        return "%s of %s seeds have the same hash and verdicts as in %s. The report has the results of this release; %s."
+        return "%s of %s seeds have the same hash or metrics, and the same verdicts, as in %s. The report has the results of this release; %s."
                 .formatted(sameCount, comparedCount, file, advice);
     }
 }
