@@ -2,6 +2,8 @@ package hearsay.simulations.check;
 
 import hearsay.simulations.check.RedisReply.Number;
 import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.serverlog.ServerEvent;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -20,6 +22,7 @@ final class MonotonicCounters extends InvariantCheck {
     private record Reader(int client, String node) {}
 
     private final AffectedShards affectedShards;
+    private final List<EventLogEntry> fullSyncs = new ArrayList<>();
     private int regressionCount;
 
     MonotonicCounters(InvariantContext context) {
@@ -30,6 +33,7 @@ final class MonotonicCounters extends InvariantCheck {
     @Override
     void onLogEntry(EventLogEntry entry) {
         affectedShards.onLogEntry(entry);
+        if (entry.serverEvent() == ServerEvent.FULL_SYNC_STARTED) fullSyncs.add(entry);
     }
 
     @Override
@@ -77,11 +81,21 @@ final class MonotonicCounters extends InvariantCheck {
                 continue;
             }
             if (operation.invokedNanos() < previous.completedNanos()) continue;
-            if (incidents.hasChangeInShard(previous.invokedNanos(), operation, affectedShards))
-                regressionCount++;
+            if (incidents.hasChangeInShard(previous.invokedNanos(), operation, affectedShards)
+                    || hasResynced(previous, operation)) regressionCount++;
             else reportRegression(operation, previous);
             highestRead.put(reader, operation);
         }
+    }
+
+    /// A client may go on reading from a demoted master, which drops its last writes only when it
+    /// syncs.
+    private boolean hasResynced(Operation earlier, Operation later) {
+        return fullSyncs.stream()
+                .filter(sync -> sync.isFrom(later.node()))
+                .anyMatch(sync ->
+                        sync.nanos() >= earlier.invokedNanos()
+                                && sync.nanos() <= later.completedNanos());
     }
 
     private static long value(Operation operation) {

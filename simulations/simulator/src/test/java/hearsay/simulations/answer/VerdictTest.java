@@ -6,6 +6,7 @@ import hearsay.simulations.campaign.ResultJson;
 import hearsay.simulations.page.RunData;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioFormatter;
 import hearsay.simulations.scenario.ScenarioRun;
@@ -64,6 +65,14 @@ class VerdictTest {
         assertThat(Verdict.of(run).exitCode()).isZero();
         assertThat(OutcomeReport.of(run).getFirst())
                 .contains("FLUSHALL", "had no effect", "READONLY");
+    }
+
+    @Test
+    void counter_may_decrease_on_a_demoted_master_that_resyncs() {
+        assertThat(
+                        Verdict.of(ScenarioRun.of(ScenarioCatalogue.scenario("managed-dns"), 5))
+                                .failures())
+                .isEmpty();
     }
 
     @Test
