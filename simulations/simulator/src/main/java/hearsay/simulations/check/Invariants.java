@@ -48,42 +48,42 @@ public final class Invariants {
     // spotless:off
     static {
         // Cluster node behaviour.
-        register(Scope.CLUSTER, OneOwnerPerSlot.INVARIANT, context -> new OneOwnerPerSlot(), "claims of slots");
-        register(Scope.CLUSTER, OneVotePerEpoch.INVARIANT, context -> new OneVotePerEpoch(), "votes");
-        register(Scope.CLUSTER, PromotionNeedsMajority.INVARIANT, PromotionNeedsMajority::new, "promotions");
-        register(Scope.CLUSTER, FailNeedsQuorum.INVARIANT, FailNeedsQuorum::new, "FAIL decisions", Observation.BUS_MESSAGES);
-        register(Scope.CLUSTER, MonotonicEpochs.INVARIANT, MonotonicEpochs::new, "node states");
-        register(Scope.CLUSTER, ElectionsRaiseEpoch.INVARIANT, ElectionsRaiseEpoch::new, "elections");
-        register(Scope.CLUSTER, StaleReplicaAbstains.INVARIANT, StaleReplicaAbstains::new, "automatic elections");
-        register(Scope.CLUSTER, MinorityStopsServing.INVARIANT, MinorityStopsServing::new, "states without a majority", Observation.BUS_MESSAGES);
+        register(Scope.CLUSTER,     OneOwnerPerSlot.INVARIANT,            context -> new OneOwnerPerSlot(),            "claims of slots");
+        register(Scope.CLUSTER,     OneVotePerEpoch.INVARIANT,            context -> new OneVotePerEpoch(),            "votes");
+        register(Scope.CLUSTER,     PromotionNeedsMajority.INVARIANT,     PromotionNeedsMajority::new,                 "promotions");
+        register(Scope.CLUSTER,     FailNeedsQuorum.INVARIANT,            FailNeedsQuorum::new,                        "FAIL decisions", Observation.BUS_MESSAGES);
+        register(Scope.CLUSTER,     MonotonicEpochs.INVARIANT,            MonotonicEpochs::new,                        "node states");
+        register(Scope.CLUSTER,     ElectionsRaiseEpoch.INVARIANT,        ElectionsRaiseEpoch::new,                    "elections");
+        register(Scope.CLUSTER,     StaleReplicaAbstains.INVARIANT,       StaleReplicaAbstains::new,                   "automatic elections");
+        register(Scope.CLUSTER,     MinorityStopsServing.INVARIANT,       MinorityStopsServing::new,                   "states without a majority", Observation.BUS_MESSAGES);
         // Eventual agreement.
-        register(Scope.CLUSTER, Convergence.INVARIANT, Convergence::new, "final views");
-        register(Scope.CLUSTER, DistinctEpochs.INVARIANT, DistinctEpochs::new, "masters");
-        register(Scope.CLUSTER, HighestEpochWins.INVARIANT, HighestEpochWins::new, "final views");
-        register(Scope.CLUSTER, EqualReplicas.INVARIANT, EqualReplicas::new, "replicas");
-        register(Scope.CLUSTER, MembersAgree.INVARIANT, MembersAgree::new, "members");
+        register(Scope.CLUSTER,     Convergence.INVARIANT,                Convergence::new,                            "final views");
+        register(Scope.CLUSTER,     DistinctEpochs.INVARIANT,             DistinctEpochs::new,                         "masters");
+        register(Scope.CLUSTER,     HighestEpochWins.INVARIANT,           HighestEpochWins::new,                       "final views");
+        register(Scope.CLUSTER,     EqualReplicas.INVARIANT,              EqualReplicas::new,                          "replicas");
+        register(Scope.CLUSTER,     MembersAgree.INVARIANT,               MembersAgree::new,                           "members");
         // Sentinel behaviour.
-        register(Scope.SENTINEL, OneLeaderPerEpoch.INVARIANT, context -> new OneLeaderPerEpoch(), "leaders", Observation.SENTINEL_VOTES);
-        register(Scope.SENTINEL, OneSentinelVotePerEpoch.INVARIANT, context -> new OneSentinelVotePerEpoch(), "votes", Observation.SENTINEL_VOTES);
-        register(Scope.REPLICATION, SentinelsAgreeOnMaster.INVARIANT, SentinelsAgreeOnMaster::new, "final states", Observation.SENTINEL_MASTERS);
-        register(Scope.SENTINEL, SentinelConfigOnlyAdvances.INVARIANT, context -> new SentinelConfigOnlyAdvances(), "repeated switches", Observation.SENTINEL_CONFIG_EPOCHS);
-        register(Scope.SENTINEL, NoFailoverInTilt.INVARIANT, context -> new NoFailoverInTilt(), "periods in TILT");
-        register(Scope.SENTINEL, ParallelSyncsLimit.INVARIANT, ParallelSyncsLimit::new, "reconfigured replicas");
-        register(Scope.SENTINEL, PriorityZeroNeverPromoted.INVARIANT, PriorityZeroNeverPromoted::new, "promotions");
+        register(Scope.SENTINEL,    OneLeaderPerEpoch.INVARIANT,          context -> new OneLeaderPerEpoch(),          "leaders", Observation.SENTINEL_VOTES);
+        register(Scope.SENTINEL,    OneSentinelVotePerEpoch.INVARIANT,    context -> new OneSentinelVotePerEpoch(),    "votes", Observation.SENTINEL_VOTES);
+        register(Scope.REPLICATION, SentinelsAgreeOnMaster.INVARIANT,     SentinelsAgreeOnMaster::new,                 "final states", Observation.SENTINEL_MASTERS);
+        register(Scope.SENTINEL,    SentinelConfigOnlyAdvances.INVARIANT, context -> new SentinelConfigOnlyAdvances(), "repeated switches", Observation.SENTINEL_CONFIG_EPOCHS);
+        register(Scope.SENTINEL,    NoFailoverInTilt.INVARIANT,           context -> new NoFailoverInTilt(),           "periods in TILT");
+        register(Scope.SENTINEL,    ParallelSyncsLimit.INVARIANT,         ParallelSyncsLimit::new,                     "reconfigured replicas");
+        register(Scope.SENTINEL,    PriorityZeroNeverPromoted.INVARIANT,  PriorityZeroNeverPromoted::new,              "promotions");
         // Client-visible behaviour.
-        register(Scope.ANY, AcknowledgedWrites.INVARIANT, AcknowledgedWrites::new, "writes");
-        register(Scope.ANY, AofDurability.INVARIANT, AofDurability::new, "synced writes before a crash");
-        register(Scope.ANY, SnapshotDurability.INVARIANT, SnapshotDurability::new, "saved writes before a crash");
-        register(Scope.ANY, RecoversPrefix.INVARIANT, RecoversPrefix::new, "recovered elements");
-        register(Scope.ANY, AtomicFileReplacement.INVARIANT, context -> new AtomicFileReplacement(), "loads after an exit");
-        register(Scope.ANY, AtMostOnceExecution.INVARIANT, context -> new AtMostOnceExecution(), "replies");
-        register(Scope.ANY, LinearizableKeys.INVARIANT, context -> new LinearizableKeys(), "keys");
-        register(Scope.ANY, MonotonicCounters.INVARIANT, MonotonicCounters::new, "replies");
-        register(Scope.ANY, StreamDeliveries.INVARIANT, context -> new StreamDeliveries(), "deliveries");
-        register(Scope.ANY, BalancesPreserved.INVARIANT, BalancesPreserved::new, "totals");
-        register(Scope.ANY, WaitIsAccurate.INVARIANT, WaitIsAccurate::new, "WAIT replies", Observation.KEYS);
-        register(Scope.ANY, WorkerGuarantees.INVARIANT, context -> new WorkerGuarantees(), "records", Observation.WORKER_RECORDS);
-        register(Scope.ON_REQUEST, RunsOnce.INVARIANT, context -> new RunsOnce(), "commands", Observation.COMMAND_LOG);
+        register(Scope.ANY,         AcknowledgedWrites.INVARIANT,         AcknowledgedWrites::new,                     "writes");
+        register(Scope.ANY,         AofDurability.INVARIANT,              AofDurability::new,                          "synced writes before a crash");
+        register(Scope.ANY,         SnapshotDurability.INVARIANT,         SnapshotDurability::new,                     "saved writes before a crash");
+        register(Scope.ANY,         RecoversPrefix.INVARIANT,             RecoversPrefix::new,                         "recovered elements");
+        register(Scope.ANY,         AtomicFileReplacement.INVARIANT,      context -> new AtomicFileReplacement(),      "loads after an exit");
+        register(Scope.ANY,         AtMostOnceExecution.INVARIANT,        context -> new AtMostOnceExecution(),        "replies");
+        register(Scope.ANY,         LinearizableKeys.INVARIANT,           context -> new LinearizableKeys(),           "keys");
+        register(Scope.ANY,         MonotonicCounters.INVARIANT,          MonotonicCounters::new,                      "replies");
+        register(Scope.ANY,         StreamDeliveries.INVARIANT,           context -> new StreamDeliveries(),           "deliveries");
+        register(Scope.ANY,         BalancesPreserved.INVARIANT,          BalancesPreserved::new,                      "totals");
+        register(Scope.ANY,         WaitIsAccurate.INVARIANT,             WaitIsAccurate::new,                         "WAIT replies", Observation.KEYS);
+        register(Scope.ANY,         WorkerGuarantees.INVARIANT,           context -> new WorkerGuarantees(),           "records", Observation.WORKER_RECORDS);
+        register(Scope.ON_REQUEST,  RunsOnce.INVARIANT,                   context -> new RunsOnce(),                   "commands", Observation.COMMAND_LOG);
     }
     // spotless:on
 
