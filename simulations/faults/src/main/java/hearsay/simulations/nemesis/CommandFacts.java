@@ -2,8 +2,8 @@ package hearsay.simulations.nemesis;
 
 import hearsay.gossip.model.NodeId;
 import hearsay.simulations.testbed.Fact;
-import java.util.regex.Matcher;
 import hearsay.simulations.testbed.Operator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Derives from an operator's command and its reply what the checks need to know.

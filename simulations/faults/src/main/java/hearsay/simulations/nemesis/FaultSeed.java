@@ -1,7 +1,6 @@
 package hearsay.simulations.nemesis;
 
 import hearsay.gossip.migration.MigrationMethod;
-import java.util.StringJoiner;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.Latency;
 import hearsay.simulations.fault.ScheduledFault;
@@ -10,6 +9,7 @@ import hearsay.simulations.fault.When;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,6 @@ import hearsay.simulations.fault.Fault.Partition;
 import hearsay.simulations.testbed.Cut;
 import hearsay.simulations.testbed.Effect;
 import hearsay.simulations.testbed.LinkCondition;
-import hearsay.simulations.testbed.Processes;
 import hearsay.simulations.testbed.Target;
 import hearsay.simulations.testbed.Testbed;
 import java.util.ArrayList;

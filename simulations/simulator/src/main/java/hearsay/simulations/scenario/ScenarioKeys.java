@@ -1,7 +1,7 @@
 package hearsay.simulations.scenario;
 
-import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
