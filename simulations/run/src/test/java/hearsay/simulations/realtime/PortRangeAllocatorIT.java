@@ -1,4 +1,4 @@
-package hearsay.simulations.experiment.compare;
+package hearsay.simulations.realtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
