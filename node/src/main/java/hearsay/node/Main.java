@@ -104,7 +104,8 @@ public final class Main {
     }
 
     private static int run(String[] args) {
-        Jvm.preloadDefaults();
+        // A JVM with remoting needs other defaults, but only its launcher knows that so early.
+        if (!Boolean.getBoolean(Jvm.REMOTING_PROPERTY)) Jvm.preloadDefaults();
         if (JvmOptions.hasCompactHeaders()) Heap.useCompactHeaders();
         var daemon = Daemon.readInput(args);
         var configs = new ArrayList<LoadedConfig>();
@@ -122,7 +123,8 @@ public final class Main {
             var host = NodeHost.start(configs, Main::installSignalHandlers);
             LibraryLog.to(host.nodes().getFirst().log());
             Daemon.detach();
-            ScriptWarmup.start(host.nodes());
+            // The warm-up would compete with the forming of the Akka cluster.
+            if (!Boolean.getBoolean(Jvm.REMOTING_PROPERTY)) ScriptWarmup.start(host.nodes());
             for (var node : host.nodes()) {
                 var unused = node.fatalError().thenRun(() -> Runtime.getRuntime().halt(1));
             }

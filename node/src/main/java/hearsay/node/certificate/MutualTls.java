@@ -51,17 +51,25 @@ public final class MutualTls {
         }
     }
 
-    /// Creates the key store. Its chain includes the authority's certificate, for peers that know
-    /// only its fingerprint.
-    private static KeyStore createKeyStore(CertificateAuthority authority)
-            throws GeneralSecurityException, IOException {
+    /// Issues a member's identity. Its chain includes the authority's certificate, for peers that
+    /// know only its fingerprint.
+    public static Identity issueMember(CertificateAuthority authority) {
         var signer = authority.identity().certificate();
         var notAfter = signer.getNotAfter().toInstant();
         var identity =
                 authority.issue(MEMBER_ALIAS, List.of(), new Validity(Instant.EPOCH, notAfter));
-        var chain = new Certificate[] {identity.certificate(), signer};
+        return new Identity(List.of(identity.certificate(), signer), identity.key());
+    }
+
+    private static KeyStore createKeyStore(CertificateAuthority authority)
+            throws GeneralSecurityException, IOException {
+        var identity = issueMember(authority);
         var store = emptyStore();
-        store.setKeyEntry(MEMBER_ALIAS, identity.key(), NO_PASSWORD, chain);
+        store.setKeyEntry(
+                MEMBER_ALIAS,
+                identity.key(),
+                NO_PASSWORD,
+                identity.chain().toArray(Certificate[]::new));
         return store;
     }
 

@@ -1,9 +1,8 @@
 package hearsay.node.host;
 
-import hearsay.node.certificate.CertificateAuthority;
 import hearsay.node.config.Settings;
 import hearsay.node.disk.FileNames;
-import hearsay.node.remote.SharedCertificateAuthority;
+import hearsay.node.remote.MemberCredentials;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -14,14 +13,14 @@ final class ClusterAuthority {
 
     private ClusterAuthority() {}
 
-    static CertificateAuthority of(Settings settings) throws StartupException {
+    static MemberCredentials of(Settings settings) throws StartupException {
         var configuredDirectory = settings.cluster().authorityDirectory();
         var directory =
                 configuredDirectory.isEmpty()
                         ? defaultDirectory()
                         : FileNames.toPath(settings.server().resolveInDir(configuredDirectory));
         try {
-            return SharedCertificateAuthority.loadOrCreate(directory);
+            return MemberCredentials.loadOrCreate(directory);
         } catch (IOException error) {
             throw new StartupException(
                     "Cannot create the certificate authority for the Akka bus: %s. Set hearsay-authority to a writable directory."

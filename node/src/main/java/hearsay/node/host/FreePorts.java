@@ -16,6 +16,9 @@ import java.util.concurrent.ThreadLocalRandom;
 /// 32768, where the ephemeral port range begins.
 public final class FreePorts {
 
+    /// Start of Linux's default ephemeral port range. The range of macOS starts higher.
+    public static final int FIRST_EPHEMERAL_PORT = 32_768;
+
     private static final PortClaims CLAIMS = new PortClaims();
 
     private static final Range PLAIN_RANGE = new Range(24_000, 29_999, List.of(0));

@@ -32,11 +32,11 @@ import hearsay.node.partition.PartitionedLinks;
 import hearsay.node.parts.NodeComponents;
 import hearsay.node.port.Environment;
 import hearsay.node.remote.Jvm;
-import hearsay.node.remote.NodeDirectory;
 import hearsay.node.server.DeclaredUsers;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -355,9 +355,28 @@ public final class HostedNode implements NodeActor.Owner {
         return name;
     }
 
-    void registerIn(NodeDirectory directory) {
-        var settings = config.settings();
-        directory.register(name, GossipSettingsFactory.hostOf(settings), settings.mainPort());
+    AkkaMember.LocalActor asLocalActor() {
+        return new AkkaMember.LocalActor(
+                name,
+                config.settings(),
+                log,
+                partition,
+                action ->
+                        EventLoops.getOrCreate(name)
+                                .execute(() ->
+                                        action.accept(Objects.requireNonNull(components).server())),
+                terminated());
+    }
+
+    /// Returns the `ip:port` of each peer's bus in the recovered nodes.conf.
+    List<String> savedBusAddresses() {
+        if (nodesConf == null) return List.of();
+        return nodesConf.nodes().stream()
+                .filter(entry -> !entry.isMyself())
+                .map(NodesConf.Entry::address)
+                .filter(address -> !address.ip().isEmpty())
+                .map(address -> address.ip() + ":" + address.busPort())
+                .toList();
     }
 
     public NodeLog log() {

@@ -1,44 +1,24 @@
 package hearsay.node.host;
 
 import hearsay.node.cluster.GossipSettingsFactory;
-import hearsay.node.config.ClusterSettings;
-import hearsay.node.config.HostPort;
 import hearsay.node.config.LoadedConfig;
 import hearsay.node.config.Settings;
 import hearsay.node.net.NetworkErrors;
 import hearsay.node.remote.Jvm;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /// The nodes of one JVM. There is usually one; several share the actor system.
-///
-/// JVMs that are to be observed also form an Akka cluster; see [hearsay.node.remote.NodeDirectory].
-/// These are the JVMs whose `hearsay-seed-nodes` name each other, at startup or after a CONFIG SET.
-/// Unless the nodes' bus also uses Akka, this needs a separate actor system. That costs more than
-/// an idle node, so it is created only on demand, after the nodes have started serving.
 public final class NodeHost {
-
-    /// Delay before the JVM joins the Akka cluster, so that the nodes start serving first.
-    private static final Duration JOIN_DELAY = Duration.ofSeconds(4);
-
-    private static final long STOP_TIMEOUT_SECONDS = 2;
-
-    private static final String LOOPBACK = "127.0.0.1";
-
     private final Jvm jvm;
     private final List<HostedNode> nodes;
-    private @Nullable Jvm observerJvm;
-    private boolean stopped;
+    private final AkkaMember member;
 
     private NodeHost(Jvm jvm, List<HostedNode> nodes) {
         this.jvm = jvm;
         this.nodes = List.copyOf(nodes);
+        member = new AkkaMember(nodes.stream().map(HostedNode::asLocalActor).toList());
     }
 
     /// Starts the nodes without a `beforeServing` callback.
@@ -67,7 +47,9 @@ public final class NodeHost {
                 ensureDistinctFiles(config, configs.subList(0, nodes.size() - 1), node);
             }
             var host = new NodeHost(startJvm(settings, nodes), nodes);
-            settings.onChange(List.of("hearsay-seed-nodes"), host::rejoinSeeds);
+            if (!hasAkkaBus(settings))
+                settings.onChange(
+                        List.of("hearsay-seed-nodes"), updated -> host.member.rejoinSeparately());
             beforeServing.accept(host.nodes);
             host.startNodes(settings);
             return host;
@@ -118,68 +100,34 @@ public final class NodeHost {
     private void startNodes(Settings settings) throws StartupException {
         try {
             for (var node : nodes) node.recover(jvm);
+            if (hasAkkaBus(settings)) connectToPeers(settings);
             for (var node : nodes) node.start(jvm, nodes.size());
         } catch (StartupException error) {
             shutDown();
             throw error;
         }
-        if (!settings.cluster().enabled()) return;
-        var cluster = settings.cluster();
-        if (cluster.usesAkka()) {
-            for (var node : nodes) node.registerIn(jvm.directory());
-            jvm.schedule(JOIN_DELAY, () -> jvm.join(formatSeeds(cluster.seedNodes())));
-        } else if (!cluster.seedNodes().isEmpty()) {
-            jvm.schedule(JOIN_DELAY, () -> rejoinSeeds(settings));
-        }
+        if (hasAkkaBus(settings)) member.publish(jvm);
+        else if (!settings.cluster().seedNodes().isEmpty()) member.rejoinSeparately();
     }
 
-    private static List<String> formatSeeds(List<HostPort> seeds) {
-        return seeds.stream().map(Object::toString).toList();
+    /// Waits until the transport is ready. A node starts its failure detection at once, and would
+    /// suspect healthy peers during the TLS handshakes.
+    private void connectToPeers(Settings settings) {
+        var connected =
+                jvm.join(
+                        settings.cluster().seedNodes().stream().map(Object::toString).toList(),
+                        nodes.stream().flatMap(node -> node.savedBusAddresses().stream()).toList());
+        connected.join();
     }
 
-    /// Joins the seed nodes on a separate thread, because that takes a second and the caller must
-    /// not block.
-    private void rejoinSeeds(Settings settings) {
-        var cluster = settings.cluster();
-        if (!cluster.enabled() || cluster.usesAkka()) return;
-        var seeds = cluster.seedNodes();
-        Thread.ofPlatform().daemon().name("observed").start(() -> rejoinSeeds(seeds, settings));
-    }
-
-    private synchronized void rejoinSeeds(List<HostPort> seeds, Settings settings) {
-        if (stopped) return;
-        if (observerJvm != null) shutDown(observerJvm);
-        observerJvm = null;
-        if (!seeds.isEmpty()) joinSeeds(seeds, settings);
-    }
-
-    private void joinSeeds(List<HostPort> seeds, Settings settings) {
-        boolean allLocal = seeds.stream().allMatch(seed -> seed.host().equals(LOOPBACK));
-        var host = allLocal ? LOOPBACK : GossipSettingsFactory.hostOf(settings);
-        int port = settings.mainPort() + ClusterSettings.AKKA_PORT_OFFSET;
-        try {
-            var authority = ClusterAuthority.of(settings);
-            var newJvm = Jvm.start(Jvm.Options.clustered(authority, host, port));
-            observerJvm = newJvm;
-            for (var node : nodes) node.registerIn(newJvm.directory());
-            newJvm.join(formatSeeds(seeds));
-        } catch (StartupException | RuntimeException error) {
-            nodes.getFirst()
-                    .log()
-                    .warning(
-                            "Other JVMs cannot discover this one: could not listen on "
-                                    + host
-                                    + ":"
-                                    + port
-                                    + ": "
-                                    + NetworkErrors.of(error));
-        }
+    private static boolean hasAkkaBus(Settings settings) {
+        return settings.cluster().enabled() && settings.cluster().usesAkka();
     }
 
     private static Jvm startJvm(Settings settings, List<HostedNode> nodes) throws StartupException {
         var loops = nodes.stream().map(HostedNode::name).toList();
         var cluster = settings.cluster();
-        if (!cluster.enabled() || !cluster.usesAkka()) {
+        if (!hasAkkaBus(settings)) {
             return Jvm.start(Jvm.Options.standalone().withLoops(loops));
         }
         var authority = ClusterAuthority.of(settings);
@@ -212,22 +160,7 @@ public final class NodeHost {
 
     private void shutDown() {
         for (var node : nodes) node.closePorts();
-        stopObserverJvm();
-        shutDown(jvm);
-    }
-
-    private synchronized void stopObserverJvm() {
-        stopped = true;
-        if (observerJvm != null) shutDown(observerJvm);
-    }
-
-    private void shutDown(Jvm target) {
-        try {
-            target.stop().toCompletableFuture().get(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException error) {
-            nodes.getFirst().log().warning("The actor system did not terminate in time: " + error);
-        }
+        member.stop();
+        AkkaMember.stop(jvm, nodes.getFirst().log());
     }
 }

@@ -41,7 +41,7 @@ public final class Partition {
     }
 
     /// Returns whether messages from this node reach the peer.
-    boolean canSendTo(int port) {
+    public boolean canSendTo(int port) {
         return !blockedOutbound.contains(port);
     }
 

@@ -8,7 +8,6 @@ import akka.actor.typed.PreRestart;
 import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
@@ -180,12 +179,8 @@ final class BusEndpoint extends AbstractBehavior<EndpointMessage> {
         long unansweredNanos =
                 now - unansweredSince.computeIfAbsent(link.jvm.address, address -> now);
         if (unansweredNanos % (RETRY_WINDOW_NANOS + BACKOFF_NANOS) >= RETRY_WINDOW_NANOS) return;
-        var finderPath = link.jvm.address + "/user/" + EndpointFinder.NAME;
-        // Only an actor selection gets through a quarantine, and selections have no typed
-        // equivalent.
-        Adapter.toClassic(getContext())
-                .actorSelection(finderPath)
-                .tell(new Open(link.connection, link.port, self), akka.actor.ActorRef.noSender());
+        EndpointFinder.send(
+                getContext(), link.jvm.address, new Open(link.connection, link.port, self));
     }
 
     private void onOpenTick(long linkId) {

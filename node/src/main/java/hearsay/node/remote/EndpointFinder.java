@@ -1,9 +1,11 @@
 package hearsay.node.remote;
 
+import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import hearsay.node.remote.LinkMessage.Open;
@@ -34,6 +36,14 @@ final class EndpointFinder extends AbstractBehavior<EndpointFinder.Command> {
         return Behaviors.setup(EndpointFinder::new);
     }
 
+    /// Sends a request to the finder of a JVM. Only an actor selection gets through a quarantine,
+    /// and selections have no typed equivalent.
+    static void send(ActorContext<?> sender, Address jvm, Open request) {
+        Adapter.toClassic(sender)
+                .actorSelection(jvm + "/user/" + NAME)
+                .tell(request, akka.actor.ActorRef.noSender());
+    }
+
     private EndpointFinder(ActorContext<Command> context) {
         super(context);
     }
@@ -58,6 +68,9 @@ final class EndpointFinder extends AbstractBehavior<EndpointFinder.Command> {
 
     private void forward(Open open) {
         var endpoint = endpoints.get(open.port());
+        // Until it has begun to bootstrap, this JVM must not claim that it will join the asking
+        // one.
+        if (endpoint == null && open.port() == ClusterBootstrap.PORT) return;
         if (endpoint == null) {
             open.opener().tell(new Refused(open.connection()));
         } else {

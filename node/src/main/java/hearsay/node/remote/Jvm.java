@@ -1,6 +1,6 @@
 package hearsay.node.remote;
 
-import akka.actor.AddressFromURIString;
+import akka.actor.Address;
 import akka.actor.BootstrapSetup;
 import akka.actor.setup.ActorSystemSetup;
 import akka.actor.typed.ActorRef;
@@ -11,8 +11,6 @@ import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.typed.Cluster;
-import akka.cluster.typed.Join;
-import akka.cluster.typed.JoinSeedNodes;
 import akka.cluster.typed.Leave;
 import akka.cluster.typed.SelfRemoved;
 import akka.cluster.typed.Subscribe;
@@ -40,6 +38,9 @@ public final class Jvm {
 
     public static final String NAME = "hearsay";
 
+    /// The system property with which a launcher announces that the nodes use the Akka bus.
+    public static final String REMOTING_PROPERTY = "hearsay.remoting";
+
     private static final ClassLoader FULL_LOADER = Jvm.class.getClassLoader();
     private static final ClassLoader LOCAL_LOADER = new LocalOnlyClassLoader(FULL_LOADER);
 
@@ -48,8 +49,8 @@ public final class Jvm {
     private static final Map<String, Object> WITHOUT_REMOTING =
             Map.of("akka.library-extensions", List.of(), "akka.stdout-loglevel", "off");
 
-    /// @param authority the certificate authority with which JVMs authenticate each other, see
-    ///   [MemberTls]; null for a standalone JVM, which has no port, bus or directory
+    /// @param credentials those with which JVMs authenticate each other, see [MemberTls]; null for
+    ///   a standalone JVM, which has no port, bus or directory
     /// @param host the numeric IP address to bind and advertise
     /// @param port the remoting port, which local nodes announce as their bus port; 0 for any free
     ///   port
@@ -57,14 +58,18 @@ public final class Jvm {
     /// @param exitOnFatalError whether fatal errors such as OutOfMemoryError exit the process, as
     ///   in Redis, and actor threads keep the JVM alive; undesirable in a user's own tests
     public record Options(
-            @Nullable CertificateAuthority authority,
+            @Nullable MemberCredentials credentials,
             String host,
             int port,
             List<String> loops,
             boolean exitOnFatalError) {
 
+        public static Options clustered(MemberCredentials credentials, String host, int port) {
+            return new Options(credentials, host, port, List.of(), true);
+        }
+
         public static Options clustered(CertificateAuthority authority, String host, int port) {
-            return new Options(authority, host, port, List.of(), true);
+            return clustered(MemberCredentials.issuedBy(authority), host, port);
         }
 
         public static Options standalone() {
@@ -72,15 +77,15 @@ public final class Jvm {
         }
 
         boolean isClustered() {
-            return authority != null;
+            return credentials != null;
         }
 
         public Options withLoops(List<String> names) {
-            return new Options(authority, host, port, List.copyOf(names), exitOnFatalError);
+            return new Options(credentials, host, port, List.copyOf(names), exitOnFatalError);
         }
 
         public Options withoutExitOnFatalError() {
-            return new Options(authority, host, port, loops, false);
+            return new Options(credentials, host, port, loops, false);
         }
     }
 
@@ -129,13 +134,13 @@ public final class Jvm {
     }
 
     private static ActorSystemSetup createSetup(Options options) {
-        var authority = options.authority;
-        var loader = authority == null ? LOCAL_LOADER : FULL_LOADER;
+        var credentials = options.credentials;
+        var loader = credentials == null ? LOCAL_LOADER : FULL_LOADER;
         var bootstrap =
                 BootstrapSetup.create(
                         Optional.of(loader), Optional.of(buildConfig(options)), Optional.empty());
-        if (authority == null) return ActorSystemSetup.create(bootstrap);
-        return ActorSystemSetup.create(bootstrap, MemberTls.createSetup(authority));
+        if (credentials == null) return ActorSystemSetup.create(bootstrap);
+        return ActorSystemSetup.create(bootstrap, MemberTls.createSetup(credentials));
     }
 
     static Config buildConfig(Options options) {
@@ -229,20 +234,41 @@ public final class Jvm {
         return new NodeDirectory(this);
     }
 
-    /// Joins the Akka cluster through the first of `seeds` (`ip:port` of other JVMs' remoting) that
-    /// responds. Forms a new cluster if there are no seeds or this JVM is the first seed. Returns
-    /// immediately and retries in the background.
+    /// Joins the Akka cluster of `seeds` (`ip:port` of other JVMs' remoting) in the background, or
+    /// founds it; see [ClusterBootstrap]. Call only once.
     public void join(List<String> seeds) {
-        var cluster = Cluster.get(system);
-        if (seeds.isEmpty()) {
-            cluster.manager().tell(Join.create(system.address()));
-            return;
-        }
-        var addresses =
-                seeds.stream()
-                        .map(seed -> AddressFromURIString.parse("akka://" + NAME + "@" + seed))
-                        .toList();
-        cluster.manager().tell(new JoinSeedNodes(addresses));
+        var unused = join(seeds, List.of());
+    }
+
+    /// @param others further JVMs to connect to
+    /// @return completes when messages pass between this JVM and all those that respond
+    public CompletableFuture<Void> join(List<String> seeds, List<String> others) {
+        if (finder == null)
+            throw new IllegalStateException("a standalone JVM cannot join a cluster");
+        var connected = new CompletableFuture<Void>();
+        var bootstrap =
+                spawn(
+                        ClusterBootstrap.create(
+                                seeds.stream().map(Jvm::toAddress).toList(),
+                                others.stream().map(Jvm::toAddress).toList(),
+                                connected),
+                        "bootstrap",
+                        Props.empty());
+        finder.tell(new EndpointFinder.Register(ClusterBootstrap.PORT, bootstrap.narrow()));
+        return connected;
+    }
+
+    static Address toAddress(String hostAndPort) {
+        int colon = hostAndPort.lastIndexOf(':');
+        return Address.apply(
+                "akka",
+                NAME,
+                hostAndPort.substring(0, colon),
+                Integer.parseInt(hostAndPort.substring(colon + 1)));
+    }
+
+    static String toText(Address address) {
+        return address.getHost().orElse("") + ":" + address.getPort().orElse(0);
     }
 
     /// Leaves the Akka cluster gracefully, so that the other JVMs need not detect the exit.
@@ -263,11 +289,6 @@ public final class Jvm {
         cluster.subscriptions().tell(Subscribe.create(subscriber, SelfRemoved.class));
         cluster.manager().tell(Leave.create(system.address()));
         return removal;
-    }
-
-    /// Runs a task after a delay, unless the actor system has terminated by then.
-    public void schedule(Duration delay, Runnable action) {
-        system.scheduler().scheduleOnce(delay, action, system.executionContext());
     }
 
     /// Stops all actors and closes the port. The other JVMs remove this one when their connections

@@ -89,7 +89,7 @@ public final class NodeDirectory {
     }
 
     private List<Entry> toEntries(Receptionist.Listing listing) {
-        return listing.getServiceInstances(NODES_KEY).stream()
+        return listing.getAllServiceInstances(NODES_KEY).stream()
                 .map(this::toEntry)
                 .sorted(BY_ADDRESS)
                 .toList();

@@ -26,8 +26,16 @@ public final class SharedCertificateAuthority {
     /// lock.
     ///
     /// @throws IOException if the CA can be neither read nor created
-    public static synchronized CertificateAuthority loadOrCreate(Path directory)
-            throws IOException {
+    public static CertificateAuthority loadOrCreate(Path directory) throws IOException {
+        return whileLocked(directory, authority -> authority);
+    }
+
+    interface Action<T> {
+        T run(CertificateAuthority authority) throws IOException;
+    }
+
+    /// Loads or creates the CA, and runs an action before the lock is released.
+    static synchronized <T> T whileLocked(Path directory, Action<T> action) throws IOException {
         Files.createDirectories(directory);
         var lockFile = directory.resolve(NAME + ".lock");
         try (var file =
@@ -35,7 +43,7 @@ public final class SharedCertificateAuthority {
                                 lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                 var lock = file.lock()) {
             assert lock.isValid();
-            return readOrCreate(new CertificateDirectory(directory));
+            return action.run(readOrCreate(new CertificateDirectory(directory)));
         }
     }
 

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 public record SecurityLevel(int level) {
 
     /// The default of OpenSSL 3.2 and newer, and of Debian's and Ubuntu's earlier builds.
-    static final SecurityLevel DEFAULT = new SecurityLevel(2);
+    public static final SecurityLevel DEFAULT = new SecurityLevel(2);
 
     /// Minimum bits of security, by level.
     private static final int[] BITS = {0, 80, 112, 128, 192, 256};

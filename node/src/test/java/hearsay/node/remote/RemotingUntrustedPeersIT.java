@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.gossip.model.Address;
 import hearsay.node.certificate.CertificateAuthority;
+import hearsay.node.certificate.MutualTls;
 import hearsay.node.remote.BusEvents.Closed;
 import hearsay.node.remote.BusEvents.Opened;
 import java.io.IOException;
@@ -92,8 +93,7 @@ class RemotingUntrustedPeersIT {
 
     @Test
     void rejects_certificate_from_other_authority() throws Exception {
-        var untrustedFactory =
-                new MemberTls(TestAuthority.createUntrusted()).context().getSocketFactory();
+        var untrustedFactory = MutualTls.of(TestAuthority.createUntrusted()).getSocketFactory();
         try (var socket = untrustedFactory.createSocket("127.0.0.1", serverJvm.port())) {
             socket.setSoTimeout(TIMEOUT_MILLIS);
             assertThatThrownBy(() -> socket.getOutputStream().write(1))

@@ -10,6 +10,7 @@ import hearsay.node.disk.AtomicFile;
 import hearsay.node.disk.FileDisk;
 import hearsay.node.disk.FileNames;
 import hearsay.node.durable.ConfigWriter;
+import hearsay.node.host.AkkaMember;
 import hearsay.node.host.ClientFaultSupport;
 import hearsay.node.host.HostedProcess;
 import hearsay.node.host.StartupException;
@@ -40,17 +41,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// Hosts one Sentinel in this JVM, with its log, files, event loop and ports.
 public final class SentinelHost implements SentinelListener {
-
-    private static final long STOP_TIMEOUT_SECONDS = 2;
 
     /// Counter for naming the event loops, which are created before the port is known.
     private static final AtomicInteger HOST_COUNT = new AtomicInteger();
@@ -62,6 +58,8 @@ public final class SentinelHost implements SentinelListener {
     private final CompletableFuture<LinkListener> ready = new CompletableFuture<>();
     private final FileDisk disk;
     private final Jvm jvm;
+    private final Partition partition = new Partition();
+    private final AkkaMember member;
     private @Nullable ActorRef<SentinelActor.Message> actor;
 
     /// Accessed only on the Sentinel's own thread.
@@ -74,6 +72,21 @@ public final class SentinelHost implements SentinelListener {
         this.disk = disk;
         log = NodeLog.of(config.settings());
         process = new HostedProcess(name, "Sentinel", config.settings(), log);
+        member =
+                new AkkaMember(
+                        List.of(
+                                new AkkaMember.LocalActor(
+                                        "sentinel-" + config.settings().mainPort(),
+                                        config.settings(),
+                                        log,
+                                        partition,
+                                        action ->
+                                                EventLoops.getOrCreate(name)
+                                                        .execute(() ->
+                                                                action.accept(
+                                                                        Objects.requireNonNull(
+                                                                                server))),
+                                        process.terminated())));
     }
 
     /// Recovers a Sentinel's configuration, starts it and returns once it is serving. No port or
@@ -155,7 +168,7 @@ public final class SentinelHost implements SentinelListener {
                         process.tlsManager()::forReplication,
                         Optional::empty);
         process.bind(tcp);
-        var partition = new Partition();
+
         var links =
                 new PartitionedLinks(
                         tcp, partition::isPartitioned, EventLoops.getOrCreate(name).next());
@@ -188,6 +201,7 @@ public final class SentinelHost implements SentinelListener {
         process.accept(ready.join());
         process.writePidFile();
         log.markStarted();
+        if (!config.settings().cluster().seedNodes().isEmpty()) member.rejoinSeparately();
     }
 
     @Override
@@ -234,13 +248,8 @@ public final class SentinelHost implements SentinelListener {
     /// dies with the process.
     public void stop() {
         process.closePorts();
-        try {
-            jvm.stop().toCompletableFuture().get(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException e) {
-            log.warning("The Sentinel did not stop cleanly: " + e);
-        }
+        member.stop();
+        AkkaMember.stop(jvm, log);
         process.release();
         disk.shutdown();
         log.close();
