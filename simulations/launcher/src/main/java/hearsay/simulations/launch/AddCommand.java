@@ -5,6 +5,7 @@ import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.ProgramName;
+import hearsay.simulations.process.AkkaOverview;
 import hearsay.simulations.process.ClusterOverview;
 import hearsay.simulations.process.ClusterOverview.Row;
 import hearsay.simulations.process.FailoverBaseline;
@@ -13,6 +14,7 @@ import hearsay.simulations.process.NodeSelector;
 import hearsay.simulations.process.NodeStatus;
 import hearsay.simulations.process.ProcessDirectory;
 import hearsay.simulations.process.StateFile;
+import hearsay.simulations.program.NodeKind;
 import hearsay.simulations.program.RespConnection;
 import hearsay.simulations.program.RespConnection.ErrorReplyException;
 import hearsay.simulations.reshard.ClusterNodesLine;
@@ -110,7 +112,8 @@ public final class AddCommand implements Callable<Integer> {
                             .orElseGet(() ->
                                     new LocalNodeAdder(
                                             cluster.directory(), state, alive.getFirst().member()));
-            adder.checkPortsFree(port);
+            boolean overAkka = !AkkaOverview.of(overview).views().isEmpty();
+            adder.checkPortsFree(NodeKind.portsOf(port, overAkka));
             LaunchedMember added = join(adder, port, alive, master, new LaunchProgress(out));
             if (master.isPresent()) FailoverBaseline.addReplica(cluster.directory(), port);
             JsonReport.put(out, "port", added.port());
@@ -178,9 +181,7 @@ public final class AddCommand implements Callable<Integer> {
                 "Joining it to the cluster",
                 () -> {
                     await(added, deadlineNanos, node -> "PONG".equals(node.call("PING")));
-                    for (LaunchedMember other :
-                            LaunchedMember.onePerProcess(others.stream().map(Row::member).toList()))
-                        await(added, deadlineNanos, node -> meet(node, other));
+                    for (Row other : others) await(added, deadlineNanos, node -> meet(node, other));
                     String id = callNode(added, "CLUSTER", "MYID");
                     for (Row other : others)
                         await(other.member(), deadlineNanos, node -> knows(node, id));
@@ -199,8 +200,13 @@ public final class AddCommand implements Callable<Integer> {
                 });
     }
 
-    private static boolean meet(RespConnection node, LaunchedMember other) throws IOException {
-        node.call("CLUSTER", "MEET", other.host(), Integer.toString(other.port()));
+    private static boolean meet(RespConnection node, Row other) throws IOException {
+        node.call(
+                "CLUSTER",
+                "MEET",
+                other.member().host(),
+                Integer.toString(other.member().port()),
+                Integer.toString(other.line().orElseThrow().busPort()));
         return true;
     }
 

@@ -25,12 +25,13 @@ final class AotTraining {
     private AotTraining() {}
 
     /// Starts the training in the background, at the lowest CPU priority.
-    static void begin(PrintWriter out) throws IOException {
+    static void begin(PrintWriter out, boolean withAkka) throws IOException {
         String cachePrefix = System.getProperty(TRAIN_PROPERTY);
         if (cachePrefix == null) return;
         List<String> command = new ArrayList<>(ProcessDirectory.DETACH_PREFIX);
         command.addAll(List.of("nice", "-n", "19"));
         command.addAll(launcher(List.of(), "train", cachePrefix));
+        if (withAkka) command.add("--akka");
         try {
             Files.createDirectories(Path.of(cachePrefix).toAbsolutePath().getParent());
             new ProcessBuilder(command)

@@ -3,6 +3,7 @@ package hearsay.simulations.launch;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.packets.DirectedLink;
+import hearsay.simulations.process.AkkaOverview;
 import hearsay.simulations.process.ClusterOverview;
 import java.io.PrintWriter;
 import java.util.Collection;
@@ -34,5 +35,14 @@ final class ClusterJson {
                 cuts.stream()
                         .map(cut -> new JsonObject().put("from", cut.from()).put("to", cut.to()))
                         .toList());
+    }
+
+    /// Prints the Akka cluster, and adds it to the report, if the JVMs form one.
+    static void printAkka(PrintWriter out, ClusterOverview overview) {
+        var akka = AkkaOverview.of(overview);
+        if (akka.views().isEmpty()) return;
+        out.println();
+        out.print(akka.table());
+        JsonReport.put(out, "akka", akka.toJson());
     }
 }

@@ -5,8 +5,11 @@ import hearsay.gossip.topology.ClusterPlan.PlannedNode;
 import hearsay.gossip.topology.NodesConfGenerator;
 import hearsay.node.host.HostedNode;
 import hearsay.simulations.console.CommandFailedException;
+import hearsay.simulations.process.AkkaOverview;
 import hearsay.simulations.process.ClusterFormation;
+import hearsay.simulations.process.ClusterOverview;
 import hearsay.simulations.process.LaunchedMember;
+import hearsay.simulations.process.NodeStatus;
 import hearsay.simulations.process.PendingLaunch;
 import hearsay.simulations.process.SentinelProcesses;
 import hearsay.simulations.program.NodeKind;
@@ -29,9 +32,8 @@ final class ClusterLaunch {
 
     static final String NODE_TIMEOUT = "cluster-node-timeout";
 
-    /// The node timeout used during a launch. It is Redis' default, and no JVM takes that long to
-    /// start.
-    private static final int LAUNCH_NODE_TIMEOUT_MILLIS = 15_000;
+    private static final int POLL_MILLIS = 100;
+    static final String DEFAULT_NODE_TIMEOUT_MILLIS = "15000";
 
     private final ClusterDirectoryOption cluster;
     private final Function<PlannedNode, String> hostOf;
@@ -104,7 +106,10 @@ final class ClusterLaunch {
                             for (List<PlannedNode> group : assignment.groups()) {
                                 members.addAll(start(pendingLaunch, group));
                                 members.sort(Comparator.comparingInt(LaunchedMember::port));
-                                if (++startedProcessCount % BATCH_SIZE == 0)
+                                // Remoting spends more on retrying absent peers than batches would
+                                // save.
+                                if (++startedProcessCount % BATCH_SIZE == 0
+                                        && !(assignment.overAkka() && plan.cluster()))
                                     formation.awaitPong(logSizes);
                             }
                             formation.awaitPong(logSizes);
@@ -112,15 +117,19 @@ final class ClusterLaunch {
                 nodesConf.ifPresent(formation::adoptNodeIds);
                 formCluster(formation, nodesConf.isPresent(), progress);
                 if (!withLaunchTimeout(extraDirectives).equals(extraDirectives)) {
-                    formation.setConfigOnAll(
-                            NODE_TIMEOUT, lastValue(extraDirectives, NODE_TIMEOUT));
+                    formation.setConfigOnAll(NODE_TIMEOUT, nodeTimeoutOf(extraDirectives));
                     files.writeRedisConf(this::directivesOf);
                 }
             }
             if (!sentinels.ports().isEmpty()) {
                 files.writeRedisConf(this::directivesWithMaster);
+                sentinels.writeConfigs(files.akkaDirectives());
                 startSentinels(sentinels, pendingLaunch, progress);
             }
+            if (assignment.overAkka())
+                progress.step(
+                        "Waiting until the JVMs have joined one Akka cluster",
+                        () -> awaitAkkaCluster(assignment.jvmCount() + sentinels.count()));
             lastStep.run();
             pendingLaunch.markSucceeded();
         } catch (CommandFailedException e) {
@@ -130,6 +139,21 @@ final class ClusterLaunch {
         } finally {
             pendingLaunch.killAll();
             Runtime.getRuntime().removeShutdownHook(cleanupHook);
+        }
+    }
+
+    private void awaitAkkaCluster(int jvmCount) throws InterruptedException {
+        long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
+        while (true) {
+            var overview =
+                    ClusterOverview.of(NodeStatus.probeAll(cluster.directory(), cluster.state()));
+            var obstacle = AkkaOverview.of(overview).whyNotJoined(jvmCount);
+            if (obstacle.isEmpty()) return;
+            if (System.nanoTime() > deadlineNanos)
+                throw new CommandFailedException(
+                        "Timed out: %s. On a busy machine, increase --timeout."
+                                .formatted(obstacle.get()));
+            Thread.sleep(POLL_MILLIS);
         }
     }
 
@@ -155,7 +179,7 @@ final class ClusterLaunch {
     private void startSentinels(
             SentinelProcesses sentinels, PendingLaunch pendingLaunch, LaunchProgress progress)
             throws IOException, InterruptedException {
-        sentinels.writeConfigs();
+
         List<LaunchedMember> members = new ArrayList<>();
         progress.step(
                 "Starting %s %s, ports %s to %s"
@@ -174,19 +198,24 @@ final class ClusterLaunch {
     /// Returns the directives with a short node timeout raised for the launch. Processes do not all
     /// start at the same moment, so with a short timeout the first ones would mark the others as
     /// failed and trigger failovers. The real timeout is set once all nodes are up.
-    static List<List<String>> withLaunchTimeout(List<List<String>> directives) {
-        List<List<String>> adjusted = new ArrayList<>();
-        for (List<String> directive : directives)
-            adjusted.add(withLaunchTimeout(directive.getFirst(), directive));
-        return List.copyOf(adjusted);
+    private List<List<String>> withLaunchTimeout(List<List<String>> directives) {
+        // A cluster that is formed with commands needs heartbeats, whose interval grows with the
+        // timeout.
+        long launchMillis = Long.parseLong(DEFAULT_NODE_TIMEOUT_MILLIS);
+        if (assignment.overAkka())
+            launchMillis = Math.max(launchMillis, TimeUnit.SECONDS.toMillis(timeoutSeconds));
+        String wanted = nodeTimeoutOf(directives);
+        if (!plan.cluster()
+                || !wanted.matches("[0-9]{1,9}")
+                || Long.parseLong(wanted) >= launchMillis) return directives;
+        var adjusted = new ArrayList<>(directives);
+        adjusted.add(List.of(NODE_TIMEOUT, Long.toString(launchMillis)));
+        return adjusted;
     }
 
-    private static List<String> withLaunchTimeout(String name, List<String> directive) {
-        if (!name.equalsIgnoreCase(NODE_TIMEOUT) || directive.size() != 2) return directive;
-        String value = directive.get(1);
-        boolean isShort =
-                value.matches("[0-9]{1,5}") && Integer.parseInt(value) < LAUNCH_NODE_TIMEOUT_MILLIS;
-        return isShort ? List.of(name, Integer.toString(LAUNCH_NODE_TIMEOUT_MILLIS)) : directive;
+    static String nodeTimeoutOf(List<List<String>> directives) {
+        String value = lastValue(directives, NODE_TIMEOUT);
+        return value.isEmpty() ? DEFAULT_NODE_TIMEOUT_MILLIS : value;
     }
 
     /// Returns a directive's last value, or an empty string if it is not set.

@@ -114,6 +114,7 @@ public final class DownCommand implements Callable<Integer> {
             new FaultLedger(cluster.directory()).delete();
             AccessFile.delete(cluster.directory());
             ClusterCertificates.delete(cluster.directory());
+            deleteAkkaAuthority();
             for (String file : List.of(HostedCluster.NODE_LIST_FILE, HostedCluster.IDENTITY_FILE))
                 Files.deleteIfExists(cluster.directory().resolve(file));
             Files.deleteIfExists(cluster.directory().resolve("hearsay.lock"));
@@ -213,6 +214,15 @@ public final class DownCommand implements Callable<Integer> {
                 "All %s nodes have stopped; their data stays in %s."
                         .formatted(state.members().size(), cluster.displayPath()));
         out.println("Resume it: " + ProgramName.NAME + " up" + cluster.dirOption());
+    }
+
+    private void deleteAkkaAuthority() throws IOException {
+        Path directory = cluster.directory().resolve(ClusterCertificates.AKKA_AUTHORITY);
+        // Only an authority that Hearsay has used has this file.
+        if (!Files.exists(directory.resolve("ca.lock"))) return;
+        for (String name : List.of("ca.crt", "ca.key", "ca.lock", "member.pem"))
+            Files.deleteIfExists(directory.resolve(name));
+        deleteIfEmpty(directory);
     }
 
     private static void deleteIfEmpty(Path directory) throws IOException {

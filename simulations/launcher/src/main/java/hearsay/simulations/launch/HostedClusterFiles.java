@@ -2,6 +2,7 @@ package hearsay.simulations.launch;
 
 import hearsay.gossip.topology.ClusterPlan;
 import hearsay.gossip.topology.ClusterPlan.PlannedNode;
+import hearsay.node.remote.MemberCredentials;
 import hearsay.simulations.machines.HostedCluster;
 import hearsay.simulations.machines.Machine;
 import hearsay.simulations.machines.Placement;
@@ -29,12 +30,17 @@ final class HostedClusterFiles implements AutoCloseable {
     private final Placement placement;
     private final NodeFiles files;
 
-    HostedClusterFiles(ClusterPlan plan, Placement placement) throws IOException {
+    HostedClusterFiles(ClusterPlan plan, Placement placement, boolean overAkka) throws IOException {
+        if (overAkka) {
+            var unused =
+                    MemberCredentials.loadOrCreate(
+                            stagingPath.resolve(ClusterCertificates.AKKA_AUTHORITY));
+        }
         this.placement = placement;
         files =
                 new NodeFiles(
                         stagingPath,
-                        JvmAssignment.onePerNode(plan, NodeKind.HEARSAY),
+                        JvmAssignment.onePerNode(plan, NodeKind.HEARSAY).overAkka(overAkka),
                         node -> placement.machineOf(node.port()).ip());
     }
 

@@ -46,13 +46,15 @@ record JvmAssignment(
         if (kind == NodeKind.REDIS_SERVER && jvmCount != plan.size())
             throw new CommandFailedException(
                     "Each redis-server is a separate process. Remove --jvms.");
-        if (!redisServerPorts.isEmpty())
-            checkMixedCluster(plan, jvmCount, overAkka, redisServerPorts);
+        if (!redisServerPorts.isEmpty()) checkMixedCluster(plan, jvmCount, redisServerPorts);
+        if (overAkka && (kind != NodeKind.HEARSAY || !redisServerPorts.isEmpty()))
+            throw new CommandFailedException(
+                    "redis-server cannot use the Akka bus. Remove --cluster-bus.");
         redisServerPorts = Set.copyOf(redisServerPorts);
     }
 
     private static void checkMixedCluster(
-            ClusterPlan plan, int jvmCount, boolean overAkka, Set<Integer> redisServerPorts) {
+            ClusterPlan plan, int jvmCount, Set<Integer> redisServerPorts) {
         for (int port : redisServerPorts)
             if (port < plan.firstPort() || port > plan.lastPort())
                 throw new CommandFailedException(
@@ -61,9 +63,6 @@ record JvmAssignment(
         if (jvmCount != plan.size())
             throw new CommandFailedException(
                     "Each redis-server is a separate process. Remove --jvms.");
-        if (overAkka)
-            throw new CommandFailedException(
-                    "redis-server cannot use the Akka bus. Remove --cluster-bus.");
     }
 
     JvmAssignment(ClusterPlan plan, NodeKind kind, int jvmCount) {
@@ -119,15 +118,6 @@ record JvmAssignment(
 
     private int akkaPort(PlannedNode node) {
         return plan.firstPort() + jvmOf(node) + ClusterSettings.AKKA_PORT_OFFSET;
-    }
-
-    /// Returns the Akka remoting ports, one per JVM.
-    List<Integer> akkaPorts() {
-        return groups().stream()
-                .map(List::getFirst)
-                .filter(first -> kindOf(first) == NodeKind.HEARSAY)
-                .map(this::akkaPort)
-                .toList();
     }
 
     /// Returns the nodes.conf generator for the planned cluster.

@@ -221,10 +221,14 @@ public final class LaunchPlan {
     }
 
     boolean isOverAkka() {
+        return isOverAkka(directives);
+    }
+
+    static boolean isOverAkka(List<List<String>> directives) {
         return directives.stream()
                 .filter(directive -> directive.getFirst().endsWith("cluster-bus"))
                 .reduce((earlier, later) -> later)
-                .map(directive -> directive.getLast().equals("akka"))
+                .map(directive -> directive.getLast().equalsIgnoreCase("akka"))
                 .orElse(false);
     }
 

@@ -21,10 +21,10 @@ record LocalNodeAdder(Path directory, StateFile state, LaunchedMember template)
         implements NodeAdder {
 
     @Override
-    public void checkPortsFree(int port) {
+    public void checkPortsFree(List<Integer> ports) {
         String host = state.members().getFirst().host();
         boolean isOwnNetwork = PrivateNetwork.of(directory).isPresent();
-        for (int needed : NodeKind.portsOf(port))
+        for (int needed : ports)
             if (!isOwnNetwork && !PortInspector.isFree(host, needed))
                 throw new CommandFailedException(
                         "Port %s is taken by %s. Choose another one with --port."

@@ -6,6 +6,7 @@ import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.machines.HostedCluster;
 import hearsay.simulations.machines.Machine;
 import hearsay.simulations.machines.Placement;
+import hearsay.simulations.process.AkkaOverview;
 import hearsay.simulations.process.ClusterOverview;
 import hearsay.simulations.process.LaunchedMember;
 import hearsay.simulations.program.NodeAccess;
@@ -48,8 +49,6 @@ record MultiHostLaunch(
     /// and at different speeds, and no node should fail over one that has not started yet.
     private static final String LAUNCH_NODE_TIMEOUT_MILLIS = "60000";
 
-    private static final String DEFAULT_NODE_TIMEOUT_MILLIS = "15000";
-
     void checkResources() {
         for (Machine machine : placement.usedMachines()) {
             List<Integer> nodes =
@@ -60,7 +59,11 @@ record MultiHostLaunch(
                         "Host %s would get %s nodes, which need more than its %s MB of memory: launch fewer nodes, or add a machine."
                                 .formatted(machine.name(), nodes.size(), megabytes));
             List<Integer> ports =
-                    nodes.stream().flatMap(port -> NodeKind.portsOf(port).stream()).toList();
+                    nodes.stream()
+                            .flatMap(port ->
+                                    NodeKind.portsOf(port, LaunchPlan.isOverAkka(extraDirectives))
+                                            .stream())
+                            .toList();
             hosts.agents()
                     .findPortConflict(machine, ports)
                     .ifPresent(portConflict -> {
@@ -106,10 +109,7 @@ record MultiHostLaunch(
                         .formatted(hosts.fetchMembers().size(), placement.usedMachines().size()),
                 () -> hosts.agents().run(forAllMachines(args), timeoutSeconds + GRACE_SECONDS));
         progress.step("Waiting until all agree and are in sync", this::awaitHealth);
-        String timeout = ClusterLaunch.lastValue(extraDirectives, ClusterLaunch.NODE_TIMEOUT);
-        setConfigOnAll(
-                ClusterLaunch.NODE_TIMEOUT,
-                timeout.isEmpty() ? DEFAULT_NODE_TIMEOUT_MILLIS : timeout);
+        setConfigOnAll(ClusterLaunch.NODE_TIMEOUT, ClusterLaunch.nodeTimeoutOf(extraDirectives));
         files.writeRedisConf(extraDirectives);
         for (Machine machine : placement.usedMachines())
             hosts.agents().writeFiles(machine.name(), files.redisConfsFor(machine));
@@ -144,7 +144,12 @@ record MultiHostLaunch(
         while (true) {
             ClusterOverview overview =
                     ClusterOverview.of(hosts.probeNodes(hosts.state().orElseThrow()));
-            if (overview.isHealthy()) return;
+            boolean haveJoined =
+                    !LaunchPlan.isOverAkka(extraDirectives)
+                            || AkkaOverview.of(overview)
+                                    .whyNotJoined(overview.rows().size())
+                                    .isEmpty();
+            if (overview.isHealthy() && overview.haveAllHeardEachOther() && haveJoined) return;
             if (System.nanoTime() > deadlineNanos)
                 throw new CommandFailedException(
                         "Not all nodes are healthy after %s s:\n\n%s"

@@ -51,7 +51,8 @@ final class MultiHostUpAction {
             out.println("Host %s: %s".formatted(machine.name(), placement.describeCounts(machine)));
         out.println(placement.describeMachineLoss());
         out.println();
-        try (var files = new HostedClusterFiles(plan, placement)) {
+        try (var files =
+                new HostedClusterFiles(plan, placement, LaunchPlan.isOverAkka(extraDirectives))) {
             launcherAccess.or(this::passwordAccess).ifPresent(files::writeCredentials);
             if (tls) files.createCertificates();
             launch.launch(files, out);
@@ -85,7 +86,9 @@ final class MultiHostUpAction {
             throws InterruptedException {
         out.println();
         var overview = ClusterOverview.of(hosts.probeNodes(hosts.state().orElseThrow()));
-        out.println(overview.table());
+        out.print(overview.table());
+        ClusterJson.printAkka(out, overview);
+        out.println();
         ClusterJson.putNodes(out, overview);
         JsonReport.put(out, "password", generatedPassword.orElse(null));
         var redisCli =

@@ -1,13 +1,14 @@
 package hearsay.simulations.launch;
 
 import hearsay.simulations.process.LaunchedMember;
+import java.util.List;
 
 /// Adds a node to a cluster, either on this machine or on one of several.
 interface NodeAdder {
 
     /// @throws hearsay.simulations.console.CommandFailedException if the port or one of its
     ///   associated ports is in use
-    void checkPortsFree(int port);
+    void checkPortsFree(List<Integer> ports);
 
     /// Returns a description for messages, such as `a node on port 7006`.
     String describe(int port);

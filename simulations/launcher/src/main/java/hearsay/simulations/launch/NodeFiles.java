@@ -93,12 +93,8 @@ record NodeFiles(
                 directives.add(List.of("tls-cluster", "yes"));
             if (!assignment.ownsBusPort(node))
                 directives.add(List.of("cluster-port", Integer.toString(assignment.busPort(node))));
-            if (assignment.overAkka()) {
-                directives.add(seedNodes(hostOf.apply(node)));
-                // Relative to the node's directory, so that the cluster's directory can be moved.
-                directives.add(List.of("hearsay-authority", "../authority"));
-            }
         }
+        directives.addAll(akkaDirectives());
         directives.add(List.of("save", ""));
         directives.add(List.of("appendonly", "no"));
         // A restart must not bring back old data from a master's sync file.
@@ -109,12 +105,17 @@ record NodeFiles(
         return directives;
     }
 
-    private List<String> seedNodes(String host) {
-        List<String> directive = new ArrayList<>();
-        directive.add("hearsay-seed-nodes");
-        assignment.akkaPorts().stream()
+    /// Returns the directives with which a JVM joins the Akka cluster, if there is one.
+    List<List<String>> akkaDirectives() {
+        if (!assignment.overAkka()) return List.of();
+        List<String> seeds = new ArrayList<>(List.of("hearsay-seed-nodes"));
+        assignment.groups().stream()
                 .limit(MAX_SEED_NODES)
-                .forEach(akkaPort -> directive.add(host + ":" + akkaPort));
-        return directive;
+                .map(List::getFirst)
+                .forEach(
+                        node -> seeds.add(reachableAddress(node) + ":" + assignment.busPort(node)));
+        // Relative to the node's directory, so that the cluster's directory can be moved.
+        return List.of(
+                seeds, List.of("hearsay-authority", "../" + ClusterCertificates.AKKA_AUTHORITY));
     }
 }

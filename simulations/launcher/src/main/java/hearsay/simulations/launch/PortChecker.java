@@ -12,9 +12,6 @@ import java.util.Optional;
 /// @param dirOption the `--dir` option as the user gave it, for suggested commands
 record PortChecker(String host, String dirOption, ClusterPlan plan) {
 
-    /// Start of Linux's default ephemeral port range. The range of macOS starts higher.
-    private static final int FIRST_EPHEMERAL_PORT = 32_768;
-
     /// Reserves consecutive free ports until this process exits, and returns the first. Their bus
     /// ports are free too, and lie below the ephemeral range.
     static int reserveFree(int count) {
@@ -29,7 +26,8 @@ record PortChecker(String host, String dirOption, ClusterPlan plan) {
     void checkFree(JvmAssignment assignment) {
         for (PlannedNode node : plan.nodes()) {
             checkFree(node.port(), "");
-            if (!plan.cluster() || !assignment.ownsBusPort(node)) continue;
+            if (!(plan.cluster() || assignment.overAkka()) || !assignment.ownsBusPort(node))
+                continue;
             checkFree(assignment.busPort(node), node.port(), "its bus");
         }
     }
@@ -41,7 +39,7 @@ record PortChecker(String host, String dirOption, ClusterPlan plan) {
         return assignment.plan().nodes().stream()
                 .filter(assignment::ownsBusPort)
                 .map(assignment::busPort)
-                .filter(port -> port >= FIRST_EPHEMERAL_PORT)
+                .filter(port -> port >= FreePorts.FIRST_EPHEMERAL_PORT)
                 .findFirst()
                 .map(port ->
                         ("Warning: the bus port %s is in the ephemeral range, so an outgoing connection may take it and"

@@ -3,6 +3,7 @@ package hearsay.simulations.launch;
 import hearsay.gossip.topology.ClusterPlan;
 import hearsay.gossip.topology.ClusterPlan.PlannedNode;
 import hearsay.node.host.HeapSize;
+import hearsay.node.remote.MemberCredentials;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.fault.Topology;
 import hearsay.simulations.packets.NetworkPrivileges;
@@ -146,9 +147,7 @@ final class ProcessLauncher {
         if (assignment.jvmCount() != assignment.plan().size())
             throw CommandFailedException.usage(
                     "--own-network runs each node in its own process. Remove --jvms.");
-        if (assignment.overAkka())
-            throw CommandFailedException.usage(
-                    "--own-network uses the Redis cluster bus. Remove --cluster-bus.");
+
         NetworkPrivileges.require();
     }
 
@@ -157,7 +156,12 @@ final class ProcessLauncher {
         ports.checkFree(assignment);
         for (int port = plan.entryPort(); port < plan.nodes().firstPort(); port++)
             ports.checkFree(port, "");
-        for (int port : sentinels.ports()) ports.checkFree(port, "");
+        for (int port : sentinels.ports()) {
+            ports.checkFree(port, "");
+            if (assignment.overAkka())
+                ports.checkFree(
+                        sentinels.akkaPort(port), ", which a Sentinel needs for the Akka cluster,");
+        }
     }
 
     /// Writes the certificates that the nodes' configuration refers to, and the credentials that
@@ -166,6 +170,11 @@ final class ProcessLauncher {
         AccessFile.delete(cluster.directory());
         launcherAccess.ifPresent(access -> AccessFile.write(cluster.directory(), access));
         ClusterCertificates.delete(cluster.directory());
+        if (assignment.overAkka()) {
+            var unused =
+                    MemberCredentials.loadOrCreate(
+                            cluster.directory().resolve(ClusterCertificates.AKKA_AUTHORITY));
+        }
         if (!plan.hasTls) return;
         List<String> hosts = ports.stream().map(this::hostOf).distinct().toList();
         ClusterCertificates.create(cluster.directory(), hosts, Instant.now());

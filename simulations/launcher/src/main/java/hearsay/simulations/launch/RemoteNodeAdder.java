@@ -10,7 +10,6 @@ import hearsay.simulations.process.ClusterOverview;
 import hearsay.simulations.process.ClusterOverview.Row;
 import hearsay.simulations.process.LaunchedMember;
 import hearsay.simulations.process.ProcessDirectory;
-import hearsay.simulations.program.NodeKind;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -83,9 +82,9 @@ record RemoteNodeAdder(
     }
 
     @Override
-    public void checkPortsFree(int port) {
+    public void checkPortsFree(List<Integer> ports) {
         hosts.agents()
-                .findPortConflict(machine, NodeKind.portsOf(port))
+                .findPortConflict(machine, ports)
                 .ifPresent(portConflict -> {
                     throw new CommandFailedException(
                             "On host %s port %s. Choose another one with --port."

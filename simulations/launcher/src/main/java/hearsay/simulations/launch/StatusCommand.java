@@ -47,6 +47,7 @@ public final class StatusCommand implements Callable<Integer> {
         ClusterOverview overview = cluster.overview(state);
         out.print(overview.table());
         ClusterJson.putNodes(out, overview);
+        ClusterJson.printAkka(out, overview);
         SortedSet<DirectedLink> cuts = cluster.activeCuts(state);
         ClusterJson.putCuts(out, cuts);
         List<String> partitions = PartitionManager.describe(cuts);

@@ -58,7 +58,7 @@ public final class TemporaryCluster implements AutoCloseable {
         try {
             if (startsJvms) LAUNCH_LOCK.lockInterruptibly();
             new ProcessLauncher(plan, cluster).launch(new LaunchProgress(silent));
-            if (startsJvms) AotTraining.begin(silent);
+            if (startsJvms) AotTraining.begin(silent, plan.isOverAkka());
         } catch (InterruptedException e) {
             throw CommandFailedException.interrupted();
         } catch (IOException e) {

@@ -2,23 +2,31 @@ package hearsay.simulations.launch;
 
 import hearsay.node.host.FreePorts;
 import hearsay.simulations.console.CommandFailedException;
+import hearsay.simulations.fault.Topology;
+import hearsay.simulations.process.AkkaOverview;
+import hearsay.simulations.process.ClusterOverview;
 import hearsay.simulations.process.LaunchedMember;
+import hearsay.simulations.process.NodeStatus;
 import hearsay.simulations.process.ProcessDirectory;
 import hearsay.simulations.process.StateFile;
 import hearsay.simulations.program.LocalSystem;
 import hearsay.simulations.program.NodeKind;
 import hearsay.simulations.program.RespConnection;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -82,6 +90,11 @@ public final class TrainCommand implements Callable<Integer> {
     @Option(names = "--without-nodes", description = "Records no cache for nodes and the launcher.")
     private boolean withoutNodes;
 
+    @Option(
+            names = "--akka",
+            description = "Also records the cache for members of an Akka cluster.")
+    private boolean withAkka;
+
     private @Nullable Path directory;
     private @Nullable Process launcher;
     private boolean cleanedUp;
@@ -107,6 +120,7 @@ public final class TrainCommand implements Callable<Integer> {
     private List<String> missingCaches() {
         List<String> caches = new ArrayList<>();
         if (!withoutNodes) caches.add("node");
+        if (withAkka) caches.add("akka");
         for (String cache : OPTIONAL_CACHES)
             if (System.getProperty(OPTIONS_PROPERTY + cache) != null) caches.add(cache);
         caches.removeIf(cache -> Files.exists(Path.of(cachePrefix + "-" + cache + ".aot")));
@@ -116,18 +130,64 @@ public final class TrainCommand implements Callable<Integer> {
     private void recordCaches() throws IOException, InterruptedException {
         directory = Files.createTempDirectory("hearsay-training");
         Runtime.getRuntime().addShutdownHook(new Thread(this::cleanUp));
+        List<String> failures = new ArrayList<>();
         try {
-            for (String cache : missingCaches()) {
-                if (cache.equals("node")) recordNodeAndLauncher(directory);
-                else recordOptionalCache(cache);
-            }
-        } catch (IOException | CommandFailedException e) {
-            if (!isInterrupted())
-                Files.writeString(Path.of(cachePrefix + "-failed"), e.getMessage() + "\n");
-            throw e;
+            for (String cache : missingCaches())
+                tryRecord(cache, directory.resolve(cache)).ifPresent(failures::add);
         } finally {
             cleanUp();
         }
+        if (!failures.isEmpty()) throw new CommandFailedException(String.join("\n", failures));
+    }
+
+    /// Returns the reason if the recording fails. The `hearsay` script then skips this cache for an
+    /// hour.
+    private Optional<String> tryRecord(String cache, Path cluster)
+            throws IOException, InterruptedException {
+        if (isInterrupted()) throw CommandFailedException.interrupted();
+        try {
+            switch (cache) {
+                case "node" -> recordNodeAndLauncher(cluster);
+                case "akka" -> recordAkkaMember(cluster);
+                default -> recordOptionalCache(cache);
+            }
+            return Optional.empty();
+        } catch (IOException | CommandFailedException e) {
+            if (!isInterrupted())
+                Files.writeString(
+                        Path.of(cachePrefix + "-" + cache + ".failed"), e.getMessage() + "\n");
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void recordAkkaMember(Path cluster) throws IOException, InterruptedException {
+        var plan =
+                LaunchPlan.of(Topology.cluster(1, 1, Duration.ofSeconds(15)))
+                        .firstPort(reserveFreePort(true))
+                        .timeoutSeconds(TIMEOUT_SECONDS)
+                        .directive("cluster-bus", "akka");
+        plan.aotCacheFile = draftOf("akka").toAbsolutePath().toString();
+        var launched = new ClusterDirectoryOption();
+        launched.setDirectory(Files.createDirectories(cluster));
+        new ProcessLauncher(plan, launched)
+                .launch(
+                        new LaunchProgress(
+                                new PrintWriter(System.out, true, StandardCharsets.UTF_8)));
+        var members = launched.state().members();
+        promote(members.getLast(), "CLUSTER", "FAILOVER");
+        // The recorded JVM sees a peer exit, becomes Akka's leader, and accepts a join.
+        ClusterCommandRunner.forDirectory(cluster)
+                .run(
+                        List.of(
+                                "restart",
+                                "" + members.getFirst().port(),
+                                "--timeout=" + TIMEOUT_SECONDS));
+        long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+        while (!AkkaOverview.of(ClusterOverview.of(NodeStatus.probeAll(cluster, launched.state())))
+                        .isConverged()
+                && System.nanoTime() < deadlineNanos) Thread.sleep(200);
+        finishRecording(cluster);
+        publish("akka");
     }
 
     private static void exitWithProcess(long pid) {
@@ -147,20 +207,26 @@ public final class TrainCommand implements Callable<Integer> {
                 AotTraining.jvmOptions(),
                 "launcher",
                 directory.toString(),
-                Integer.toString(reserveFreePort()),
+                Integer.toString(reserveFreePort(false)),
                 Integer.toString(TIMEOUT_SECONDS),
                 draftOf("node").toAbsolutePath().toString());
+        finishRecording(directory);
+        publish("launcher");
+        publish("node");
+    }
+
+    /// Changes the roles twice more, serves requests and ends the recorded node, which must be the
+    /// master.
+    private static void finishRecording(Path directory) throws IOException, InterruptedException {
         List<LaunchedMember> members = StateFile.read(directory).orElseThrow().members();
         LaunchedMember recordedNode = members.getLast();
-        // The launcher's workload has promoted the recorded node.
+
         promote(members.getFirst(), "CLUSTER", "FAILOVER");
         // As in Redis 7.2, a recent winner would reuse its old votes and epoch, and be demoted
         // again.
         promote(recordedNode, "CLUSTER", "FAILOVER", "TAKEOVER");
         runWorkload(recordedNode);
         shutDown(recordedNode);
-        publish("launcher");
-        publish("node");
     }
 
     private void recordOptionalCache(String cache) throws IOException, InterruptedException {
@@ -309,13 +375,14 @@ public final class TrainCommand implements Callable<Integer> {
         if (launcher != null && launcher.isAlive()) AotTraining.kill(launcher.toHandle());
         Path cluster = directory;
         if (cluster == null) return;
-        StateFile.read(cluster).stream()
+        Stream.of("node", "akka")
+                .flatMap(cache -> StateFile.read(cluster.resolve(cache)).stream())
                 .flatMap(state -> state.members().stream())
                 .flatMap(member -> member.process().stream())
                 .forEach(AotTraining::kill);
         try {
             new ProcessDirectory(cluster).clear(true);
-            for (String cache : List.of("node", "launcher", "simulator", "serve")) {
+            for (String cache : List.of("node", "akka", "launcher", "simulator", "serve")) {
                 Files.deleteIfExists(draftOf(cache));
                 // The JVM writes this intermediate file first.
                 Files.deleteIfExists(Path.of(draftOf(cache) + ".config"));
@@ -325,7 +392,7 @@ public final class TrainCommand implements Callable<Integer> {
         }
     }
 
-    private static int reserveFreePort() {
+    private static int reserveFreePort(boolean overAkka) {
         int first =
                 Optional.ofNullable(System.getenv("HEARSAY_TRAINING_PORT"))
                         .map(Integer::parseInt)
@@ -333,7 +400,8 @@ public final class TrainCommand implements Callable<Integer> {
         for (int port = first; port < first + PORT_RANGE_SIZE; port += 2) {
             boolean free = true;
             for (int nodePort : new int[] {port, port + 1})
-                for (int needed : NodeKind.portsOf(nodePort)) free &= FreePorts.tryReserve(needed);
+                for (int needed : NodeKind.portsOf(nodePort, overAkka))
+                    free &= FreePorts.tryReserve(needed);
             if (free) return port;
         }
         throw new CommandFailedException("No free port for the training run.");

@@ -27,6 +27,7 @@ import java.nio.channels.FileLock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -179,6 +180,14 @@ public final class UpCommand implements Callable<Integer> {
     private Optional<Integer> jvmCount = Optional.empty();
 
     @Option(
+            names = "--cluster-bus",
+            paramLabel = "redis|akka",
+            description =
+                    "With akka, the JVMs form an Akka cluster, which status and watch show, and cluster nodes"
+                            + " gossip by actor messages. Real servers can join only Redis' bus (default: redis).")
+    private List<String> clusterBus = new ArrayList<>();
+
+    @Option(
             names = "--sentinels",
             paramLabel = "N",
             description = {
@@ -246,6 +255,7 @@ public final class UpCommand implements Callable<Integer> {
         NodeKind nodeKind = plan.program;
         if (askPassword) rest.addAll(List.of("--requirepass", PasswordPrompt.prompt()));
         plan.directives.addAll(UpDirectives.parse(rest));
+        addBusDirective(plan);
         addVersionDirective(plan.directives, nodeKind, out);
         checkAnnouncedPorts(nodes, plan.directives);
         if (kind.equals(LaunchedCluster.HOSTS)) return launchOnHosts(plan, out);
@@ -279,7 +289,8 @@ public final class UpCommand implements Callable<Integer> {
         out.println("End it:      " + ProgramName.NAME + " down" + clusterOption.dirOption());
         if (nodeKind == NodeKind.HEARSAY && heapSize.isEmpty())
             out.println(memorySummary(assignment.jvmCount()));
-        if (nodeKind == NodeKind.HEARSAY && aotCacheFile.isEmpty()) AotTraining.begin(out);
+        if (nodeKind == NodeKind.HEARSAY && aotCacheFile.isEmpty())
+            AotTraining.begin(out, plan.isOverAkka());
         return 0;
     }
 
@@ -289,14 +300,26 @@ public final class UpCommand implements Callable<Integer> {
             if (spec.commandLine().getParseResult().hasMatchedOption(name))
                 throw CommandFailedException.usage(
                         "%s cannot be used with --on hosts. Remove it.".formatted(name));
-        if (!plan.nodes().cluster() || plan.isOverAkka())
+        if (!plan.nodes().cluster())
             throw CommandFailedException.usage(
-                    "--on hosts supports only clusters on the Redis cluster bus. Remove --cluster and --cluster-bus.");
+                    "--on hosts supports only clusters. Remove --cluster.");
         Optional<NodeAccess> launcherAccess = LauncherUser.addTo(plan.directives);
         new MultiHostUpAction(plan.nodes(), plan.directives, out)
                 .run(launcherAccess, tls, plan.heapOptions(), timeoutSeconds);
         if (likeOption.isPresent()) out.println(likeOption.describeKillCommands(" --on hosts"));
         return 0;
+    }
+
+    private void addBusDirective(LaunchPlan plan) {
+        if (clusterBus.isEmpty()) return;
+        switch (clusterBus.getLast().toLowerCase(Locale.ROOT)) {
+            case "akka" -> plan.directive("cluster-bus", "akka");
+            case "redis" -> {}
+            default ->
+                    throw CommandFailedException.usage(
+                            "--cluster-bus must be redis or akka, but was '%s'."
+                                    .formatted(clusterBus.getLast()));
+        }
     }
 
     private void addVersionDirective(
@@ -447,6 +470,7 @@ public final class UpCommand implements Callable<Integer> {
 
     private void finishLaunch(ClusterOverview overview, PrintWriter out) {
         out.print(overview.table());
+        ClusterJson.printAkka(out, overview);
         var unused = ManagedOptions.printStatus(clusterOption, out);
         out.println();
         JsonReport.put(out, "directory", clusterOption.directory());
@@ -470,7 +494,9 @@ public final class UpCommand implements Callable<Integer> {
 
     private boolean isHealthy() {
         ClusterOverview overview = overview();
-        return overview.isHealthy() && conditions(overview).whyPrimaryIsNotServing().isEmpty();
+        return overview.isHealthy()
+                && overview.haveAllHeardEachOther()
+                && conditions(overview).whyPrimaryIsNotServing().isEmpty();
     }
 
     private ClusterConditions conditions(ClusterOverview overview) {

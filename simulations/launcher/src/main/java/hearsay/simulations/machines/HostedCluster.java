@@ -58,7 +58,12 @@ public final class HostedCluster implements LaunchedClusterView {
                     "tls/client.key");
 
     private static final List<String> KEY_FILES =
-            List.of("tls/ca.key", "tls/redis.crt", "tls/redis.key");
+            List.of(
+                    "tls/ca.key",
+                    "tls/redis.crt",
+                    "tls/redis.key",
+                    "authority/ca.crt",
+                    "authority/ca.key");
 
     private final AgentOperations agents;
     private final Path directory;

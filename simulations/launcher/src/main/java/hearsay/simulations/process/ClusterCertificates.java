@@ -28,6 +28,9 @@ import java.util.Set;
 /// clients (`client`).
 public final class ClusterCertificates {
 
+    /// The subdirectory with the certificate authority of the Akka cluster.
+    public static final String AKKA_AUTHORITY = "authority";
+
     private static final String DIRECTORY = "tls";
     private static final String AUTHORITY = "ca";
     private static final String NODE_CERT = "redis";

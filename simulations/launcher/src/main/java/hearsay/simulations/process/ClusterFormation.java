@@ -188,7 +188,8 @@ public final class ClusterFormation implements AutoCloseable {
                 member -> {
                     try {
                         return describeMismatch(
-                                NodeStatus.query(connection(member.port()), plan.cluster()),
+                                NodeStatus.query(
+                                        connection(member.port()), member.kind(), plan.cluster()),
                                 plannedNode(member.port()));
                     } catch (IOException e) {
                         // A replica replies LOADING while it loads its master's data.
@@ -235,6 +236,9 @@ public final class ClusterFormation implements AutoCloseable {
                 if (!matchesPlan(seen.get(), other))
                     return "does not know the role of " + other.port();
             }
+            // A prepared nodes.conf matches the plan before any message has passed.
+            var unheard = report.findUnheardPeer();
+            if (unheard.isPresent()) return "has had no PONG from " + unheard.get().port();
             if (report.nodes().stream().anyMatch(line -> line.flags().contains("handshake")))
                 return "is in a handshake";
         }

@@ -130,6 +130,17 @@ public record ClusterOverview(List<Row> rows, int managedMasterPort) {
         return rows.stream().allMatch(Row::isHealthy);
     }
 
+    /// Returns whether each node that answers has had a PONG from all the other nodes of this
+    /// overview.
+    public boolean haveAllHeardEachOther() {
+        var ids = rows.stream().map(Row::id).toList();
+        return rows.stream()
+                .flatMap(row -> row.report().stream())
+                .flatMap(report -> report.nodes().stream())
+                .allMatch(
+                        line -> line.isMyself() || line.hasAnswered() || !ids.contains(line.id()));
+    }
+
     /// Returns the ports of the running masters if a Sentinel deployment has more than one;
     /// otherwise an empty list.
     public List<Integer> conflictingMasters() {

@@ -1,5 +1,6 @@
 package hearsay.simulations.process;
 
+import hearsay.node.remote.MembershipView;
 import hearsay.simulations.program.NodeAccess;
 import hearsay.simulations.program.NodeKind;
 import hearsay.simulations.program.RespConnection;
@@ -40,12 +41,14 @@ public record NodeStatus(
     /// @param currentEpoch the highest epoch that the node has seen; 0 without cluster mode
     /// @param sentinelStatus a Sentinel's report about its master; empty for a data node, or if no
     ///   master is monitored
+    /// @param akka its JVM's view of the Akka cluster, if it is in one
     public record NodeReport(
             List<ClusterNodesLine> nodes,
             String clusterState,
             Map<String, String> replication,
             long currentEpoch,
-            Optional<SentinelStatus> sentinelStatus) {
+            Optional<SentinelStatus> sentinelStatus,
+            Optional<MembershipView> akka) {
 
         /// Creates the report of a data node.
         public NodeReport(
@@ -53,7 +56,20 @@ public record NodeStatus(
                 String clusterState,
                 Map<String, String> replication,
                 long currentEpoch) {
-            this(nodes, clusterState, replication, currentEpoch, Optional.empty());
+            this(
+                    nodes,
+                    clusterState,
+                    replication,
+                    currentEpoch,
+                    Optional.empty(),
+                    Optional.empty());
+        }
+
+        /// Returns a peer from which this node has not had a PONG yet.
+        public Optional<ClusterNodesLine> findUnheardPeer() {
+            return nodes.stream()
+                    .filter(line -> !line.isMyself() && !line.hasAnswered())
+                    .findFirst();
         }
 
         public boolean isMaster() {
@@ -148,22 +164,25 @@ public record NodeStatus(
         return member.connect(directory.access(), timeoutMillis);
     }
 
-    private static NodeReport query(RespConnection node, NodeKind kind, boolean clusterMode)
+    static NodeReport query(RespConnection node, NodeKind kind, boolean clusterMode)
             throws IOException {
-        if (!kind.isSentinel()) return query(node, clusterMode);
-        var sentinelStatus = SentinelStatus.of(node.callForFields("INFO", "sentinel"));
-        return new NodeReport(List.of(), "ok", Map.of(), 0, sentinelStatus);
-    }
-
-    static NodeReport query(RespConnection node, boolean clusterMode) throws IOException {
-        Map<String, String> replication = node.callForFields("INFO", "replication");
-        if (!clusterMode) return new NodeReport(List.of(), "ok", replication, 0, Optional.empty());
+        String section = kind.isSentinel() ? "sentinel" : "replication";
+        // Redis before 7.0 accepts only one section.
+        Map<String, String> info =
+                kind.isHearsay()
+                        ? node.callForFields("INFO", section, "akka")
+                        : node.callForFields("INFO", section);
+        var akka = MembershipView.parse(info);
+        if (kind.isSentinel())
+            return new NodeReport(List.of(), "ok", Map.of(), 0, SentinelStatus.of(info), akka);
+        if (!clusterMode) return new NodeReport(List.of(), "ok", info, 0, Optional.empty(), akka);
         Map<String, String> cluster = node.callForFields("CLUSTER", "INFO");
         return new NodeReport(
                 ClusterNodesLine.parseAll(node.call("CLUSTER", "NODES")),
                 cluster.getOrDefault("cluster_state", "fail"),
-                replication,
+                info,
                 Long.parseLong(cluster.getOrDefault("cluster_current_epoch", "0")),
-                Optional.empty());
+                Optional.empty(),
+                akka);
     }
 }

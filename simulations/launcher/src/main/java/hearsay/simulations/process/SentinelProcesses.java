@@ -1,6 +1,8 @@
 package hearsay.simulations.process;
 
 import hearsay.gossip.topology.ClusterPlan;
+import hearsay.node.config.ClusterSettings;
+import hearsay.node.host.FreePorts;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.program.NodeKind;
 import hearsay.simulations.world.SentinelPlan;
@@ -60,12 +62,30 @@ public record SentinelProcesses(
     }
 
     /// Writes each Sentinel's configuration.
-    public void writeConfigs() throws IOException {
+    ///
+    /// @param akkaDirectives those with which a JVM joins the Akka cluster; empty if there is none
+    public void writeConfigs(List<List<String>> akkaDirectives) throws IOException {
         for (int nodePort : ports()) {
             var nodeDirectory = directoryOf(nodePort);
             nodeDirectory.clear(false);
-            nodeDirectory.createSentinel(directives(nodePort, nodeDirectory));
+            var directives = directives(nodePort, nodeDirectory);
+            if (!akkaDirectives.isEmpty()) {
+                directives.add(List.of("cluster-bus", "akka"));
+                directives.add(List.of("cluster-port", Integer.toString(akkaPort(nodePort))));
+                directives.addAll(akkaDirectives);
+            }
+            nodeDirectory.createSentinel(directives);
         }
+    }
+
+    /// Returns a Sentinel's remoting port. If the usual offset leads into the ephemeral range, as
+    /// it does from 26379, the ports follow those of the nodes.
+    public int akkaPort(int port) {
+        boolean fits =
+                firstPort + count + ClusterSettings.AKKA_PORT_OFFSET
+                        <= FreePorts.FIRST_EPHEMERAL_PORT;
+        return ClusterSettings.AKKA_PORT_OFFSET
+                + (fits ? port : nodes.lastPort() + 1 + port - firstPort);
     }
 
     /// Starts one process per Sentinel.

@@ -1,13 +1,16 @@
 package hearsay.simulations.program;
 
 import hearsay.node.host.HeapOptions;
+import hearsay.node.remote.Jvm;
 import hearsay.simulations.console.CommandFailedException;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /// Builds the java command line for one node, or several in one JVM. The launcher script builds the
 /// same for `hearsay node`.
@@ -23,6 +26,15 @@ public final class NodeJvm {
     /// The first JDK that has `-XX:AOTCache`.
     public static final int MIN_AOT_JDK = 25;
 
+    private static final Pattern AKKA_DIRECTIVE =
+            Pattern.compile("(?im)^(hearsay-)?cluster-bus akka$");
+
+    /// Akka runs much code a few times as it starts. Profiling that code for the optimizing
+    /// compiler would nearly double the CPU time of a launch, so these JVMs trade throughput for a
+    /// faster start.
+    private static final List<String> AKKA_OPTIONS =
+            List.of("-XX:TieredStopAtLevel=1", "-D" + Jvm.REMOTING_PROPERTY + "=true");
+
     private NodeJvm() {}
 
     static List<String> command(List<Path> configurations, List<String> jvmOptions) {
@@ -30,7 +42,7 @@ public final class NodeJvm {
         if (jvmOptions.stream().noneMatch(option -> option.startsWith("-Xmx")))
             options.addAll(HeapOptions.forConfigFiles(configurations));
         options.addAll(jvmOptions);
-        List<String> command = javaCommand(options);
+        List<String> command = javaCommand(configurations.getFirst(), options);
         command.addAll(List.of("-cp", findJar("node").toString(), "hearsay.node.Main"));
         command.addAll(arguments(configurations));
         return command;
@@ -39,7 +51,7 @@ public final class NodeJvm {
     /// node.jar comes first because the class path must start with the one that the AOT cache was
     /// built from.
     static List<String> sentinel(Path configuration, List<String> jvmOptions) {
-        List<String> command = javaCommand(jvmOptions);
+        List<String> command = javaCommand(configuration, jvmOptions);
         String classPath = findJar("node") + File.pathSeparator + findJar("sentinel");
         command.addAll(
                 List.of("-cp", classPath, "hearsay.sentinel.Main", configuration.toString()));
@@ -57,7 +69,7 @@ public final class NodeJvm {
                 "There is no " + installed + ": build it with mvn package.");
     }
 
-    private static List<String> javaCommand(List<String> jvmOptions) {
+    private static List<String> javaCommand(Path configuration, List<String> jvmOptions) {
         Path home = Path.of(System.getProperty(HOME_PROPERTY, "node/target"));
         List<String> command = new ArrayList<>();
         command.add(LocalSystem.javaExecutable());
@@ -66,10 +78,29 @@ public final class NodeJvm {
                 Path.of(
                         System.getProperty(
                                 AOT_CACHE_PROPERTY, home.resolve("node.aot").toString()));
-        if (Runtime.version().feature() >= MIN_AOT_JDK && Files.exists(cache))
+        // A JVM loads all classes of its cache, so those of remoting are in a separate one.
+        Path akkaCache = Path.of(cache.toString().replaceFirst("node\\.aot$", "akka.aot"));
+        if (joinsAkkaCluster(configuration)) {
+            command.addAll(AKKA_OPTIONS);
+            if (Files.exists(akkaCache)) cache = akkaCache;
+        }
+        boolean isRecording =
+                jvmOptions.stream().anyMatch(option -> option.startsWith("-XX:AOTCacheOutput"));
+        if (Runtime.version().feature() >= MIN_AOT_JDK && Files.exists(cache) && !isRecording)
             command.add("-XX:AOTCache=" + cache);
         command.addAll(jvmOptions);
         return command;
+    }
+
+    private static boolean joinsAkkaCluster(Path configuration) {
+        try {
+            return AKKA_DIRECTIVE
+                    .matcher(Files.readString(configuration, StandardCharsets.ISO_8859_1))
+                    .find();
+        } catch (IOException e) {
+            // The node reports an unreadable file itself.
+            return false;
+        }
     }
 
     /// Returns `conf1 --and conf2 --and conf3`. The JVM uses the first node's bus port.

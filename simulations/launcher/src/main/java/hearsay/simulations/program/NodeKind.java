@@ -1,6 +1,7 @@
 package hearsay.simulations.program;
 
 import hearsay.gossip.model.Address;
+import hearsay.node.config.ClusterSettings;
 import hearsay.simulations.console.CommandFailedException;
 import java.nio.file.Path;
 import java.util.List;
@@ -69,8 +70,10 @@ public enum NodeKind {
     public abstract List<String> command(List<Path> configurations, List<String> jvmOptions);
 
     /// Returns the ports that a cluster node uses: its client port and its bus port.
-    public static List<Integer> portsOf(int port) {
-        return List.of(port, port + Address.BUS_PORT_OFFSET);
+    public static List<Integer> portsOf(int port, boolean overAkka) {
+        return List.of(
+                port,
+                port + (overAkka ? ClusterSettings.AKKA_PORT_OFFSET : Address.BUS_PORT_OFFSET));
     }
 
     /// Returns the Sentinel of the same implementation.

@@ -11,6 +11,8 @@ import java.util.TreeMap;
 ///
 /// @param host the announced host; empty if unknown
 /// @param masterId the ID of its master; empty for a master
+/// @param busPort 0 if the line has none
+/// @param hasAnswered whether the link to it is connected, and a PONG has arrived
 /// @param slots the slots that it serves, including migrating ones
 /// @param migrating the target of each migrating slot; present only in a node's line about itself
 /// @param importing the source of each importing slot; also only in a node's own line
@@ -22,6 +24,8 @@ public record ClusterNodesLine(
         List<String> flags,
         String masterId,
         long configEpoch,
+        int busPort,
+        boolean hasAnswered,
         SlotSet slots,
         SortedMap<Integer, String> migrating,
         SortedMap<Integer, String> importing) {
@@ -64,9 +68,16 @@ public record ClusterNodesLine(
                 List.of(fields[2].split(",", -1)),
                 fields[3].equals("-") ? "" : fields[3],
                 Long.parseLong(fields[6]),
+                parseBusPort(fields[1]),
+                !fields[5].equals("0") && fields[7].equals("connected"),
                 slots.build(),
                 migrating,
                 importing);
+    }
+
+    private static int parseBusPort(String address) {
+        int at = address.indexOf('@');
+        return at < 0 ? 0 : Integer.parseInt(address.substring(at + 1).split(",", -1)[0]);
     }
 
     private static void parseRange(String field, SlotSet.Builder slots) {
@@ -93,6 +104,8 @@ public record ClusterNodesLine(
                 flags,
                 masterId,
                 configEpoch,
+                busPort,
+                hasAnswered,
                 slots.minus(removed),
                 migrating,
                 importing);

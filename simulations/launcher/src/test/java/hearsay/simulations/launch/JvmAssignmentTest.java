@@ -64,7 +64,6 @@ class JvmAssignmentTest {
     @Test
     void assigns_bus_port_per_node_and_akka_port_per_jvm() {
         var assignment = new JvmAssignment(SIX_NODES, NodeKind.HEARSAY, 3);
-        assertThat(assignment.akkaPorts()).containsExactly(27000, 27001, 27002);
         assertThat(SIX_NODES.nodes().stream().map(assignment::busPort))
                 .containsExactly(17000, 17001, 17002, 17003, 17004, 17005);
         assertThat(SIX_NODES.nodes())
@@ -75,7 +74,6 @@ class JvmAssignmentTest {
     @Test
     void akka_bus_shares_one_port_per_jvm() {
         var assignment = new JvmAssignment(SIX_NODES, NodeKind.HEARSAY, 3).overAkka(true);
-        assertThat(assignment.akkaPorts()).containsExactly(27000, 27001, 27002);
         assertThat(SIX_NODES.nodes().stream().map(assignment::busPort))
                 .containsExactly(27000, 27001, 27002, 27001, 27002, 27000);
         assertThat(SIX_NODES.nodes().stream().map(assignment::ownsBusPort))
@@ -128,7 +126,6 @@ class JvmAssignmentTest {
         assertThat(SIX_NODES.nodes().stream().filter(s -> mixed.kindOf(s) == NodeKind.REDIS_SERVER))
                 .extracting(PlannedNode::port)
                 .containsExactly(7001, 7003);
-        assertThat(mixed.akkaPorts()).containsExactly(27000, 27002, 27004, 27005);
         assertThatThrownBy(() -> mixed.withRedisServerPorts(Set.of(6999)))
                 .hasMessageContaining("7000 to 7005");
         assertThatThrownBy(() -> mixed.overAkka(true)).hasMessageContaining("--cluster-bus");

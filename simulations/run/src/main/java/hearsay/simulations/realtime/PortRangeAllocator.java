@@ -32,7 +32,9 @@ public final class PortRangeAllocator {
     public int allocate(int count) {
         return allocate(
                 count,
-                port -> NodeKind.portsOf(port).stream().allMatch(PortRangeAllocator::tryReserve));
+                port ->
+                        NodeKind.portsOf(port, false).stream()
+                                .allMatch(PortRangeAllocator::tryReserve));
     }
 
     /// Returns the first port for the nodes of a plan, such that its Sentinels' ports are free too.

@@ -101,7 +101,13 @@ class BlackBoxInvariantsTest {
                         status(members.get(1), new NodeReport(List.of(), "ok", replication, 0)),
                         status(
                                 sentinel,
-                                new NodeReport(List.of(), "ok", Map.of(), 0, Optional.of(view))));
+                                new NodeReport(
+                                        List.of(),
+                                        "ok",
+                                        Map.of(),
+                                        0,
+                                        Optional.of(view),
+                                        Optional.empty())));
         var scenario =
                 ScenarioFile.read(
                         "about = x\nworld { masters = 1, sentinels { count = 1 } }",
