@@ -57,6 +57,7 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
     }
 
     private final Host host;
+    private final boolean bypassesMailbox;
     private final Simulation simulation;
     private final ProcessDisk disk;
     private final NetworkEndpoint endpoint;
@@ -93,6 +94,7 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
         this.host = host;
         this.simulation = simulation;
         this.data = data;
+        bypassesMailbox = behavior.bypassesMailbox();
         disk = host.disk().newProcess();
         var nodesConf = new AtomicFile(disk, Host.NODES_CONF);
         var parsed = loader.load(nodesConf);
@@ -165,11 +167,13 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
     public Consumer<NodeActor.Message> messageSink(
             ActorRef<NodeActor.Message> mailbox, Consumer<NodeActor.Message> handler) {
         sender =
-                new MailboxBypass<>(
-                        simulation,
-                        pausableMailbox,
-                        handler,
-                        () -> mailbox.tell(NodeActor.Signal.CRON));
+                bypassesMailbox
+                        ? new MailboxBypass<>(
+                                simulation,
+                                pausableMailbox,
+                                handler,
+                                () -> mailbox.tell(NodeActor.Signal.CRON))
+                        : mailbox::tell;
         return sender;
     }
 
