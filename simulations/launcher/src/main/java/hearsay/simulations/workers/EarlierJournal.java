@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import hearsay.simulations.campaign.SeedResult;
 import hearsay.simulations.check.Metric;
+import hearsay.simulations.check.MetricId;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
@@ -147,11 +148,15 @@ public final class EarlierJournal {
                         .map(verdict -> verdict.invariant().name())
                         .toList();
         comparedCount++;
-        // The hashes of d8e96002 and earlier were computed in another way.
+        // The hashes of d8e96002 and earlier were computed in another way, and they counted no
+        // redirects.
         boolean hasSameMetrics =
                 !outcome.metrics.isEmpty()
                         && outcome.metrics.equals(
-                                result.metrics().stream().map(Metric::value).toList());
+                                result.metrics().stream()
+                                        .filter(metric -> !MetricId.REDIRECTS.contains(metric.id()))
+                                        .map(Metric::value)
+                                        .toList());
         if (outcome.failedInvariants.equals(invariants)
                 && (outcome.hash == result.hash() || hasSameMetrics)) sameCount++;
     }

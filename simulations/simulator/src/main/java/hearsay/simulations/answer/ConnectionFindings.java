@@ -5,6 +5,7 @@ import hearsay.simulations.check.Invariant;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.workload.ConnectionOptions;
@@ -18,7 +19,8 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Explains what client faults and the failovers of a managed primary did to the clients.
+/// Explains what client faults, migrations and the failovers of a managed primary did to the
+/// clients.
 final class ConnectionFindings {
 
     private final RunResult result;
@@ -47,6 +49,7 @@ final class ConnectionFindings {
         MetricId.REPEATED_EXECUTIONS
                 .find(result.metrics())
                 .ifPresent(repeated -> sentences.add(describeRepetitions((long) repeated)));
+        sentences.add(describeRedirects());
         sentences.removeIf(String::isEmpty);
         return sentences;
     }
@@ -68,6 +71,23 @@ final class ConnectionFindings {
                 && clients.stream().anyMatch(client -> client.socketTimeout().isEmpty()))
             remedies.add("a client that closes a silent connection (socket-timeout = 1s)");
         return remedies;
+    }
+
+    /// A few MOVED replies follow every failover, so only those of a migration get a sentence.
+    private String describeRedirects() {
+        double asks = MetricId.ASK_REPLIES.find(result.metrics()).orElse(0);
+        double retries = MetricId.TRYAGAIN_REPLIES.find(result.metrics()).orElse(0);
+        double moved = MetricId.MOVED_REPLIES.find(result.metrics()).orElse(0);
+        if (asks + retries == 0
+                && (moved == 0
+                        || result.eventLog().entries().stream()
+                                .anyMatch(EventLogEntry::isPromotion))) return "";
+        return String.format(
+                Locale.ROOT,
+                "The clients got %,.0f MOVED, %,.0f ASK and %,.0f TRYAGAIN replies.",
+                moved,
+                asks,
+                retries);
     }
 
     private String describeRepetitions(long repeated) {

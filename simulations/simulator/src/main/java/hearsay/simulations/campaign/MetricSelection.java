@@ -45,6 +45,8 @@ record MetricSelection(List<MetricId> shown, int omittedCount) {
     }
 
     private static int rank(MetricId metric) {
+        // The answer has a sentence about redirects where they matter.
+        if (MetricId.REDIRECTS.contains(metric)) return Integer.MAX_VALUE;
         int index = PREFERRED.indexOf(metric);
         return index < 0 ? PREFERRED.size() : index;
     }

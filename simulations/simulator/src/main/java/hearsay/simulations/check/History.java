@@ -1,7 +1,9 @@
 package hearsay.simulations.check;
 
+import hearsay.client.routing.Trouble;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -30,6 +32,7 @@ public final class History {
         }
     }
 
+    private final Map<Trouble, Long> handledErrors = new EnumMap<>(Trouble.class);
     private final OperationColumns operations = new OperationColumns();
     private final Set<ClientCall> issuedCalls = EnumSet.noneOf(ClientCall.class);
     private Consumer<Operation> listener = operation -> {};
@@ -187,5 +190,14 @@ public final class History {
     private void mix(long word) {
         long mixed = (hash ^ word) * 0xFF51AFD7ED558CCDL;
         hash = (mixed ^ (mixed >>> 33)) * 0xC4CEB9FE1A85EC53L + 0x52DCE729L;
+    }
+
+    /// Adds the errors that a client has handled by itself, which its operations do not show.
+    public void addHandledErrors(Map<Trouble, Long> counts) {
+        counts.forEach((kind, count) -> handledErrors.merge(kind, count, Long::sum));
+    }
+
+    public long handledErrorCount(Trouble kind) {
+        return handledErrors.getOrDefault(kind, 0L);
     }
 }

@@ -32,6 +32,9 @@ public record MetricId(String name, String unit) {
     public static final MetricId MEDIAN_LATENCY        = register(millis("latency median"));
     public static final MetricId P99_LATENCY           = register(millis("latency p99"));
     public static final MetricId MAX_LATENCY           = register(millis("latency longest"));
+    public static final MetricId MOVED_REPLIES         = register(count("MOVED replies"));
+    public static final MetricId ASK_REPLIES           = register(count("ASK replies"));
+    public static final MetricId TRYAGAIN_REPLIES      = register(count("TRYAGAIN replies"));
     public static final MetricId CLIENT_FAULT_HITS     = register(count("hits of client faults"));
     public static final MetricId REPEATED_EXECUTIONS   = register(count("repeated executions"));
 
@@ -73,6 +76,9 @@ public record MetricId(String name, String unit) {
     public static final MetricId CONCURRENT_RESYNCS    = register(count("replicas that resynchronised at once"));
     public static final MetricId REDELIVERIES          = register(count("messages delivered again over a failover"));
     // spotless:on
+
+    public static final List<MetricId> REDIRECTS =
+            List.of(MOVED_REPLIES, ASK_REPLIES, TRYAGAIN_REPLIES);
 
     public static MetricId count(String name) {
         return new MetricId(name, "");

@@ -1,7 +1,9 @@
 package hearsay.simulations.scenario;
 
+import hearsay.client.routing.Trouble;
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.Metric;
+import hearsay.simulations.check.MetricId;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.world.WorldPlan;
 import java.util.ArrayList;
@@ -21,6 +23,11 @@ public final class ScenarioMetrics {
     public static List<Metric> of(List<EventLogEntry> entries, History history, WorldPlan world) {
         List<Metric> metrics = new ArrayList<>(FailoverTracker.metrics(entries, history));
         metrics.addAll(ClientMetrics.of(history, key -> Outages.shardOf(key, world)));
+        if (world.isCluster() && history.size() > 0) {
+            metrics.add(MetricId.MOVED_REPLIES.of(history.handledErrorCount(Trouble.MOVED)));
+            metrics.add(MetricId.ASK_REPLIES.of(history.handledErrorCount(Trouble.ASK)));
+            metrics.add(MetricId.TRYAGAIN_REPLIES.of(history.handledErrorCount(Trouble.TRYAGAIN)));
+        }
         return metrics;
     }
 }

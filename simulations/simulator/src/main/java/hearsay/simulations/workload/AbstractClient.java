@@ -158,6 +158,8 @@ abstract class AbstractClient implements OperationExecutor {
         if (closed) return;
         closed = true;
         for (var operation : new ArrayList<>(inFlight)) operation.abandon();
+        if (redis != null && clientNumber != Operation.READ_BACK)
+            history.addHandledErrors(redis.metrics().troubles());
         if (redis != null) redis.close();
         if (reader != null) reader.close();
     }

@@ -4,7 +4,7 @@ import { clock } from "hearsay/axis";
 import { make } from "hearsay/dom";
 
 // The figures that a reader asks for first, if they are not zero.
-export const FIRST = ["failover", "outage", "lost acknowledged writes", "refused operations", "operations without answer", "latency median", "latency p99"];
+export const FIRST = ["failover", "outage", "lost acknowledged writes", "refused operations", "operations without answer", "latency median", "latency p99", "MOVED replies", "ASK replies", "TRYAGAIN replies"];
 
 // What the answer says already: an outage needs no second figure.
 const TOLD = ["failover", "outage", "lost acknowledged writes"];
