@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:all slots were moved",
+            "0:all slots were moved, or are held",
             "1:the reshard was refused and moved no slot, or was interrupted and listed the half-moved slots",
             "2:usage error"
         })
@@ -43,7 +43,6 @@ public final class ReshardCommand extends SlotMoveCommand {
     @Option(
             names = "--to",
             paramLabel = "NODE",
-            required = true,
             description = "The master that receives the slots.")
     private String to = "";
 
@@ -57,16 +56,49 @@ public final class ReshardCommand extends SlotMoveCommand {
             description = "The slots to move, instead of --slots.")
     private List<String> slotRanges = new ArrayList<>();
 
+    @Option(
+            names = "--hold",
+            description =
+                    "Stops halfway: opens the slots and moves half of their keys, so that clients get ASK.")
+    private boolean holds;
+
+    @Option(names = "--finish", description = "Completes the migration of all open slots.")
+    private boolean finishes;
+
+    @Option(
+            names = "--roll-back",
+            description = "Returns all open slots to their sources, with all their keys.")
+    private boolean rollsBack;
+
+    @Override
+    void checkOptions() {
+        if (finishes && rollsBack)
+            throw CommandFailedException.usage("Choose one of --finish and --roll-back.");
+        if (finishes || rollsBack) {
+            String option = finishes ? "--finish" : "--roll-back";
+            refuseOptions(option, "--from", "--to", "--slots", "--slot", "--hold");
+            requireKeyByKey(option);
+        } else if (to.isEmpty()) {
+            throw CommandFailedException.usage("Missing required option: '--to=NODE'");
+        }
+        if (holds) requireKeyByKey("--hold");
+    }
+
     @Override
     int execute(ClusterConnections connections) throws Exception {
+        var held = new HeldMigrationActions(this, connections);
+        if (finishes) return held.finish();
+        if (rollsBack) return held.rollBack();
         if (slotCount.isPresent() != slotRanges.isEmpty())
             throw CommandFailedException.usage("Use either --slots (how many) or --slot (which).");
         MergedTopology topology = connections.awaitConvergence();
         List<SlotMove> moves = planMoves(topology);
         printPlan(moves, topology);
-        if (!confirm("Move %s?".formatted(moves.size() == 1 ? "1 slot" : moves.size() + " slots")))
+        if (!confirm(
+                (holds ? "Move %s halfway?" : "Move %s?")
+                        .formatted(moves.size() == 1 ? "1 slot" : moves.size() + " slots")))
             return CommandFailedException.FAILED;
-        return move(connections, topology, moves);
+        return holds ? held.hold(topology, moves) : move(connections, topology, moves);
     }
 
     private List<SlotMove> planMoves(MergedTopology topology) {

@@ -3,6 +3,7 @@ package hearsay.simulations.launch;
 import hearsay.gossip.migration.MigrationDialect;
 import hearsay.gossip.migration.MigrationMethod;
 import hearsay.simulations.console.CommandFailedException;
+import hearsay.simulations.console.CommandOptions;
 import hearsay.simulations.console.ConfirmationPrompt;
 import hearsay.simulations.console.InterruptHook;
 import hearsay.simulations.console.JsonOption;
@@ -76,6 +77,7 @@ abstract class SlotMoveCommand implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             throw CommandFailedException.usage("--method: " + e.getMessage() + ".");
         }
+        checkOptions();
         try (ClusterConnections connections = addressOptions.connections()) {
             int exitCode = execute(connections);
             JsonReport.put(out(), "complete", exitCode == 0);
@@ -84,6 +86,9 @@ abstract class SlotMoveCommand implements Callable<Integer> {
             throw new CommandFailedException(String.valueOf(e.getMessage()).stripTrailing());
         }
     }
+
+    /// Reports usage errors, before the cluster is looked for.
+    void checkOptions() {}
 
     /// @return the exit code
     abstract int execute(ClusterConnections connections) throws Exception;
@@ -119,6 +124,24 @@ abstract class SlotMoveCommand implements Callable<Integer> {
                 || ConfirmationPrompt.confirm(out(), prompt);
     }
 
+    /// Rules out atomic migration, which has no open slots.
+    void requireKeyByKey(String option) {
+        if (method == MigrationMethod.ATOMIC)
+            throw CommandFailedException.usage(
+                    option + " moves slots key by key. Remove --method atomic.");
+        method = MigrationMethod.KEY_BY_KEY;
+    }
+
+    MigrationProgressBar openProgressBar(String activity, int slotCount) {
+        listener.onPlanned(slotCount);
+        return new MigrationProgressBar(activity, slotCount, listener);
+    }
+
+    /// Refuses options that the user has given, but that do not apply.
+    void refuseOptions(String situation, String... names) {
+        CommandOptions.refuse(spec, situation, names);
+    }
+
     /// Moves the slots and reports the result.
     ///
     /// @return the exit code
@@ -132,8 +155,7 @@ abstract class SlotMoveCommand implements Callable<Integer> {
             throw new CommandFailedException(
                     "--method atomic needs Valkey 9 on all nodes, or Redis 8.4 on all nodes, and these"
                             + " must be all real or all Hearsay's. Use --method key-by-key.");
-        listener.onPlanned(moves.size());
-        try (var bar = new MigrationProgressBar("moving", moves.size(), listener)) {
+        try (var bar = openProgressBar("moving", moves.size())) {
             var mover = new SlotMover(connections, topology, settings(), bar);
             var atomicMover =
                     dialect.map(found -> new AtomicSlotMover(connections, topology, found, bar));

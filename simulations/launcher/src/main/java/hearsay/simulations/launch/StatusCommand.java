@@ -7,6 +7,7 @@ import hearsay.simulations.packets.DirectedLink;
 import hearsay.simulations.packets.NetworkPlanFormatter;
 import hearsay.simulations.process.ArmedFaults;
 import hearsay.simulations.process.ClusterOverview;
+import hearsay.simulations.process.OpenSlots;
 import hearsay.simulations.process.PartitionManager;
 import hearsay.simulations.process.PrivateNetwork;
 import hearsay.simulations.process.StateFile;
@@ -48,6 +49,7 @@ public final class StatusCommand implements Callable<Integer> {
         out.print(overview.table());
         ClusterJson.putNodes(out, overview);
         ClusterJson.printAkka(out, overview);
+        printOpenSlots(OpenSlots.of(overview), out);
         SortedSet<DirectedLink> cuts = cluster.activeCuts(state);
         ClusterJson.putCuts(out, cuts);
         List<String> partitions = PartitionManager.describe(cuts);
@@ -80,6 +82,17 @@ public final class StatusCommand implements Callable<Integer> {
         JsonReport.put(out, "conflictingMasters", conflictingMasters);
         JsonReport.put(out, "healthy", isHealthy);
         return isHealthy ? 0 : 1;
+    }
+
+    private void printOpenSlots(List<OpenSlots> open, PrintWriter out) {
+        JsonReport.put(out, "openSlots", open.stream().map(OpenSlots::toJson).toList());
+        if (open.isEmpty()) return;
+        out.println();
+        for (var slots : open) out.println(slots.describe());
+        out.println(
+                open.stream().allMatch(OpenSlots::isOpenOnBoth)
+                        ? HeldMigrationActions.describeEndings(cluster.dirOption())
+                        : "Repair it: " + ProgramName.NAME + " fix" + cluster.dirOption());
     }
 
     private void printClientFaults(PrintWriter out) throws IOException {

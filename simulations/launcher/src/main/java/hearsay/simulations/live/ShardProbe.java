@@ -130,6 +130,9 @@ final class ShardProbe implements Runnable {
             if (ackedWrites.size() > MAX_TRACKED_WRITES) ackedWrites.remove();
             operationCounter.onProbeWrite(target, isHighLoad, active);
         } catch (ErrorReplyException e) {
+            // The key has left with a migration, which is no outage. MOVED follows when that is
+            // finished.
+            if (String.valueOf(e.getMessage()).startsWith("ASK ")) return;
             recordFailure(sentNanos);
             switchMaster();
         } catch (IOException noReply) {

@@ -2,10 +2,10 @@ package hearsay.simulations.live;
 
 import hearsay.gossip.model.Slot;
 import hearsay.gossip.model.SlotSet;
-import hearsay.gossip.routing.HashSlot;
 import hearsay.simulations.process.ClusterOverview;
 import hearsay.simulations.process.ClusterOverview.Row;
 import hearsay.simulations.process.LaunchedMember;
+import hearsay.simulations.reshard.HashSlotKeys;
 import hearsay.simulations.text.SlotText;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,7 +60,10 @@ final class ShardProbes implements AutoCloseable {
             coveredSlots = coveredSlots.union(uncovered);
             int slot = lastSlot(uncovered);
             String name = SlotText.of(uncovered);
-            begin(name, keyOf(slot), () -> overview.masterOf(slot).map(Row::member));
+            begin(
+                    name,
+                    HashSlotKeys.find(KEY_FORMAT, slot),
+                    () -> overview.masterOf(slot).map(Row::member));
         }
     }
 
@@ -93,13 +96,6 @@ final class ShardProbes implements AutoCloseable {
     /// Returns the last slot, because a reshard takes the first slots away.
     private static int lastSlot(SlotSet slots) {
         for (int slot = Slot.COUNT - 1; ; slot--) if (slots.contains(slot)) return slot;
-    }
-
-    private static String keyOf(int slot) {
-        for (int i = 0; ; i++) {
-            String key = KEY_FORMAT.formatted(i);
-            if (HashSlot.of(key) == slot) return key;
-        }
     }
 
     /// Returns the master according to the Sentinels or, without any, the node that reports itself

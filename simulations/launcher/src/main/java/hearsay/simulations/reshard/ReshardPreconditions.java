@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 
 /// Checks that must pass before slots are moved. An open slot may belong to another operator's
 /// running reshard or to an interrupted one; only `fix` handles those.
-final class ReshardPreconditions {
+public final class ReshardPreconditions {
 
     private ReshardPreconditions() {}
 
@@ -21,7 +21,7 @@ final class ReshardPreconditions {
         SlotSet open = topology.openSlots();
         if (!open.isEmpty())
             throw new InvalidPlanException(
-                    "%s: another reshard is running, or one was interrupted. %s cluster fix repairs the latter."
+                    "%s: another reshard is running, or one was interrupted. %s cluster fix repairs the latter. To end a held migration, use reshard --finish or --roll-back."
                             .formatted(
                                     describeSlots(open, "is half moved", "are half moved"),
                                     ProgramName.NAME));
@@ -50,7 +50,7 @@ final class ReshardPreconditions {
             throw new InvalidPlanException(node.address() + " does not answer.");
     }
 
-    static String describeSlots(SlotSet set, String singular, String plural) {
+    public static String describeSlots(SlotSet set, String singular, String plural) {
         return set.size() == 1
                 ? "Slot " + formatRanges(set) + " " + singular
                 : "Slots " + formatRanges(set) + " " + plural;

@@ -69,6 +69,25 @@ final class KeyMigrator {
         }
     }
 
+    /// Migrates this many keys of a slot that is open on both nodes, or all if it has fewer.
+    void migrateSome(int slot, int count, ClusterNodesLine from, ClusterNodesLine to)
+            throws NodeRequestException, InterruptedException {
+        for (int remaining = count; remaining > 0; ) {
+            List<Reply> keys =
+                    connections
+                            .link(from)
+                            .call(
+                                    "CLUSTER",
+                                    "GETKEYSINSLOT",
+                                    "" + slot,
+                                    "" + Math.min(remaining, settings.keysPerMigrate()))
+                            .items();
+            if (keys.isEmpty()) return;
+            send(from, List.of(new Batch(migrateRequest(to, keys, true), keys.size())));
+            remaining -= keys.size();
+        }
+    }
+
     /// Builds a GETKEYSINSLOT request for each slot.
     List<byte[][]> getKeysRequests(List<Integer> slots) {
         List<byte[][]> requests = new ArrayList<>();

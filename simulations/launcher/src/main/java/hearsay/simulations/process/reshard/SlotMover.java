@@ -15,6 +15,7 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 
 /// Migrates slots and their keys while the cluster keeps serving.
 ///
@@ -118,6 +119,35 @@ public final class SlotMover {
                     stopRequested && slotsMoved.get() < moves.size(),
                     false);
         }
+    }
+
+    /// Opens the slots, moves half of the keys of each, rounded up, and leaves them open.
+    ///
+    /// @return the number of keys that were moved
+    public long hold(List<SlotMove> moves) throws NodeRequestException, InterruptedException {
+        var bySource =
+                moves.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        SlotMove::from,
+                                        LinkedHashMap::new,
+                                        Collectors.toCollection(ArrayDeque::new)));
+        for (String source : bySource.keySet()) requireOneDatabase(source);
+        for (Deque<SlotMove> queue : bySource.values()) {
+            var keyCounts = countKeys(queue);
+            while (!queue.isEmpty()) {
+                var group = nextGroup(queue, keyCounts);
+                var unused = closeAndOpen(List.of(), group);
+                for (var move : group)
+                    migrator.migrateSome(
+                            move.slot(),
+                            Math.ceilDiv(keyCounts.getOrDefault(move.slot(), 0), 2),
+                            node(move.from()),
+                            node(move.to()));
+                listener.slots(group.size());
+            }
+        }
+        return migrator.movedKeyCount();
     }
 
     /// Stops after the slots in progress are finished.
