@@ -3,6 +3,7 @@ package hearsay.simulations.launch;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.JsonReport;
+import hearsay.simulations.live.FailoverProgress;
 import hearsay.simulations.process.ClusterConditions;
 import hearsay.simulations.process.ClusterOverview;
 import hearsay.simulations.process.ClusterOverview.Row;
@@ -10,11 +11,13 @@ import hearsay.simulations.process.FailoverBaseline;
 import hearsay.simulations.process.PrimaryProcess;
 import hearsay.simulations.process.StateFile;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -125,15 +128,29 @@ public final class WaitCommand implements Callable<Integer> {
                 JsonReport.put(out(), "seconds", seconds);
                 ClusterJson.putNodes(out(), conditions.overview());
                 if (obstacle.isEmpty()) return conditions;
+                List<String> reasons = describeProgress(conditions.overview());
+                JsonReport.put(out(), "waitingFor", reasons);
                 throw new CommandFailedException(
-                        "Timed out after %s s: %s.%n%n%s"
+                        "Timed out after %s s: %s.%n%s%n%s"
                                 .formatted(
                                         timeoutSeconds,
                                         obstacle.get(),
+                                        reasons.stream()
+                                                .map(line -> line + "\n")
+                                                .collect(Collectors.joining()),
                                         conditions.overview().table().toString().strip()));
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         }
+    }
+
+    private List<String> describeProgress(ClusterOverview overview) {
+        var reasons = new FailoverProgress(overview, cluster.directory()).describe();
+        boolean isNothingDue =
+                condition.equals("failover") && reasons.isEmpty() && overview.isHealthy();
+        return isNothingDue
+                ? List.of("Every master answers and none is suspected, so no failover is due yet.")
+                : reasons;
     }
 
     private PrintWriter out() {

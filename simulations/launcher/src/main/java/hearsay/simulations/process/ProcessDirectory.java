@@ -36,6 +36,7 @@ public record ProcessDirectory(Path path) {
     private static final String SENTINEL_CONFIGURATION = "sentinel.conf";
     private static final int LOG_TAIL_LINES = 12;
     private static final int LOG_TAIL_BYTES = 8192;
+    private static final int RECENT_LOG_BYTES = 256 * 1024;
 
     public Path configFile() {
         return path.resolve(CONFIGURATION);
@@ -188,15 +189,30 @@ public record ProcessDirectory(Path path) {
 
     /// Returns the last lines of the log, starting no earlier than the given byte offset.
     public String logTail(long fromOffset) {
-        try (var file = new RandomAccessFile(log().toFile(), "r")) {
-            file.seek(Math.max(fromOffset, file.length() - LOG_TAIL_BYTES));
-            byte[] bytes = new byte[(int) (file.length() - file.getFilePointer())];
-            file.readFully(bytes);
-            List<String> lines = new String(bytes, UTF_8).lines().toList();
+        try {
+            List<String> lines = readLog(Math.max(fromOffset, logSize() - LOG_TAIL_BYTES));
             return String.join(
                     "\n", lines.subList(Math.max(0, lines.size() - LOG_TAIL_LINES), lines.size()));
         } catch (IOException e) {
             return "(no log: " + e.getMessage() + ")";
+        }
+    }
+
+    /// Returns the lines in the last 256 kB of the log; none if it cannot be read.
+    public List<String> recentLog() {
+        try {
+            return readLog(Math.max(0, logSize() - RECENT_LOG_BYTES));
+        } catch (IOException e) {
+            return List.of();
+        }
+    }
+
+    private List<String> readLog(long fromOffset) throws IOException {
+        try (var file = new RandomAccessFile(log().toFile(), "r")) {
+            file.seek(fromOffset);
+            byte[] bytes = new byte[(int) (file.length() - fromOffset)];
+            file.readFully(bytes);
+            return new String(bytes, UTF_8).lines().toList();
         }
     }
 
