@@ -1,0 +1,35 @@
+package hearsay.simulations.launch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.simulations.Launcher;
+import hearsay.simulations.process.NodeStatus;
+import hearsay.simulations.process.StateFile;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Runs commands for the cluster in one directory, and returns their output followed by `exit N`.
+record ClusterCommands(Path directory) {
+    String run(String line, Object... values) {
+        var output = new StringWriter();
+        var commandLine = Launcher.commandLine();
+        commandLine.setOut(new PrintWriter(output, true)).setErr(new PrintWriter(output, true));
+        List<String> args = new ArrayList<>(List.of(line.formatted(values).split(" ", -1)));
+        args.add(1, "--dir=" + directory);
+        int exitCode = commandLine.execute(args.toArray(String[]::new));
+        return output + "exit " + exitCode;
+    }
+
+    String require(String line, Object... values) {
+        String output = run(line, values);
+        assertThat(output).endsWith("exit 0");
+        return output;
+    }
+
+    List<NodeStatus> probe() {
+        return NodeStatus.probeAll(directory, StateFile.read(directory).orElseThrow());
+    }
+}
