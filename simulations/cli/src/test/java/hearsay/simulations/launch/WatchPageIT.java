@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -64,11 +65,13 @@ class WatchPageIT {
     }
 
     @Test
-    void the_page_arms_and_removes_a_client_fault() throws Exception {
+    void page_has_a_console_holds_a_migration_and_arms_a_client_fault() throws Exception {
         withPage(
                 FIRST_PORT + 20,
                 List.of("--jvms", "1"),
                 (browser, cluster) -> {
+                    holdAndFinishMigration(browser, FIRST_PORT + 20);
+                    checkLimitsOfConsole(browser);
                     browser.click(".clients summary");
                     browser.awaitText(".clients option", "reset-connection");
                     browser.click(".clients .arm");
@@ -80,6 +83,87 @@ class WatchPageIT {
                     browser.click(".clients .remove-fault");
                     browser.awaitText(".orders li", "Removed fault 1, never applied");
                 });
+    }
+
+    private static void holdAndFinishMigration(Browser browser, int target) {
+        int source = target + 2;
+        browser.type(".console select", "" + source);
+        runCommand(browser, "SET greeting <i>hello</i>", "OK");
+        browser.clickText("Hold a migration");
+        browser.awaitText("#cluster .will", "slot 12714 move from " + source);
+        browser.clickText("Do it");
+        browser.awaitText(".orders li", "after moving 1 key");
+        browser.awaitText(".open-slots", "Slot 12714 is half moved from " + source);
+        assertThat(runCommand(browser, "GET greeting", "<i>hello</i>"))
+                .contains("slot 12714", "ASK 12714", target + ", after ASKING");
+        assertThat(browser.texts(".route text")).containsExactly("1. ASK", "2. reply");
+        browser.saveScreenshot(Path.of("target", "watch-ask.png"));
+        browser.clickText("Finish the migration");
+        browser.awaitText("#cluster .will", "The remaining keys move");
+        browser.clickText("Do it");
+        browser.awaitText(".orders li", "Moved 1 slot");
+        assertThat(runCommand(browser, "127.0.0.1:7000> get greeting", "<i>hello</i>"))
+                .contains("MOVED 12714");
+        assertThat(browser.texts(".route text")).containsExactly("1. MOVED", "2. reply");
+        browser.saveScreenshot(Path.of("target", "watch-moved.png"));
+    }
+
+    private static void checkLimitsOfConsole(Browser browser) {
+        runCommand(browser, "BLPOP queue 0", "No reply came within 3 s");
+        runCommand(browser, "RPUSH queue job", "(integer) 1");
+        runCommand(browser, "LPOP queue", "job");
+        runCommand(browser, "SETRANGE big 100000 x", "100001");
+        runCommand(browser, "GET big", "longer than 64 kB");
+        runCommand(browser, "SUBSCRIBE news", "needs a connection that stays open");
+        runCommand(browser, "GET 'key", "unbalanced quotes");
+    }
+
+    private static String runCommand(Browser browser, String line, String expected) {
+        browser.type(".console input", line + Keys.ENTER);
+        browser.awaitText(".console li:first-child", expected);
+        return browser.text(".console li:first-child");
+    }
+
+    @Test
+    void page_that_starts_after_a_failover_shows_the_kill_and_the_earlier_roles() throws Exception {
+        ExternalTools.require("redis-server");
+        int port = FIRST_PORT + 10;
+        try (Browser browser = Browser.start();
+                var cluster = new TemporaryCluster(new PrintWriter(new StringWriter()))) {
+            var hearsay = new ClusterCommands(cluster.directory());
+            hearsay.require("up --on redis-server --port %s --cluster-node-timeout 3000", port);
+            assertThat(hearsay.run("wait failover --timeout 0")).contains("no failover is due");
+            hearsay.require("kill %s", port);
+            hearsay.require("wait failover");
+            hearsay.require("pause %s", port + 3);
+            assertThat(hearsay.run("wait failover --timeout 0"))
+                    .contains((port + 3) + " has no replica that answers");
+            try (LiveSite site = createSite(cluster)) {
+                Thread server = Thread.startVirtualThread(() -> serve(site));
+                browser.open(URI.create(site.address()));
+                browser.awaitText("#legend", "killed");
+                browser.awaitText("#legend", "becomes the master");
+                browser.awaitText("#legend", "paused");
+                browser.saveScreenshot(Path.of("target", "watch-past.png"));
+                assertThat(statesOf(browser, 0)).isEqualTo("up master,down master");
+                assertThat(statesOf(browser, 3)).isEqualTo("up replica,up master,paused master");
+                server.interrupt();
+            }
+            cluster.markSucceeded();
+        }
+    }
+
+    /// Returns the distinct states in a node's lane, in order.
+    private static String statesOf(Browser browser, int lane) {
+        return browser.executeScript(
+"""
+return new Promise(done => new EventSource('/events').addEventListener('more', event => {
+  event.target.close();
+  const rows = JSON.parse(event.data).selves.filter(row => row[1] === %s);
+  done([...new Set(rows.map(row => row[2] + ' ' + row[3]))].join());
+}));
+"""
+                        .formatted(lane));
     }
 
     private static LiveSite createSite(TemporaryCluster cluster) throws IOException {

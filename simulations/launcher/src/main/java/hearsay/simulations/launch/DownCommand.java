@@ -111,6 +111,7 @@ public final class DownCommand implements Callable<Integer> {
             PrivateNetwork.deleteFrom(cluster.directory());
             StateFile.delete(cluster.directory());
             FailoverBaseline.delete(cluster.directory());
+            cluster.view().journal().delete();
             new FaultLedger(cluster.directory()).delete();
             AccessFile.delete(cluster.directory());
             ClusterCertificates.delete(cluster.directory());
@@ -174,6 +175,7 @@ public final class DownCommand implements Callable<Integer> {
         for (LaunchedMember member : state.members())
             argsByHost.put(member.machine(), List.of("down", flag));
         hostedCluster.agents().run(argsByHost, TIMEOUT_SECONDS);
+        hostedCluster.journal().delete();
         reportStopped(state, out);
         out.println(
                 "All %s nodes on %s hosts have stopped%s."

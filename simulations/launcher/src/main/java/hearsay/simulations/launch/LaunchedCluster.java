@@ -132,6 +132,7 @@ final class LaunchedCluster extends ClusterDirectoryOption {
         boolean isAgent =
                 hostedCluster().isEmpty()
                         && Files.exists(directory().resolve(HostedCluster.NODE_LIST_FILE));
+        if (!isAgent) view().journal().recordRoles(overview);
         if (!isAgent && targets.stream().anyMatch(overview::isActingMaster))
             FailoverBaseline.reset(directory(), overview);
     }
@@ -151,6 +152,7 @@ final class LaunchedCluster extends ClusterDirectoryOption {
     ///
     /// @return messages about nodes that do not apply the change immediately
     List<String> setCuts(SortedSet<DirectedLink> cuts, StateFile state) throws IOException {
+        view().journal().recordCuts(cuts);
         if (hostedCluster().isEmpty()) return new PartitionManager(directory(), state).set(cuts);
         List<String> names =
                 state.members().stream().map(LaunchedMember::machine).distinct().toList();

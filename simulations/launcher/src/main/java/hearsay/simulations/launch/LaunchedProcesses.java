@@ -1,5 +1,6 @@
 package hearsay.simulations.launch;
 
+import hearsay.simulations.belief.ProcessCondition;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.process.LaunchedMember;
@@ -69,6 +70,7 @@ final class LaunchedProcesses implements Processes {
     @Override
     public void kill(int port) {
         killed.add(signal(port, Signal.KILL));
+        record(port, ProcessCondition.DOWN);
         if (completion == ProcessTestbed.Completion.AWAITED) awaitKilled(port);
     }
 
@@ -95,6 +97,7 @@ final class LaunchedProcesses implements Processes {
                                     .flatMap(port -> nodesInProcessOf(port).stream())
                                     .distinct()
                                     .toList());
+            for (int port : ports) record(port, ProcessCondition.DOWN);
         } catch (InterruptedException e) {
             throw CommandFailedException.interrupted();
         }
@@ -119,15 +122,21 @@ final class LaunchedProcesses implements Processes {
     @Override
     public void pause(int port) {
         paused.add(signal(port, Signal.STOP));
+        record(port, ProcessCondition.PAUSED);
     }
 
     /// Also sends the current partitions, whose changes a paused node misses.
     @Override
     public void resume(int port) {
         paused.remove(signal(port, Signal.CONT));
+        record(port, ProcessCondition.UP);
         var partitions =
                 new PartitionManager(testbed.cluster().directory(), testbed.cluster().state());
         testbed.warn(partitions.pushConfig(nodesInProcessOf(port)));
+    }
+
+    private void record(int port, ProcessCondition condition) {
+        testbed.cluster().view().journal().recordProcess(nodesInProcessOf(port), condition);
     }
 
     private ProcessIdentity signal(int port, Signal signal) {

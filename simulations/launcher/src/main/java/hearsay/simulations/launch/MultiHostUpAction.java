@@ -90,6 +90,7 @@ final class MultiHostUpAction {
         ClusterJson.printAkka(out, overview);
         out.println();
         ClusterJson.putNodes(out, overview);
+        hosts.journal().recordRoles(overview);
         JsonReport.put(out, "password", generatedPassword.orElse(null));
         var redisCli =
                 new RedisCliCommand(

@@ -11,6 +11,7 @@ import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.deployment.ReportedVersion;
 import hearsay.simulations.fault.Topology;
 import hearsay.simulations.process.ClusterConditions;
+import hearsay.simulations.process.ClusterJournal;
 import hearsay.simulations.process.ClusterOverview;
 import hearsay.simulations.process.FailoverBaseline;
 import hearsay.simulations.process.LaunchedMember;
@@ -476,6 +477,7 @@ public final class UpCommand implements Callable<Integer> {
         JsonReport.put(out, "directory", clusterOption.directory());
         ClusterJson.putNodes(out, overview);
         FailoverBaseline.reset(clusterOption.directory(), overview);
+        new ClusterJournal(clusterOption.directory()).recordRoles(overview);
     }
 
     private void awaitHealth() throws InterruptedException {

@@ -36,10 +36,18 @@ record ActionPreview(
             case PageAction.Inject(var fault, var target) -> describeFault(fault, target, selector);
             case PageAction.MoveSlots(var from, var to, int count) ->
                     describeReshard(selector.resolveOne(from), selector.resolveOne(to), count);
+            case PageAction.HoldSlot(int slot, var to) ->
+                    describeHold(slot, selector.resolveOne(to));
+            case PageAction.EndMigration(boolean rollsBack) ->
+                    List.of(
+                            rollsBack
+                                    ? "The open slots return to their sources, with all their keys. No write is lost."
+                                    : "The remaining keys move, and the target becomes the owner. The source then answers MOVED.");
             case PageAction.AddNode(var master) -> add(master.map(selector::resolveOne));
             case PageAction.RemoveNode(var node) -> describeRemove(selector.resolveOne(node));
             case PageAction.ControlClients control ->
-                    List.of("Acts on the connections of clients. The page's own are exempt.");
+                    List.of(
+                            "Acts on the connections of clients. The page's own are exempt, except for the console.");
             case PageAction.Rebalance rebalance ->
                     List.of(
                             "Slots move, with their keys, until every master has the same number. The cluster keeps serving.");
@@ -314,6 +322,24 @@ record ActionPreview(
                 "%s of the %s slots of %s move to %s, with their keys. Both keep serving."
                         .formatted(count, slotCount, from.member().port(), to.member().port()),
                 "A client that asks the old owner is redirected (ASK, then MOVED).");
+    }
+
+    private List<String> describeHold(int slot, Row to) {
+        int owner =
+                overview.masterOf(slot)
+                        .orElseThrow(() ->
+                                new CommandFailedException("No master serves slot " + slot + "."))
+                        .member()
+                        .port();
+        if (owner == to.member().port())
+            throw new CommandFailedException(
+                    "%s already serves slot %s. Choose another master or key."
+                            .formatted(owner, slot));
+        return List.of(
+                "Half of the keys of slot %s move from %s to %s, and the slot stays open."
+                        .formatted(slot, owner, to.member().port()),
+                "%s answers ASK for a key that it does not have. Try it in the console."
+                        .formatted(owner));
     }
 
     /// @param replicaOf the new node's master; empty if the new node is a master itself

@@ -110,8 +110,9 @@ final class LiveCluster {
         SortedSet<DirectedLink> cuts = view.cuts(state.get());
         overview = ClusterOverview.of(nodes, PrimaryProcess.masterPortIn(view.directory()));
         synchronized (this) {
-            long now = elapsedNanos();
             for (NodeStatus node : nodes) registerName(node);
+            if (!hasPolled) replayPast(state.get());
+            long now = elapsedNanos();
             for (NodeStatus node : nodes) observe(node, now);
             observeRemovals(nodes, now);
             hasPolled = true;
@@ -121,6 +122,40 @@ final class LiveCluster {
             lastCuts = cuts;
             logs.read(state.get().members(), now);
         }
+    }
+
+    private void replayPast(StateFile state) {
+        var listener =
+                new PastReplay.Listener() {
+                    @Override
+                    public void onCondition(
+                            long nanos,
+                            String node,
+                            ProcessCondition previous,
+                            ProcessCondition current,
+                            boolean isExact) {
+                        logEvent(
+                                nanos,
+                                node,
+                                isExact
+                                        ? transitionEvent(previous, current)
+                                        : WorldEvent.of(
+                                                WorldEvent.CRASH,
+                                                "has stopped responding by now; the exact time was not recorded"));
+                    }
+
+                    @Override
+                    public void onCuts(long nanos, SortedSet<DirectedLink> cuts) {
+                        observe(cuts, state.members().size(), nanos);
+                        lastCuts = cuts;
+                    }
+                };
+        var journal =
+                view.journal().read().stream()
+                        .filter(entry -> entry.millis() >= startMillis)
+                        .toList();
+        new PastReplay(overview, eventLog.names(), beliefs, listener)
+                .run(logs.peek(state.members()), journal, startMillis);
     }
 
     /// Returns the nodes whose logs cannot be read. Their history before the first poll is unknown.

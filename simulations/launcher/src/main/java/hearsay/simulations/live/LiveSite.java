@@ -1,11 +1,14 @@
 package hearsay.simulations.live;
 
+import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.page.LiveData;
 import hearsay.simulations.page.Page;
 import hearsay.simulations.page.PageData;
+import hearsay.simulations.process.AkkaOverview;
 import hearsay.simulations.process.ClusterOverview.Row;
 import hearsay.simulations.process.LaunchedClusterView;
+import hearsay.simulations.process.OpenSlots;
 import hearsay.simulations.process.PartitionManager;
 import hearsay.simulations.process.StateFile;
 import hearsay.simulations.program.RespConnection;
@@ -65,6 +68,7 @@ public final class LiveSite implements AutoCloseable {
                 .get("/commands", panel::commands)
                 .get("/before", this::preview)
                 .post("/do", this::runAction)
+                .post("/console", this::runCommand)
                 .post("/load", this::setLoad)
                 .stream("/events", this::streamEvents);
     }
@@ -175,6 +179,15 @@ public final class LiveSite implements AutoCloseable {
         return HttpResponse.message(actionRunner.execute(PageAction.of(form)));
     }
 
+    private HttpResponse runCommand(FormData form) {
+        var members = session.cluster.overview().rows().stream().map(Row::member).toList();
+        if (session.cluster.isRemoved())
+            throw new CommandFailedException("The cluster was stopped.");
+        var console = new CommandConsole(view.directory(), members, session.state.isClusterMode());
+        return HttpResponse.json(
+                console.run(form.required("line"), form.required("node")).toString());
+    }
+
     private HttpResponse setLoad(FormData form) {
         boolean enabled = form.required("on").equals("yes");
         session.probes.ifPresent(running -> running.setHighLoad(enabled));
@@ -201,6 +214,12 @@ public final class LiveSite implements AutoCloseable {
                                 .put(
                                         "load",
                                         current.probes.map(ShardProbes::isHighLoad).orElse(null))
+                                .put("akka", AkkaOverview.of(current.cluster.overview()).toJson())
+                                .put(
+                                        "openSlots",
+                                        OpenSlots.of(current.cluster.overview()).stream()
+                                                .map(OpenSlots::describe)
+                                                .toList())
                                 .put("trouble", pollError)
                                 .put("silentLogs", current.cluster.unreadableLogs())
                                 .toString());

@@ -23,7 +23,11 @@ final class LogMerger {
 
     private static final long REORDER_WINDOW_NANOS = 300_000_000;
 
+    /// A read that brings no more entries than this has reached the ends of logs that keep growing.
+    private static final int FEW_ENTRIES = 1000;
+
     private final Path directory;
+    private final Map<String, LiveEventParser> parsers = new LinkedHashMap<>();
     private final long startMillis;
     private final EventLog eventLog;
     private final Map<String, LogReader> readers = new LinkedHashMap<>();
@@ -55,8 +59,21 @@ final class LogMerger {
     /// Forgets a removed node. Another node may later reuse its name, with a new log.
     void forget(String name) {
         readers.remove(name);
+        parsers.remove(name);
         consumedCounts.remove(name);
         missing.remove(name);
+    }
+
+    /// Reads all logs to their end, and returns the entries that are not in the event log yet, in
+    /// order.
+    List<EventLogEntry> peek(List<LaunchedMember> members) {
+        int count;
+        do {
+            count = pending.size();
+            for (LaunchedMember member : members) read(member);
+        } while (pending.size() > count + FEW_ENTRIES);
+        pending.sort(Comparator.comparingLong(EventLogEntry::nanos));
+        return List.copyOf(pending);
     }
 
     void read(List<LaunchedMember> members, long nowNanos) {
@@ -80,7 +97,9 @@ final class LogMerger {
             missing.add(name);
         }
         List<EventLogEntry> entries = reader.entries();
-        pending.addAll(entries.subList(consumedCounts.getOrDefault(name, 0), entries.size()));
+        var parser = parsers.computeIfAbsent(name, any -> new LiveEventParser());
+        for (var entry : entries.subList(consumedCounts.getOrDefault(name, 0), entries.size()))
+            pending.add(parser.parse(entry));
         consumedCounts.put(name, entries.size());
     }
 

@@ -1,6 +1,7 @@
 package hearsay.simulations.live;
 
 import hearsay.gossip.model.Slot;
+import hearsay.gossip.routing.HashSlot;
 import hearsay.simulations.fault.ClientFaultSyntax;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.Fault.ManualFailover;
@@ -21,8 +22,8 @@ sealed interface PageAction {
     /// Returns the equivalent command line, such as `partition`, `7000`, `7003`.
     List<String> args();
 
-    /// Parses the fields `command`, `node`, `other`, `how` and `slots`. Nodes are targets in any
-    /// spelling, and a fault is named as on the command line or as in a scenario.
+    /// Parses the fields `command`, `node`, `other`, `how`, `slots` and `key`. Nodes are targets in
+    /// any spelling, and a fault is named as on the command line or as in a scenario.
     ///
     /// @throws IllegalArgumentException if the form is malformed or incomplete
     static PageAction of(FormData form) {
@@ -40,6 +41,9 @@ sealed interface PageAction {
             case "heal" ->
                     new Inject(new Fault.Heal(Fault.Heal.What.NETWORK), TargetSelector.EVERYONE);
             case "reshard" -> MoveSlots.of(form);
+            case "hold" -> HoldSlot.of(form);
+            case "finish" -> new EndMigration(false);
+            case "roll-back" -> new EndMigration(true);
             case "add" ->
                     new AddNode(form.values("node").stream().findFirst().map(PageAction::target));
             case "remove" -> new RemoveNode(target(form.required("node")));
@@ -167,6 +171,28 @@ sealed interface PageAction {
             String source = TargetSelectorText.of(from);
             String destination = TargetSelectorText.of(to);
             return List.of("reshard", "--from", source, "--to", destination, "--slots", "" + count);
+        }
+    }
+
+    /// Moves the slot of a key halfway to another master.
+    record HoldSlot(int slot, TargetSelector to) implements PageAction {
+        static HoldSlot of(FormData form) {
+            if (form.values("other").size() != 1)
+                throw new IllegalArgumentException("Choose the master that receives the slot.");
+            return new HoldSlot(HashSlot.of(form.required("key")), target(form.required("other")));
+        }
+
+        @Override
+        public List<String> args() {
+            return List.of(
+                    "reshard", "--slot", "" + slot, "--to", TargetSelectorText.of(to), "--hold");
+        }
+    }
+
+    record EndMigration(boolean rollsBack) implements PageAction {
+        @Override
+        public List<String> args() {
+            return List.of("reshard", rollsBack ? "--roll-back" : "--finish");
         }
     }
 

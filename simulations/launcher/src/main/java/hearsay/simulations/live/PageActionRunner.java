@@ -108,6 +108,7 @@ final class PageActionRunner {
             public void onPlanned(int slots) {
                 synchronized (records) {
                     actionRecord.plannedSlots = slots;
+                    actionRecord.movedSlots = 0;
                     actionRecord.version = ++lastVersion;
                 }
             }

@@ -8,6 +8,7 @@ import hearsay.simulations.machines.AgentRequest.InactiveNode;
 import hearsay.simulations.machines.AgentRequest.NodeReport;
 import hearsay.simulations.packets.DirectedLink;
 import hearsay.simulations.process.AccessFile;
+import hearsay.simulations.process.ClusterJournal;
 import hearsay.simulations.process.LaunchedClusterView;
 import hearsay.simulations.process.LaunchedMember;
 import hearsay.simulations.process.NodeStatus;
@@ -87,6 +88,12 @@ public final class HostedCluster implements LaunchedClusterView {
     /// directory.
     public HostedCluster withLogs(Path logDirectory) {
         return new HostedCluster(agents, logDirectory, true);
+    }
+
+    /// Has only the commands that were given on this machine.
+    @Override
+    public ClusterJournal journal() {
+        return new ClusterJournal(agents.directory());
     }
 
     public AgentOperations agents() {

@@ -21,6 +21,10 @@ public interface LaunchedClusterView {
     /// per node.
     Path directory();
 
+    default ClusterJournal journal() {
+        return new ClusterJournal(directory());
+    }
+
     /// Returns the cluster's state file; empty if the cluster has been removed.
     Optional<StateFile> state();
 

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javax.net.ssl.SSLSocket;
 
 /// A blocking connection to a node, for the launcher's queries and for benchmarks that pipeline
@@ -124,14 +125,21 @@ public final class RespConnection implements AutoCloseable {
 
     /// Sends a command with binary arguments, and returns its first reply, which may be an error.
     public Reply exchange(List<byte[]> command) throws IOException {
+        return exchange(command, Long.MAX_VALUE).orElseThrow();
+    }
+
+    /// Returns empty if the reply has more than `maxBytes`. The connection must then be closed.
+    public Optional<Reply> exchange(List<byte[]> command, long maxBytes) throws IOException {
         writeHeader('*', command.size());
         for (byte[] arg : command) writeBulk(arg);
         out.flush();
         var parser = new ReplyParser();
         var replies = new ArrayList<Reply>();
         var buffer = new byte[1024];
-        while (replies.isEmpty()) {
+        for (long total = 0; replies.isEmpty(); ) {
+            if (total >= maxBytes) return Optional.empty();
             int count = in.read(buffer);
+            total += count;
             if (count < 0) throw new EOFException("connection closed");
             try {
                 parser.feed(buffer, 0, count, replies::add);
@@ -139,7 +147,7 @@ public final class RespConnection implements AutoCloseable {
                 throw new IOException(e.getMessage(), e);
             }
         }
-        return replies.getFirst();
+        return Optional.of(replies.getFirst());
     }
 
     /// Buffers the marker that exempts a new connection from client faults. It has no reply.

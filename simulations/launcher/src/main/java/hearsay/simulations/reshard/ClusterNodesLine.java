@@ -80,7 +80,8 @@ public record ClusterNodesLine(
         return at < 0 ? 0 : Integer.parseInt(address.substring(at + 1).split(",", -1)[0]);
     }
 
-    private static void parseRange(String field, SlotSet.Builder slots) {
+    /// Adds the slots of a field such as `0-5460` or `93`.
+    public static void parseRange(String field, SlotSet.Builder slots) {
         String[] bounds = field.split("-", -1);
         int last = Integer.parseInt(bounds[bounds.length - 1]);
         for (int slot = Integer.parseInt(bounds[0]); slot <= last; slot++) slots.add(slot);

@@ -1,7 +1,10 @@
 package hearsay.simulations.serverlog;
 
+import hearsay.node.config.HostPort;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// The meaning of a log message about persistence, replication or the process. Modelled nodes log
 /// the same messages as Redis.
@@ -25,6 +28,8 @@ public enum ServerEvent {
     CRASHED,
     OTHER;
 
+    private static final Pattern CONNECTING =
+            Pattern.compile("Connecting to MASTER (.+):(\\d{1,5})");
     private static final String REPLAY_ERROR = "sending an error to its AOF-loading-client: ";
 
     /// The first prefix that matches decides.
@@ -57,6 +62,13 @@ public enum ServerEvent {
         if (message.endsWith("Flushing old data")) return FULL_SYNC_STARTED;
         if (message.contains(" crashed by signal")) return CRASHED;
         return message.contains(REPLAY_ERROR) ? REPLAY_FAILED : OTHER;
+    }
+
+    /// Returns the master that a replica names as it connects; empty for any other message.
+    public static Optional<HostPort> masterOf(String message) {
+        var line = CONNECTING.matcher(message);
+        if (!line.matches() || line.group(2).equals("0")) return Optional.empty();
+        return Optional.of(new HostPort(line.group(1), Integer.parseInt(line.group(2))));
     }
 
     /// Returns the error in a message that means [#REPLAY_FAILED].

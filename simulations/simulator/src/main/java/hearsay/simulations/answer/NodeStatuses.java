@@ -9,13 +9,13 @@ import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.eventlog.PlatformEvents.Cause;
 import hearsay.simulations.eventlog.SentinelMilestoneEvent;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.serverlog.ServerEvent;
 import hearsay.simulations.world.WorldPlan;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// The status of each node at one point of a replay of the event log.
@@ -23,8 +23,6 @@ final class NodeStatuses {
 
     private static final String FULL_SYNC_ENDS = "MASTER <-> REPLICA sync: Finished with success";
     private static final String PARTIAL_SYNC_ENDS = "Successful partial resynchronization";
-
-    private static final Pattern CONNECTING = Pattern.compile("Connecting to MASTER (.+):(\\d+)");
 
     static final class Status {
 
@@ -123,9 +121,8 @@ final class NodeStatuses {
     /// Returns the host and port of the master that the entry reports a connection to.
     static Optional<Endpoint> connectedMaster(EventLogEntry entry) {
         if (!entry.is(LogLine.TYPE)) return Optional.empty();
-        var line = CONNECTING.matcher(entry.text());
-        if (!line.matches() || line.group(2).equals("0")) return Optional.empty();
-        return Optional.of(new Endpoint(line.group(1), Integer.parseInt(line.group(2))));
+        return ServerEvent.masterOf(entry.text())
+                .map(master -> new Endpoint(master.host(), master.port()));
     }
 
     static @Nullable Cause causeOf(EventLogEntry entry) {

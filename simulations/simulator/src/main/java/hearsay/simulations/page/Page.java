@@ -51,6 +51,8 @@ public final class Page {
                     "probe",
                     "orders",
                     "clientfaults",
+                    "console",
+                    "members",
                     "live",
                     "spread",
                     "many",

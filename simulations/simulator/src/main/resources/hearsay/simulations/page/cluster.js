@@ -42,6 +42,7 @@ export class Cluster {
   #ring = svg("g");
   #links = svg("g");
   #messages = svg("g", { class: "messages" });
+  overlay = svg("g", { class: "route" });
   #nodes = [];
   #running = [];
   #slots = "";
@@ -73,9 +74,15 @@ export class Cluster {
     this.#picture.replaceChildren(this.#ring, this.#links);
     set(this.#picture, { viewBox: this.#layout.box.map(Math.round).join(" ") });
     this.#nodes = this.#run.nodes.map((node) => this.#makeNode(node));
-    this.#picture.append(this.#messages);
+    this.overlay.replaceChildren();
+    this.#picture.append(this.#messages, this.overlay);
     this.#running = [];
     this.#slots = this.#drawn = this.#linked = "";
+  }
+
+  placeOf(name) {
+    const [x, y] = this.#layout.places[this.#run.numberOf(name)];
+    return { x, y, radius: this.#layout.radius };
   }
 
   #makeNode({ name, number, kind }) {

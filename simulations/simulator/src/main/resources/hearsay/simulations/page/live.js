@@ -2,12 +2,16 @@
 
 import { clock, lasting } from "hearsay/axis";
 import { ClientFaults } from "hearsay/clientfaults";
-import { make } from "hearsay/dom";
+import { Console } from "hearsay/console";
+import { make, svg } from "hearsay/dom";
+import { Members } from "hearsay/members";
 import { Orders } from "hearsay/orders";
 import { sayHowItIs } from "hearsay/probe";
 
 // How much of the last time is shown while the page follows.
 const SHOWN = 60000;
+// A fault from before the page was opened stays in view for up to ten minutes.
+const LONGEST_SHOWN = 600000;
 
 const ENDED = "The cluster was stopped. This is what happened until then. Launch another one in the same directory, and it appears here.";
 const LOST = "The page's server does not answer: was ./hearsay watch stopped? This is what happened until then.";
@@ -46,15 +50,21 @@ export class Live {
   #run;
   #moment;
   #orders;
+  #console;
+  #members = new Members();
+  #earlierFault;
   #logs = make("p", { className: "hint" });
   #follow = make("button", { type: "button", className: "go", onclick: () => this.follow() }, "Now");
   #said = "";
 
-  constructor(run, moment, server, box) {
+  constructor(run, moment, server, box, picture) {
     this.#run = run;
     this.#moment = moment;
     this.#orders = new Orders(run, moment, server, box);
-    box.append(new ClientFaults(server).element);
+    this.#console = new Console(server, { make, svg }, picture);
+    this.#earlierFault = run.troubles().at(-1);
+    box.querySelector(".whatif").before(this.#console.element);
+    box.append(this.#members.element, new ClientFaults(server).element);
     document.body.classList.add("live");
     document.getElementById("events").append(this.#logs);
     document.getElementById("transport").prepend(this.#follow);
@@ -67,7 +77,11 @@ export class Live {
     this.#keepUp();
   }
 
-  hear({ orders, silentLogs, load }) {
+  hear({ orders, silentLogs, load, akka, openSlots }) {
+    const { nodes, end } = this.#run;
+    this.#console.offer(nodes.map(({ name }) => name), nodes.find(({ number }) => this.#run.selfAt(number, end)?.condition === "up")?.name);
+    this.#members.show(akka.members);
+    this.#orders.showOpenSlots(openSlots);
     this.#orders.hear(orders);
     this.#orders.hearLoad(load);
     this.#logs.textContent = silentLogs.length ? `The log of ${silentLogs.join(", ")} cannot be read: it is missing, or has an unsupported format. What these nodes did before this page was opened is missing.` : "";
@@ -86,7 +100,9 @@ export class Live {
   #keepUp() {
     const { end } = this.#run;
     if (!this.#moment.follows) return;
-    this.#moment.show(Math.max(0, end - SHOWN), end, true);
+    const fault = this.#earlierFault;
+    const isKept = fault && end - fault.time < LONGEST_SHOWN && fault === this.#run.troubles().at(-1);
+    this.#moment.show(Math.max(0, Math.min(end - SHOWN, isKept ? fault.time - 5000 : end)), end, true);
     this.#moment.goTo(end, true);
   }
 }

@@ -49,6 +49,7 @@ const KINDS = {
   promoted: { shape: star, colour: "accent", says: "becomes the primary", means: "The managed service has moved the primary address to this node." },
   suspects: { shape: polygon([0, -1.1], [1.1, 0.9], [-1.1, 0.9]), colour: "doubt", edge: "ink", says: "suspects a node (PFAIL)", means: "It has not answered within the node timeout. That is one node's opinion, and changes nothing yet." },
   failed: { shape: polygon([0, -1.2], [1.2, 0], [0, 1.2], [-1.2, 0]), colour: "bad", says: "declares a node failed (FAIL)", means: "A majority of the masters suspects it: now its replica may take its place." },
+  unreachable: { shape: polygon([-1, -1], [1, -1], [1, 1], [-1, 1]), line: true, colour: "ink", says: "Akka finds a JVM unreachable", means: "Akka's failure detector misses that JVM's heartbeats. Only Redis' own failure detection leads to a failover." },
   asks: { shape: circle, line: true, colour: "accent", says: "asks for votes", means: "A replica wants to replace its master. Each master has one vote in each epoch." },
   votes: { shape: tick, line: true, colour: "accent", says: "votes", means: "A master agrees that this replica becomes the master." },
   denies: { shape: cross, line: true, colour: "accent", says: "refuses its vote", means: "A master does not vote for this replica; the reason is shown next to it." },
@@ -75,7 +76,7 @@ const OF_WORDS = {
   start: "starts", restart: "starts", pause: "paused", resume: "starts", "worker-pauses": "paused", "worker-resumes": "starts",
   added: "joins", removed: "leaves",
   partition: "apart", fault: "apart", heal: "heals", "client-fault": "hit", promoted: "promoted",
-  suspects: "suspects", failed: "failed",
+  suspects: "suspects", "akka-unreachable": "unreachable", failed: "failed",
   "asks-for-votes": "asks", votes: "votes", "sentinel-votes": "votes", "refuses-vote": "denies", waits: "stalls", "lacks-votes": "stalls", "gives-up": "stalls",
   elected: "elected", takeover: "elected", "sentinel-elected": "asks", "sentinel-sees-promotion": "elected",
   "probe-failed": "probe", "probe-kill": "probeKill", "grace-period-over": "probeKill", "pod-deleted": "deleted", "back-off": "held", "eviction-refused": "held", "pod-ready": "ready",
@@ -84,7 +85,7 @@ const OF_WORDS = {
 };
 
 // What matters most is drawn last, over the rest.
-const ORDER = ["other", "migrates", "migrated", "unmigrated", "probe", "held", "ready", "serves", "refuses", "suspects", "asks", "votes", "stalls", "denies", "heals", "starts", "joins", "leaves", "failed", "apart", "hit", "paused", "elected", "promoted", "killed", "deleted", "probeKill", "broken"];
+const ORDER = ["other", "migrates", "migrated", "unmigrated", "probe", "held", "ready", "serves", "refuses", "unreachable", "suspects", "asks", "votes", "stalls", "denies", "heals", "starts", "joins", "leaves", "failed", "apart", "hit", "paused", "elected", "promoted", "killed", "deleted", "probeKill", "broken"];
 
 export const kindOf = (word) => OF_WORDS[word] ?? (word.startsWith("migration-") ? "migrates" : "other");
 

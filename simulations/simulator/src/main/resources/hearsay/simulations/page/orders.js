@@ -27,6 +27,9 @@ const TO_ALL = [
   ["heal", "Heal the partition", ({ isCut }) => isCut],
   ["rebalance", "Balance the slots", ({ hasSlots }) => hasSlots],
   ["add", "Add a master", ({ hasSlots }) => hasSlots],
+  ["hold", "Hold a migration …", ({ hasSlots, hasOpenSlots }) => hasSlots && !hasOpenSlots],
+  ["finish", "Finish the migration", ({ hasOpenSlots }) => hasOpenSlots],
+  ["roll-back", "Roll it back", ({ hasOpenSlots }) => hasOpenSlots],
   ["fix", "Repair slots", ({ hasSlots }) => hasSlots],
 ];
 
@@ -38,6 +41,7 @@ export class Orders {
   #plan = make("form", { className: "plan", hidden: true });
   #done = make("ol", { className: "orders", role: "status" });
   #load = make("button", { type: "button", hidden: true });
+  #open = make("p", { className: "open-slots", hidden: true });
   #isLoaded = false;
   #carried = new Map();
   #order = null;
@@ -52,7 +56,7 @@ export class Orders {
     this.#server = server;
     this.#load.addEventListener("click", () => server.post("/load", { on: this.#isLoaded ? "no" : "yes" }).catch((refused) => (this.#load.title = refused.message)));
     this.#choice.append(this.#name, this.#place, ...this.#buttons.map(({ button }) => button), this.#load);
-    box.append(make("div", { className: "whatif" }, this.#choice, this.#plan, this.#done));
+    box.append(make("div", { className: "whatif" }, this.#open, this.#choice, this.#plan, this.#done));
     this.#plan.addEventListener("submit", (event) => {
       event.preventDefault();
       this.#give();
@@ -87,7 +91,7 @@ export class Orders {
 
   #cluster() {
     const { end, nodes } = this.#run;
-    return { isCut: nodes.some(({ number }) => this.#run.isCutAt(number, end)), hasSlots: this.#run.ownersAt(end).length > 0 };
+    return { isCut: nodes.some(({ number }) => this.#run.isCutAt(number, end)), hasSlots: this.#run.ownersAt(end).length > 0, hasOpenSlots: !this.#open.hidden };
   }
 
   #one(number) {
@@ -159,6 +163,12 @@ export class Orders {
       const ways = [["", "Graceful"], ["force", "Without the old master (FORCE)"], ["takeover", "Without a vote (TAKEOVER)"]];
       return { elements: [make("select", { name: "how", "aria-label": "How" }, ...ways.map(option))] };
     }
+    if (command === "hold") {
+      const masters = others.filter(({ number }) => isUp(this.#one(number)) && this.#one(number).self.role === "master");
+      const target = make("select", { name: "other" }, ...masters.map(({ name }) => option([name, name])));
+      const key = make("input", { name: "key", size: 12, value: "greeting" });
+      return { elements: [make("p", { className: "choice" }, make("label", {}, "Move the slot of the key ", key), make("label", {}, "to the master ", target))] };
+    }
     if (command === "reshard") {
       const masters = others.filter(({ number, kind }) => kind === "node" && this.#run.selfAt(number, this.#run.end)?.role === "master" && this.#run.selfAt(number, this.#run.end)?.condition === "up");
       const target = make("select", { name: "other" }, ...masters.map(({ name }) => option([name, name])));
@@ -218,6 +228,11 @@ export class Orders {
     this.#asked++;
     this.#plan.hidden = true;
     this.#plan.replaceChildren();
+  }
+
+  showOpenSlots(sentences) {
+    put(this.#open, "textContent", sentences.join(" "));
+    put(this.#open, "hidden", sentences.length === 0);
   }
 
   // Whether the page's clients write much: for all pages together. Without such clients there is no button.

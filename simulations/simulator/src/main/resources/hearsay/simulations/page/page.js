@@ -71,7 +71,7 @@ function show(data) {
   const events = new Events(run, moment, box("events"));
   const beliefs = new Beliefs(run, moment, box("beliefs"));
   const server = new Server(data);
-  const live = data.kind === "live" ? new Live(run, moment, server, box("cluster")) : null;
+  const live = data.kind === "live" ? new Live(run, moment, server, box("cluster"), cluster) : null;
   if (!live) new WhatIf(run, moment, server, box("cluster"));
   const parts = [overview, ...pictures, cluster, beliefs];
   new Player(run, moment, events, box("transport"));
