@@ -247,7 +247,7 @@ public final class HostedNode implements NodeActor.Owner {
                     ConfigWriter.of(file));
         }
         int announcedPort = settings.cluster().announcePort();
-        int port = announcedPort != 0 ? announcedPort : address.port();
+        int port = announcedPort != 0 ? announcedPort : address.mainPort();
         return new NodeActor.ClusterDependencies(
                 address,
                 nodesConf,

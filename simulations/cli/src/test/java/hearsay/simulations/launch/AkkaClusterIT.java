@@ -75,6 +75,13 @@ class AkkaClusterIT {
         awaitStatus(":%s +up +sentinel-%s", port + 20_001, port + 1);
     }
 
+    @Test
+    void nodes_without_a_plain_port_are_found_by_their_tls_port() {
+        hearsay.require(
+                "up --cluster-bus akka --tls --jvms 1 --replicas 0 --port %s --timeout 300", port);
+        assertThat(ClusterOverview.of(hearsay.probe()).haveAllHeardEachOther()).isTrue();
+    }
+
     /// The migration runs with the long default, so that a busy machine causes no failover during
     /// it.
     private void setNodeTimeout() {
