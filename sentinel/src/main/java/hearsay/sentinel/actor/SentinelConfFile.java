@@ -1,6 +1,7 @@
 package hearsay.sentinel.actor;
 
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
 import hearsay.node.config.ByteStrings;
 import hearsay.node.config.ConfigFileDecoder;
@@ -89,7 +90,9 @@ final class SentinelConfFile {
         if (current == null) {
             current =
                     context.spawn(
-                            world.confWriterFactory().get(), "sentinel.conf-" + ++writerCount);
+                            world.confWriterFactory().get(),
+                            "sentinel.conf-" + ++writerCount,
+                            DispatcherSelector.sameAsParent());
             writer = current;
         }
         return current;

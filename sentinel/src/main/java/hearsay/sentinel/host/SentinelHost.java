@@ -161,6 +161,7 @@ public final class SentinelHost implements SentinelListener {
         for (var warning : config.warnings()) log.warning(ByteStrings.toText(warning));
         var configPath = requireWritable(config);
         log.logRunningMode("sentinel", config.settings());
+        ElectionWarmup.run(config.settings(), machine);
         process.superviseLoop();
         var tcp =
                 new TcpLinks(

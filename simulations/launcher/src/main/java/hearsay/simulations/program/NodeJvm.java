@@ -26,6 +26,7 @@ public final class NodeJvm {
     /// The first JDK that has `-XX:AOTCache`.
     public static final int MIN_AOT_JDK = 25;
 
+    private static final String ONLY_C1 = "-XX:TieredStopAtLevel=1";
     private static final Pattern AKKA_DIRECTIVE =
             Pattern.compile("(?im)^(hearsay-)?cluster-bus akka$");
 
@@ -33,7 +34,7 @@ public final class NodeJvm {
     /// compiler would nearly double the CPU time of a launch, so these JVMs trade throughput for a
     /// faster start.
     private static final List<String> AKKA_OPTIONS =
-            List.of("-XX:TieredStopAtLevel=1", "-D" + Jvm.REMOTING_PROPERTY + "=true");
+            List.of(ONLY_C1, "-D" + Jvm.REMOTING_PROPERTY + "=true");
 
     private NodeJvm() {}
 
@@ -51,7 +52,10 @@ public final class NodeJvm {
     /// node.jar comes first because the class path must start with the one that the AOT cache was
     /// built from.
     static List<String> sentinel(Path configuration, List<String> jvmOptions) {
-        List<String> command = javaCommand(configuration, jvmOptions);
+        // A Sentinel has no hot path, and the optimizing compiler would compete with its elections.
+        List<String> options = new ArrayList<>(List.of(ONLY_C1));
+        options.addAll(jvmOptions);
+        List<String> command = javaCommand(configuration, options);
         String classPath = findJar("node") + File.pathSeparator + findJar("sentinel");
         command.addAll(
                 List.of("-cp", classPath, "hearsay.sentinel.Main", configuration.toString()));
