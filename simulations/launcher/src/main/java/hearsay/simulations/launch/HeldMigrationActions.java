@@ -15,9 +15,12 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /// Implements `reshard --hold`, `--finish` and `--roll-back`. Each method returns the exit code.
 record HeldMigrationActions(SlotMoveCommand command, ClusterConnections connections) {
+    private static final int EPOCH_TIMEOUT_SECONDS = 30;
+    private static final int POLL_MILLIS = 100;
     private static final String REPLICA_MIGRATION = "cluster-allow-replica-migration";
 
     int hold(MergedTopology topology, List<SlotMove> moves) throws InterruptedException {
@@ -72,15 +75,27 @@ record HeldMigrationActions(SlotMoveCommand command, ClusterConnections connecti
             var pinned = pinEmptyTargets(topology, moves);
             try {
                 int exitCode = command.move(connections, topology, moves);
-                return exitCode != 0
-                        ? exitCode
-                        : command.move(connections, connections.awaitConvergence(), back);
+                return exitCode != 0 ? exitCode : command.move(connections, awaitEpochs(), back);
             } finally {
                 for (var target : pinned)
                     connections.link(target).call("CONFIG", "SET", REPLICA_MIGRATION, "yes");
             }
         } catch (NodeRequestException failure) {
             throw new CommandFailedException(failure.text());
+        }
+    }
+
+    /// A source that has not heard the target's new epoch would take the slot back with one that is
+    /// too low. A late heartbeat of the target could then make it delete the keys.
+    private MergedTopology awaitEpochs() throws InterruptedException {
+        long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(EPOCH_TIMEOUT_SECONDS);
+        while (true) {
+            var topology = connections.awaitConvergence();
+            if (topology.areEpochsKnown()) return topology;
+            if (System.nanoTime() > deadlineNanos)
+                throw new CommandFailedException(
+                        "The migration is finished, but not all masters have heard of it, so the slots stay with the target. Use reshard to move them back when the masters reach each other.");
+            Thread.sleep(POLL_MILLIS);
         }
     }
 

@@ -144,6 +144,20 @@ public record MergedTopology(
         return staleViews;
     }
 
+    /// Returns whether each master knows the config epoch that every other master reports for
+    /// itself.
+    public boolean areEpochsKnown() {
+        return masters().stream()
+                .allMatch(observer ->
+                        masters().stream()
+                                .allMatch(master ->
+                                        views.getOrDefault(observer.id(), List.of()).stream()
+                                                .anyMatch(line ->
+                                                        line.id().equals(master.id())
+                                                                && line.configEpoch()
+                                                                        == master.configEpoch())));
+    }
+
     /// Returns the slot's owner; empty if no master or several masters claim it.
     public Optional<ClusterNodesLine> owner(int slot) {
         assert Slot.isValid(slot);
