@@ -1,5 +1,6 @@
 package hearsay.simulations.launch;
 
+import hearsay.simulations.belief.ProcessCondition;
 import hearsay.simulations.nemesis.NodeControl;
 import java.io.PrintWriter;
 import java.util.List;
@@ -24,5 +25,10 @@ public final class KillCommand extends NodeTargetCommand {
             testbed.awaitKilled(target.port());
             out.println("Killed " + target.describe());
         }
+    }
+
+    @Override
+    ProcessCondition resultingCondition() {
+        return ProcessCondition.DOWN;
     }
 }

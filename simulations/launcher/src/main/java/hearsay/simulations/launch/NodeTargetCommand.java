@@ -1,5 +1,6 @@
 package hearsay.simulations.launch;
 
+import hearsay.simulations.belief.ProcessCondition;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.fault.LiveTargetResolver;
@@ -48,9 +49,17 @@ abstract class NodeTargetCommand implements Callable<Integer> {
         cluster.expectFailover(overview, affected);
         var unused = cluster.updateFaultLedger();
         Optional<HostedCluster> hostedCluster = cluster.hostedCluster();
-        if (hostedCluster.isPresent())
+        if (hostedCluster.isPresent()) {
             out().println(hostedCluster.get().agents().run(argsByMachine(rows), timeoutSeconds()));
-        else execute(targets, cluster, out());
+            // Each agent writes only the journal of its own machine.
+            hostedCluster
+                    .get()
+                    .journal()
+                    .recordProcess(
+                            affected.stream().map(Row::member).toList(), resultingCondition());
+        } else {
+            execute(targets, cluster, out());
+        }
         JsonReport.put(out(), "ports", affected.stream().map(row -> row.member().port()).toList());
         return 0;
     }
@@ -63,6 +72,10 @@ abstract class NodeTargetCommand implements Callable<Integer> {
                     .computeIfAbsent(row.member().machine(), machine -> new ArrayList<>(baseArgs()))
                     .add(Integer.toString(row.member().port()));
         return argsByMachine;
+    }
+
+    ProcessCondition resultingCondition() {
+        return ProcessCondition.UP;
     }
 
     /// Returns the command line without the node arguments.

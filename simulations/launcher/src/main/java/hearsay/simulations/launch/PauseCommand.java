@@ -1,5 +1,6 @@
 package hearsay.simulations.launch;
 
+import hearsay.simulations.belief.ProcessCondition;
 import hearsay.simulations.nemesis.NodeControl;
 import hearsay.simulations.process.NodeStatus.Condition;
 import java.io.PrintWriter;
@@ -26,5 +27,10 @@ public final class PauseCommand extends NodeTargetCommand {
             NodeControl.of(testbed()).pause(target.port());
             out.println("Paused " + target.describe());
         }
+    }
+
+    @Override
+    ProcessCondition resultingCondition() {
+        return ProcessCondition.PAUSED;
     }
 }

@@ -21,6 +21,7 @@ import hearsay.simulations.process.NodeStatus;
 import hearsay.simulations.serverlog.ServerEvent;
 import hearsay.simulations.testbed.Fact;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +63,10 @@ final class PastReplay {
     private final NodeNames names;
     private final BeliefLog beliefs;
     private final Listener listener;
-    private final SortedMap<String, Node> nodes = new TreeMap<>();
+    private final SortedMap<String, Node> nodes =
+            new TreeMap<>(
+                    Comparator.comparingInt(String::length)
+                            .thenComparing(Comparator.naturalOrder()));
     private final Set<String> members = new HashSet<>();
     private final Set<String> sentinels = new HashSet<>();
 
@@ -128,11 +132,7 @@ final class PastReplay {
         }
         if (!nodes.containsKey(name)) return false;
         Node node = node(name);
-        if (entry.content() instanceof LogLine(String text)) {
-            var master = ServerEvent.masterOf(text);
-            master.ifPresent(address -> follow(node, "" + address.port()));
-            return master.isPresent();
-        }
+        if (entry.content() instanceof LogLine(String text)) return apply(node, text);
         if (entry.isPromotion()) promote(node);
         if (entry.is(EventNames.STATE_OK) || entry.is(EventNames.STATE_FAIL))
             node.isServing = entry.is(EventNames.STATE_OK);
@@ -144,6 +144,16 @@ final class PastReplay {
                         setCondition(entry.nanos(), failed, ProcessCondition.DOWN, false);
                 });
         return true;
+    }
+
+    private boolean apply(Node node, String message) {
+        if (ServerEvent.isPromotion(message)) {
+            promote(node);
+            return true;
+        }
+        var master = ServerEvent.masterOf(message);
+        master.ifPresent(address -> follow(node, "" + address.port()));
+        return master.isPresent();
     }
 
     private void apply(Node node, ClusterLogEvent event) {

@@ -64,6 +64,11 @@ public enum ServerEvent {
         return message.contains(REPLAY_ERROR) ? REPLAY_FAILED : OTHER;
     }
 
+    /// Returns whether a replica has been told `REPLICAOF NO ONE`.
+    public static boolean isPromotion(String message) {
+        return message.startsWith("MASTER MODE enabled");
+    }
+
     /// Returns the master that a replica names as it connects; empty for any other message.
     public static Optional<HostPort> masterOf(String message) {
         var line = CONNECTING.matcher(message);
