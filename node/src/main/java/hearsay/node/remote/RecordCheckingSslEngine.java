@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 /// SSL 2 record. Akka 2.8.5 buffers only 18 kB for it. Once that buffer is full, Akka retries the
 /// unwrap forever, so a few bytes from an unauthenticated sender keep a thread spinning.
 ///
+/// Akka also calls an engine again from its handler for that engine's exception. Netty's would
+/// throw again, until the stack overflows, so this one is closed after its first exception.
+///
 /// Source: RFC 8446, section 5.1.
 final class RecordCheckingSslEngine extends SSLEngine {
 
@@ -27,9 +30,25 @@ final class RecordCheckingSslEngine extends SSLEngine {
 
     private static final byte[] INVALID_RECORD = "no record".getBytes(US_ASCII);
 
+    /// Akka would repeat a call that achieves nothing forever.
+    private static final int MAX_IDLE_CALLS = 32;
+
+    private static final SSLEngineResult CLOSED =
+            new SSLEngineResult(
+                    SSLEngineResult.Status.CLOSED,
+                    SSLEngineResult.HandshakeStatus.NOT_HANDSHAKING,
+                    0,
+                    0);
+
+    private interface Operation {
+        SSLEngineResult run() throws SSLException;
+    }
+
     private final SSLEngine engine;
     private final Runnable onAuthenticated;
     private boolean authenticated;
+    private boolean hasFailed;
+    private int idleCalls;
 
     /// @param onAuthenticated runs when the first application data has been decrypted, by which
     ///   time the peer is authenticated
@@ -42,14 +61,29 @@ final class RecordCheckingSslEngine extends SSLEngine {
     @Override
     public SSLEngineResult unwrap(ByteBuffer in, ByteBuffer[] out, int offset, int length)
             throws SSLException {
-        // Substitute invalid input, so that the JDK's engine fails by itself and is closed cleanly.
+        // Substitute invalid input, so that the engine fails by itself and is closed cleanly.
         var input = hasValidHeader(in) ? in : ByteBuffer.wrap(INVALID_RECORD);
-        var result = engine.unwrap(input, out, offset, length);
+        var result = unlessFailed(() -> engine.unwrap(input, out, offset, length));
         if (!authenticated && result.bytesProduced() > 0) {
             authenticated = true;
             onAuthenticated.run();
         }
         return result;
+    }
+
+    private SSLEngineResult unlessFailed(Operation operation) throws SSLException {
+        if (hasFailed) return CLOSED;
+        try {
+            var result = operation.run();
+            if (result.bytesConsumed() + result.bytesProduced() > 0) idleCalls = 0;
+            else if (result.getStatus() != SSLEngineResult.Status.BUFFER_UNDERFLOW
+                    && ++idleCalls > MAX_IDLE_CALLS)
+                throw new SSLException("the TLS engine makes no progress");
+            return result;
+        } catch (SSLException | RuntimeException e) {
+            hasFailed = true;
+            throw e;
+        }
     }
 
     private static boolean hasValidHeader(ByteBuffer in) {
@@ -65,7 +99,7 @@ final class RecordCheckingSslEngine extends SSLEngine {
     @Override
     public SSLEngineResult wrap(ByteBuffer[] in, int offset, int length, ByteBuffer out)
             throws SSLException {
-        return engine.wrap(in, offset, length, out);
+        return unlessFailed(() -> engine.wrap(in, offset, length, out));
     }
 
     @Override
@@ -80,7 +114,7 @@ final class RecordCheckingSslEngine extends SSLEngine {
 
     @Override
     public boolean isInboundDone() {
-        return engine.isInboundDone();
+        return hasFailed || engine.isInboundDone();
     }
 
     @Override
@@ -90,7 +124,7 @@ final class RecordCheckingSslEngine extends SSLEngine {
 
     @Override
     public boolean isOutboundDone() {
-        return engine.isOutboundDone();
+        return hasFailed || engine.isOutboundDone();
     }
 
     @Override

@@ -9,10 +9,18 @@ import hearsay.node.certificate.CertificateAuthority;
 import hearsay.node.certificate.MutualTls;
 import hearsay.node.remote.BusEvents.Closed;
 import hearsay.node.remote.BusEvents.Opened;
+import hearsay.node.tls.SecurityLevel;
+import hearsay.node.tls.SingleKeyManager;
+import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.Socket;
 import java.net.SocketException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +30,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests how the Akka remoting port treats clients without a certificate from the cluster's
 /// authority, while two members keep communicating.
@@ -106,6 +116,61 @@ class RemotingUntrustedPeersIT {
             assertThat(untrustedEvents.next()).isEqualTo(new Closed(1));
         } finally {
             untrustedJvm.stop().toCompletableFuture().get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /// The client trusts the server, so only the server's own check can end the connection.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void server_rejects_a_client_without_a_certificate_of_its_authority(boolean hasCertificate)
+            throws Exception {
+        var identity =
+                hasCertificate ? MutualTls.issueMember(TestAuthority.createUntrusted()) : null;
+        var builder =
+                SslContextBuilder.forClient()
+                        .sslProvider(SslProvider.JDK)
+                        .trustManager(TestAuthority.SHARED.identity().certificate());
+        if (identity != null)
+            builder.keyManager(new SingleKeyManager(identity, SecurityLevel.DEFAULT));
+        try (var socket =
+                ((JdkSslContext) builder.build())
+                        .context()
+                        .getSocketFactory()
+                        .createSocket("127.0.0.1", serverJvm.port())) {
+            socket.setSoTimeout(TIMEOUT_MILLIS);
+            int next;
+            try {
+                next = socket.getInputStream().read();
+            } catch (SSLException | SocketException rejected) {
+                next = -1;
+            }
+            assertThat(next).isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void closes_connection_after_damaged_or_truncated_handshakes() throws Exception {
+        var engine = MutualTls.of(TestAuthority.SHARED).createSSLEngine();
+        engine.setUseClientMode(true);
+        var hello = ByteBuffer.allocate(20_000);
+        engine.wrap(ByteBuffer.allocate(0), hello);
+        var random = new SplittableRandom(5);
+        for (int i = 0; i < 90; i++) {
+            var bytes =
+                    Arrays.copyOf(
+                            hello.array(),
+                            i % 3 == 0
+                                    ? hello.position()
+                                    : random.nextInt(1, i % 3 == 1 ? hello.position() : 20_000));
+            bytes[random.nextInt(i % 2 == 0 ? Math.min(9, bytes.length) : bytes.length)] =
+                    (byte) random.nextInt(i % 5 == 0 ? 256 : 25);
+            try (var socket = connect()) {
+                socket.getOutputStream().write(bytes);
+                socket.shutdownOutput();
+                socket.getInputStream().readAllBytes();
+            } catch (SocketException reset) {
+                assertThat(reset).isNotInstanceOf(ConnectException.class);
+            }
         }
     }
 
