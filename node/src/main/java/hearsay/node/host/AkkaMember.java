@@ -11,7 +11,9 @@ import hearsay.node.partition.Partition;
 import hearsay.node.remote.Jvm;
 import hearsay.node.remote.JvmPartition;
 import hearsay.node.remote.MembershipMonitor;
+import hearsay.node.remote.NodeDirectory;
 import hearsay.node.server.Server;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -29,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 public final class AkkaMember {
     private static final long STOP_TIMEOUT_SECONDS = 2;
     private static final String LOOPBACK = "127.0.0.1";
+
+    /// The receptionist's replication is expensive to start, so the nodes connect and join first.
+    private static final Duration REGISTRATION_DELAY = Duration.ofSeconds(5);
 
     /// A node or Sentinel in this JVM.
     ///
@@ -58,8 +63,23 @@ public final class AkkaMember {
 
     /// Registers the actors, which must have started, in the cluster that an actor system joins.
     void publish(Jvm jvm) {
-        monitor = new MembershipMonitor(jvm, change -> log.notice(change.text()));
-        JvmPartition.enforce(jvm, actors.stream().map(LocalActor::partition).toList());
+        var newMonitor = new MembershipMonitor(jvm, change -> log.notice(change.text()));
+        newMonitor.setEntries(
+                actors.stream()
+                        .map(actor ->
+                                new NodeDirectory.Entry(
+                                        actor.name,
+                                        jvm.host(),
+                                        actor.settings.mainPort(),
+                                        jvm.host() + ":" + jvm.port()))
+                        .toList());
+        monitor = newMonitor;
+        for (var actor : actors)
+            actor.onServer.accept(server -> server.info().register("Akka", true, this::writeInfo));
+        jvm.schedule(REGISTRATION_DELAY, () -> register(jvm, newMonitor));
+    }
+
+    private void register(Jvm jvm, MembershipMonitor target) {
         for (var actor : actors) {
             var unregister =
                     jvm.directory()
@@ -68,8 +88,9 @@ public final class AkkaMember {
                                     GossipSettingsFactory.hostOf(actor.settings),
                                     actor.settings.mainPort());
             var unused = actor.terminated.thenRun(unregister);
-            actor.onServer.accept(server -> server.info().register("Akka", true, this::writeInfo));
         }
+        jvm.directory().watch(target::setEntries);
+        JvmPartition.enforce(jvm, actors.stream().map(LocalActor::partition).toList());
     }
 
     private void writeInfo(InfoText info) {

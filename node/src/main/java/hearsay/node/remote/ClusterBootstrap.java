@@ -33,7 +33,8 @@ final class ClusterBootstrap extends AbstractBehavior<Object> {
     private static final Duration TICK = Duration.ofMillis(200);
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
-    /// A connection or an unanswered question is tried again after 1 s.
+    /// A connection is tried again after 1 s, and so is a question to a peer that may have become a
+    /// member.
     private static final int TICKS_PER_RETRY = 5;
 
     /// A join is repeated after 2 s, in case the member that was asked has exited.
@@ -153,8 +154,15 @@ final class ClusterBootstrap extends AbstractBehavior<Object> {
                                 peer.address,
                                 CONNECT_TIMEOUT,
                                 getContext().getSelf().narrow());
-            else if (peer.isListening && peer.state != PeerState.MEMBER) ask(index);
+            else if (peer.isListening && needsAsking(peer)) ask(index);
         }
+    }
+
+    /// One member is enough to join through.
+    private boolean needsAsking(Peer peer) {
+        return peer.state == PeerState.SILENT
+                || (connected.isDone()
+                        && peers.stream().noneMatch(other -> other.state == PeerState.MEMBER));
     }
 
     private void stopAsking() {

@@ -291,6 +291,11 @@ public final class Jvm {
         return removal;
     }
 
+    /// Runs a task after a delay, unless the actor system has terminated by then.
+    public void schedule(Duration delay, Runnable action) {
+        system.scheduler().scheduleOnce(delay, action, system.executionContext());
+    }
+
     /// Stops all actors and closes the port. The other JVMs remove this one when their connections
     /// are refused.
     public CompletionStage<?> stop() {

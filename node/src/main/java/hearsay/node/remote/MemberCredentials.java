@@ -32,12 +32,14 @@ public record MemberCredentials(Identity identity, X509Certificate authority) {
     public static MemberCredentials loadOrCreate(Path directory) throws IOException {
         var saved = read(directory);
         if (saved.isPresent()) return saved.get();
-        return SharedCertificateAuthority.whileLocked(
-                directory, authority -> create(directory, authority));
+        return SharedCertificateAuthority.whileLocked(directory, () -> readOrCreate(directory));
     }
 
-    private static MemberCredentials create(Path directory, CertificateAuthority authority)
-            throws IOException {
+    private static MemberCredentials readOrCreate(Path directory) throws IOException {
+        var saved = read(directory);
+        if (saved.isPresent()) return saved.get();
+        var authority =
+                SharedCertificateAuthority.readOrCreate(new CertificateDirectory(directory));
         var created = issuedBy(authority);
         String authorityPem = authority.identity().certificatePem();
         SecretFile.write(

@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 
-/// Follows Akka's cluster events and the [NodeDirectory], only to report them. Thread-safe.
+/// Follows Akka's cluster events only to report them, with the actors that the [NodeDirectory]
+/// lists. Thread-safe.
 public final class MembershipMonitor {
     private final Jvm jvm;
     private final Consumer<MembershipChange> listener;
@@ -22,7 +23,7 @@ public final class MembershipMonitor {
     public MembershipMonitor(Jvm jvm, Consumer<MembershipChange> listener) {
         this.jvm = jvm;
         this.listener = listener;
-        jvm.directory().watch(current -> entries = current);
+
         var subscriber =
                 jvm.spawn(
                         Behaviors.<ClusterEvent.ClusterDomainEvent>receiveMessage(event -> {
@@ -34,6 +35,10 @@ public final class MembershipMonitor {
         Cluster.get(jvm.system())
                 .subscriptions()
                 .tell(Subscribe.create(subscriber, ClusterEvent.ClusterDomainEvent.class));
+    }
+
+    public void setEntries(List<NodeDirectory.Entry> current) {
+        entries = current;
     }
 
     public MembershipView view() {

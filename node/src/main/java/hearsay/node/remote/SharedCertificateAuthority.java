@@ -27,14 +27,13 @@ public final class SharedCertificateAuthority {
     ///
     /// @throws IOException if the CA can be neither read nor created
     public static CertificateAuthority loadOrCreate(Path directory) throws IOException {
-        return whileLocked(directory, authority -> authority);
+        return whileLocked(directory, () -> readOrCreate(new CertificateDirectory(directory)));
     }
 
     interface Action<T> {
-        T run(CertificateAuthority authority) throws IOException;
+        T run() throws IOException;
     }
 
-    /// Loads or creates the CA, and runs an action before the lock is released.
     static synchronized <T> T whileLocked(Path directory, Action<T> action) throws IOException {
         Files.createDirectories(directory);
         var lockFile = directory.resolve(NAME + ".lock");
@@ -43,12 +42,12 @@ public final class SharedCertificateAuthority {
                                 lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                 var lock = file.lock()) {
             assert lock.isValid();
-            return action.run(readOrCreate(new CertificateDirectory(directory)));
+            return action.run();
         }
     }
 
-    private static CertificateAuthority readOrCreate(CertificateDirectory directory)
-            throws IOException {
+    /// Call only while the directory is locked.
+    static CertificateAuthority readOrCreate(CertificateDirectory directory) throws IOException {
         var now = Instant.now();
         var existing = directory.read(NAME);
         if (existing.isPresent() && !existing.get().isExpired(now))

@@ -4,8 +4,10 @@ import hearsay.gossip.topology.ClusterPlan;
 import hearsay.gossip.topology.ClusterPlan.PlannedNode;
 import hearsay.gossip.topology.NodesConfGenerator;
 import hearsay.node.host.HostedNode;
+import hearsay.node.remote.MemberCredentials;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.process.AkkaOverview;
+import hearsay.simulations.process.ClusterCertificates;
 import hearsay.simulations.process.ClusterFormation;
 import hearsay.simulations.process.ClusterOverview;
 import hearsay.simulations.process.LaunchedMember;
@@ -32,7 +34,7 @@ final class ClusterLaunch {
 
     static final String NODE_TIMEOUT = "cluster-node-timeout";
 
-    private static final int POLL_MILLIS = 100;
+    private static final int POLL_MILLIS = 200;
     static final String DEFAULT_NODE_TIMEOUT_MILLIS = "15000";
 
     private final ClusterDirectoryOption cluster;
@@ -112,10 +114,13 @@ final class ClusterLaunch {
                                         && !(assignment.overAkka() && plan.cluster()))
                                     formation.awaitPong(logSizes);
                             }
+                            if (assignment.overAkka()) createCredentials();
                             formation.awaitPong(logSizes);
                         });
                 nodesConf.ifPresent(formation::adoptNodeIds);
                 formCluster(formation, nodesConf.isPresent(), progress);
+                if (assignment.overAkka() && sentinels.ports().isEmpty())
+                    awaitAkkaCluster(assignment.jvmCount(), progress);
                 if (!withLaunchTimeout(extraDirectives).equals(extraDirectives)) {
                     formation.setConfigOnAll(NODE_TIMEOUT, nodeTimeoutOf(extraDirectives));
                     files.writeRedisConf(this::directivesOf);
@@ -125,11 +130,9 @@ final class ClusterLaunch {
                 files.writeRedisConf(this::directivesWithMaster);
                 sentinels.writeConfigs(files.akkaDirectives());
                 startSentinels(sentinels, pendingLaunch, progress);
+                if (assignment.overAkka())
+                    awaitAkkaCluster(assignment.jvmCount() + sentinels.count(), progress);
             }
-            if (assignment.overAkka())
-                progress.step(
-                        "Waiting until the JVMs have joined one Akka cluster",
-                        () -> awaitAkkaCluster(assignment.jvmCount() + sentinels.count()));
             lastStep.run();
             pendingLaunch.markSucceeded();
         } catch (CommandFailedException e) {
@@ -142,7 +145,26 @@ final class ClusterLaunch {
         }
     }
 
-    private void awaitAkkaCluster(int jvmCount) throws InterruptedException {
+    /// Creates the members' credentials while their JVMs start, so that those need not wait for
+    /// them.
+    private void createCredentials() {
+        try {
+            var unused =
+                    MemberCredentials.loadOrCreate(
+                            cluster.directory().resolve(ClusterCertificates.AKKA_AUTHORITY));
+        } catch (IOException e) {
+            throw new CommandFailedException(
+                    "Cannot create the certificates of the Akka cluster: " + e);
+        }
+    }
+
+    private void awaitAkkaCluster(int jvmCount, LaunchProgress progress)
+            throws InterruptedException {
+        progress.step(
+                "Waiting until the JVMs have joined one Akka cluster", () -> awaitJoins(jvmCount));
+    }
+
+    private void awaitJoins(int jvmCount) throws InterruptedException {
         long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
         while (true) {
             var overview =

@@ -3,7 +3,6 @@ package hearsay.simulations.launch;
 import hearsay.gossip.topology.ClusterPlan;
 import hearsay.gossip.topology.ClusterPlan.PlannedNode;
 import hearsay.node.host.HeapSize;
-import hearsay.node.remote.MemberCredentials;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.fault.Topology;
 import hearsay.simulations.packets.NetworkPrivileges;
@@ -170,11 +169,7 @@ final class ProcessLauncher {
         AccessFile.delete(cluster.directory());
         launcherAccess.ifPresent(access -> AccessFile.write(cluster.directory(), access));
         ClusterCertificates.delete(cluster.directory());
-        if (assignment.overAkka()) {
-            var unused =
-                    MemberCredentials.loadOrCreate(
-                            cluster.directory().resolve(ClusterCertificates.AKKA_AUTHORITY));
-        }
+
         if (!plan.hasTls) return;
         List<String> hosts = ports.stream().map(this::hostOf).distinct().toList();
         ClusterCertificates.create(cluster.directory(), hosts, Instant.now());

@@ -183,11 +183,18 @@ public final class TrainCommand implements Callable<Integer> {
                                 "" + members.getFirst().port(),
                                 "--timeout=" + TIMEOUT_SECONDS));
         long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
-        while (!AkkaOverview.of(ClusterOverview.of(NodeStatus.probeAll(cluster, launched.state())))
-                        .isConverged()
-                && System.nanoTime() < deadlineNanos) Thread.sleep(200);
+        while (!knowAllActors(cluster, launched.state()) && System.nanoTime() < deadlineNanos)
+            Thread.sleep(200);
         finishRecording(cluster);
         publish("akka");
+    }
+
+    private static boolean knowAllActors(Path cluster, StateFile state) {
+        var akka = AkkaOverview.of(ClusterOverview.of(NodeStatus.probeAll(cluster, state)));
+        return akka.isConverged()
+                && akka.views().stream()
+                        .flatMap(view -> view.members().stream())
+                        .noneMatch(member -> member.actors().isEmpty());
     }
 
     private static void exitWithProcess(long pid) {

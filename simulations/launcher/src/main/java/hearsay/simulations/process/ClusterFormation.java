@@ -27,6 +27,7 @@ public final class ClusterFormation implements AutoCloseable {
 
     private static final int REPLY_TIMEOUT_MILLIS = 5_000;
     private static final int POLL_MILLIS = 20;
+    private static final int MAX_POLL_MILLIS = 200;
 
     /// Up to this many nodes are all introduced pairwise, which saves gossip rounds.
     private static final int PAIRWISE_MEET_LIMIT = 16;
@@ -257,6 +258,7 @@ public final class ClusterFormation implements AutoCloseable {
     private void await(List<LaunchedMember> targets, ReadinessCheck check)
             throws InterruptedException {
         List<LaunchedMember> pending = new ArrayList<>(targets);
+        long startNanos = nanoTime.getAsLong();
         while (true) {
             String lastProblem = "";
             for (Iterator<LaunchedMember> iterator = pending.iterator(); iterator.hasNext(); ) {
@@ -271,7 +273,10 @@ public final class ClusterFormation implements AutoCloseable {
                 throw nodeDirectory.errorWithLogTail(
                         "Timed out: " + lastProblem + ". On a busy machine, increase --timeout", 0);
             }
-            Thread.sleep(POLL_MILLIS);
+            // Polling takes CPU time from JVMs that are starting, so it slows down as the wait
+            // grows.
+            long waitedMillis = TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - startNanos);
+            Thread.sleep(Math.clamp(waitedMillis / 10, POLL_MILLIS, MAX_POLL_MILLIS));
         }
     }
 
