@@ -4,7 +4,6 @@ import akka.actor.setup.Setup;
 import akka.remote.artery.tcp.SSLEngineProvider;
 import akka.remote.artery.tcp.SSLEngineProviderSetup;
 import hearsay.node.certificate.CertificateAuthority;
-import hearsay.node.certificate.MutualTls;
 import hearsay.node.tls.SecurityLevel;
 import hearsay.node.tls.SingleKeyManager;
 import io.netty.buffer.UnpooledByteBufAllocator;
