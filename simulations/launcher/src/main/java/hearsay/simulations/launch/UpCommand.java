@@ -169,7 +169,7 @@ public final class UpCommand implements Callable<Integer> {
             names = "--timeout",
             paramLabel = "SECONDS",
             defaultValue = "60",
-            description = "The timeout (default: ${DEFAULT-VALUE}).")
+            description = "The timeout of each step of the launch (default: ${DEFAULT-VALUE}).")
     private int timeoutSeconds;
 
     @Option(

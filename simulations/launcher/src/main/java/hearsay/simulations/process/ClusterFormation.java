@@ -41,12 +41,14 @@ public final class ClusterFormation implements AutoCloseable {
     private final ClusterPlan plan;
     private final List<LaunchedMember> members;
     private final LongSupplier nanoTime;
-    private final long deadlineNanos;
+    private final long timeoutNanos;
     private final Map<Integer, RespConnection> connections = new LinkedHashMap<>();
     private final Map<Integer, String> ids = new LinkedHashMap<>();
 
     /// @param members the nodes, in the order of the plan
     /// @param nanoTime a monotonic clock
+    /// @param timeoutNanos the limit of each wait, so that a slow launch goes on while it makes
+    ///   progress
     public ClusterFormation(
             Path directory,
             ClusterPlan plan,
@@ -57,7 +59,7 @@ public final class ClusterFormation implements AutoCloseable {
         this.plan = plan;
         this.members = members;
         this.nanoTime = nanoTime;
-        this.deadlineNanos = nanoTime.getAsLong() + timeoutNanos;
+        this.timeoutNanos = timeoutNanos;
     }
 
     /// Waits until every node answers PING.
@@ -268,7 +270,7 @@ public final class ClusterFormation implements AutoCloseable {
                 else lastProblem = "the node on port " + member.port() + " still " + problem;
             }
             if (pending.isEmpty()) return;
-            if (nanoTime.getAsLong() > deadlineNanos) {
+            if (nanoTime.getAsLong() - startNanos > timeoutNanos) {
                 var nodeDirectory = new ProcessDirectory(pending.getLast().directory(directory));
                 throw nodeDirectory.errorWithLogTail(
                         "Timed out: " + lastProblem + ". On a busy machine, increase --timeout", 0);
