@@ -117,7 +117,6 @@ public final class BinaryServer {
                 new ServerLog(
                         eventLog.nodeLog(launch.name()),
                         eventLog.serverLog(launch.name()),
-                        workspace::hideIn,
                         this::onLogMessage,
                         this::onLogEvent);
         server.post(Message.of(MessageKind.ADDRESS, 0, Message.address(host.localIp() + ":0")));
@@ -129,10 +128,9 @@ public final class BinaryServer {
         Path file = Path.of(launch.isSentinel() ? "sentinel.conf" : "redis.conf");
         if (launch.directives().isPresent()) {
             byte[] directives = launch.directives().get().getBytes(UTF_8);
-            file =
-                    Files.write(
-                            workspace.root().resolve(file),
-                            configuration.adapt("redis.conf", directives));
+            Files.write(
+                    workspace.root().resolve(file), configuration.adapt("redis.conf", directives));
+            file = Workspace.ALIAS.resolve("..").resolve(file);
             Path nodesConf = workspace.dataDirectory().resolve("nodes.conf");
             if (Files.exists(nodesConf))
                 elections.onNodesConfLoaded(Files.readString(nodesConf, ISO_8859_1));
@@ -281,7 +279,11 @@ public final class BinaryServer {
                             Message.ipOf(effect.first()),
                             Message.portOf(effect.first()));
             case SEND -> sockets.send(effect.id(), effect.payload(), runner);
-            case CLOSE -> sockets.close(effect.id());
+            case CLOSE -> sockets.close(effect.id(), effect.first() != 0);
+            case FINISH -> sockets.find(effect.id()).ifPresent(Connection::finish);
+            case WINDOW ->
+                    sockets.find(effect.id())
+                            .ifPresent(connection -> connection.setWindowOpen(effect.first() != 0));
             case LOGGED -> {}
             case FORKED -> adoptChild();
             case SIGNAL_CHILD -> {

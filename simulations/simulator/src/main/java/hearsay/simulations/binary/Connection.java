@@ -16,4 +16,18 @@ interface Connection {
 
     /// Called when the server has closed the socket.
     void close();
+
+    /// Called in place of [#close] if the server has left input unread.
+    default void reset() {
+        close();
+    }
+
+    /// Called when the server sends no more, but still receives.
+    default void finish() {
+        throw new ServerException(
+                "A server has half-closed a connection for which that is not simulated.");
+    }
+
+    /// Called when the server's receive buffer becomes full, and when it has room again.
+    default void setWindowOpen(boolean isOpen) {}
 }

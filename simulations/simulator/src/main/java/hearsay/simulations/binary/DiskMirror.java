@@ -68,7 +68,7 @@ final class DiskMirror {
         while (payload[end] != 0) end++;
         String name = new String(payload, 0, end, UTF_8);
         byte[] rest = Arrays.copyOfRange(payload, end + 1, payload.length);
-        Path path = directory.resolve(name).normalize();
+        Path path = resolve(name);
         var result = new long[] {call.kind() == MessageKind.WRITE_FILE ? rest.length : 0};
         if (!path.startsWith(directory) || name.endsWith(DELETED)) {
             boolean changesName =
@@ -83,10 +83,7 @@ final class DiskMirror {
                         case OPEN_FILE -> open(path, call.first() != 0);
                         case WRITE_FILE -> result[0] = write(path, call.first(), rest);
                         case SYNC_FILE -> sync(path);
-                        case RENAME_FILE ->
-                                rename(
-                                        path,
-                                        directory.resolve(new String(rest, UTF_8)).normalize());
+                        case RENAME_FILE -> rename(path, resolve(new String(rest, UTF_8)));
                         case DELETE_FILE -> delete(path);
                         default ->
                                 throw new IllegalArgumentException(
@@ -102,6 +99,13 @@ final class DiskMirror {
                                                 ? result[0]
                                                 : -Errno.parse(String.valueOf(failure.getMessage()))
                                                         .number()));
+    }
+
+    private Path resolve(String name) {
+        Path path = Path.of(name);
+        return directory
+                .resolve(path.startsWith(Workspace.ALIAS) ? Workspace.ALIAS.relativize(path) : path)
+                .normalize();
     }
 
     private void open(Path path, boolean truncates) throws IOException {

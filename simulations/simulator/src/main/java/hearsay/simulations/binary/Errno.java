@@ -8,6 +8,7 @@ enum Errno {
     EIO(5, "Input/output error"),
     EISDIR(21, "Is a directory"),
     ENOSPC(28, "No space left on device"),
+    EPIPE(32, "Broken pipe"),
     ECONNRESET(104, "Connection reset"),
     ETIMEDOUT(110, "Connection timed out"),
     ECONNREFUSED(111, "Connection refused");

@@ -15,7 +15,7 @@ enum MessageKind {
     CONNECTED,
     /// The payload has arrived on the socket `id`.
     RECEIVED,
-    /// The socket `id` is closed, with the errno `first` or 0.
+    /// The socket `id` has failed with the errno `first`, or with 0 is at the end of its input.
     DISCONNECTED,
     /// The socket `id` may send `first` more bytes.
     CREDIT,
@@ -35,8 +35,12 @@ enum MessageKind {
     CONNECT,
     /// The socket `id` sends the payload.
     SEND,
-    /// The process has closed the socket `id`.
+    /// The process has closed the socket `id`. `first` is 1 if unread input makes that a reset.
     CLOSE,
+    /// The socket `id` sends no more, but still receives.
+    FINISH,
+    /// The receive buffer of the socket `id` is full if `first` is 0, and else has room again.
+    WINDOW,
     FORKED,
     /// The process sends its child the signal `first`.
     SIGNAL_CHILD,

@@ -8,7 +8,6 @@ import hearsay.simulations.serverlog.LoggedLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /// Reads the output of a real server into the event log.
@@ -27,7 +26,7 @@ final class ServerLog {
 
     private final Log log;
     private final StringBuilder file;
-    private final UnaryOperator<String> normalizer;
+
     private final Consumer<String> onMessage;
     private final Consumer<ClusterLogEvent> onEvent;
     private final List<String> crashCauses = new ArrayList<>();
@@ -38,17 +37,15 @@ final class ServerLog {
     private boolean hasCrashed;
 
     /// @param file receives the lines that are kept
-    /// @param normalizer removes from a line what differs between runs
     /// @param onMessage receives the text of each line that is not a cluster event
     ServerLog(
             Log log,
             StringBuilder file,
-            UnaryOperator<String> normalizer,
             Consumer<String> onMessage,
             Consumer<ClusterLogEvent> onEvent) {
         this.log = log;
         this.file = file;
-        this.normalizer = normalizer;
+
         this.onMessage = onMessage;
         this.onEvent = onEvent;
         startOffset = file.length();
@@ -62,7 +59,7 @@ final class ServerLog {
         int start = 0;
         for (int end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', start)) {
             String line = text.substring(start, end);
-            if (!isQuiet(line) || mayBeEvent(line)) read(normalizer.apply(line));
+            if (!isQuiet(line) || mayBeEvent(line)) read(line);
             start = end + 1;
         }
         partialLine = text.substring(start);

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The open sockets of a real server, and their flow control.
@@ -16,6 +17,9 @@ final class SocketTable {
 
     /// The interval at which a send buffer that is more than half full is examined again.
     private static final long DRAIN_POLL_NANOS = 2_000_000;
+
+    /// The time until a closed peer answers data with a reset.
+    private static final long RESET_NANOS = 1_000_000;
 
     private final EventQueue eventQueue;
     private final TurnRunner server;
@@ -75,6 +79,10 @@ final class SocketTable {
         server.post(Message.received(id, bytes));
     }
 
+    void onFinished(int id) {
+        server.post(Message.of(MessageKind.DISCONNECTED, id, 0));
+    }
+
     /// @param error null if the peer has closed the connection in order
     void onDisconnected(int id, @Nullable Errno error) {
         var entry = entries.remove(id);
@@ -82,13 +90,22 @@ final class SocketTable {
         var event = Message.of(MessageKind.DISCONNECTED, id, error == null ? 0 : error.number());
         server.post(event);
         for (var process : entry.owedBytes.keySet()) if (process != server) process.post(event);
+        if (entry.isPolling) for (var process : entry.owedBytes.keySet()) resetLater(id, process);
+    }
+
+    private void resetLater(int id, TurnRunner sender) {
+        var reset = Message.of(MessageKind.DISCONNECTED, id, Errno.EPIPE.number());
+        var unused = eventQueue.after(RESET_NANOS, () -> sender.post(reset));
     }
 
     // Effects of the server and its child.
 
     void send(int id, byte[] bytes, TurnRunner sender) {
         var entry = entries.get(id);
-        if (entry == null) return;
+        if (entry == null) {
+            resetLater(id, sender);
+            return;
+        }
         entry.connection.write(bytes);
         if (!unflushed.contains(entry.connection)) unflushed.add(entry.connection);
         entry.owedBytes.putIfAbsent(sender, entry.owedBytes.getOrDefault(server, 0L));
@@ -115,9 +132,15 @@ final class SocketTable {
         if (unsentBytes >= SEND_BUFFER_BYTES / 2) creditLater(id, entry);
     }
 
-    void close(int id) {
+    void close(int id, boolean resets) {
         var entry = entries.remove(id);
-        if (entry != null) entry.connection.close();
+        if (entry == null) return;
+        if (resets) entry.connection.reset();
+        else entry.connection.close();
+    }
+
+    Optional<Connection> find(int id) {
+        return Optional.ofNullable(entries.get(id)).map(entry -> entry.connection);
     }
 
     void flush() {

@@ -42,6 +42,12 @@ final class StreamConnections implements LinkListener {
     public void refused(String reason) {}
 
     @Override
+    public void finished(Link link) {
+        Integer id = ids.get(link);
+        if (id != null) sockets.onFinished(id);
+    }
+
+    @Override
     public void received(Link link, Incoming bytes) {
         Integer id = ids.get(link);
         if (id != null) sockets.onReceived(id, ReceivedBytes.copyOf(bytes));
@@ -89,6 +95,11 @@ final class StreamConnections implements LinkListener {
         public void closed(Link link) {
             StreamConnections.this.closed(link);
         }
+
+        @Override
+        public void finished(Link link) {
+            StreamConnections.this.finished(link);
+        }
     }
 
     private static final class LinkConnection implements Connection {
@@ -121,6 +132,23 @@ final class StreamConnections implements LinkListener {
         public void close() {
             isClosed = true;
             if (link != null) link.close(false);
+        }
+
+        @Override
+        public void reset() {
+            if (link instanceof TcpLink tcp) tcp.closeWithReset();
+            close();
+        }
+
+        @Override
+        public void finish() {
+            if (link instanceof TcpLink tcp) tcp.halfClose();
+            else Connection.super.finish();
+        }
+
+        @Override
+        public void setWindowOpen(boolean isOpen) {
+            if (link instanceof TcpLink tcp) tcp.setWindowOpen(isOpen);
         }
     }
 }

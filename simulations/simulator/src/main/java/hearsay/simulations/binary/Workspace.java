@@ -9,17 +9,17 @@ import java.util.stream.Stream;
 
 /// The private temporary directory of one process of a real server.
 ///
-/// @param root a real path. Its length is the same in every run, because INFO reports it
+/// @param root a path without symbolic links
 public record Workspace(Path root) {
+
+    /// The path under which a server knows its [#dataDirectory]; see preload.h.
+    static final Path ALIAS = Path.of("/proc/self/cwd");
 
     private static final String PREFIX = "hearsay-server-";
 
     static Workspace create() {
         try {
-            Path created = Files.createTempDirectory(PREFIX).toRealPath();
-            String number = created.getFileName().toString().substring(PREFIX.length());
-            String padded = "0".repeat(Math.max(0, 20 - number.length())) + number;
-            return new Workspace(Files.move(created, created.resolveSibling(PREFIX + padded)));
+            return new Workspace(Files.createTempDirectory(PREFIX).toRealPath());
         } catch (IOException e) {
             throw new ServerException("A temporary directory could not be created: " + e);
         }
@@ -28,11 +28,6 @@ public record Workspace(Path root) {
     /// Returns the server's working directory.
     public Path dataDirectory() {
         return root.resolve("data");
-    }
-
-    /// Returns the text without the directory's random name.
-    String hideIn(String text) {
-        return text.replace(root.toString(), "");
     }
 
     void delete() {

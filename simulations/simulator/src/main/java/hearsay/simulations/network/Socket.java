@@ -19,7 +19,7 @@ abstract class Socket {
     /// Linux's `tcp_retries2`. With the delays above, the connection times out after 924.6 s.
     private static final int MAX_RETRIES = 15;
 
-    private static final String RESET = "Connection reset";
+    static final String RESET = "Connection reset";
 
     private enum State {
         CONNECTING,
@@ -339,7 +339,7 @@ abstract class Socket {
         return error;
     }
 
-    private void onError(String reason) {
+    final void onError(String reason) {
         if (state == State.OPEN) error = reason;
         onDisconnected();
     }

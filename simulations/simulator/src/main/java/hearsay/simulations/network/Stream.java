@@ -29,6 +29,8 @@ final class Stream extends Socket implements TcpLink {
     private long inFlightBytes;
     private long unreadBytes;
     private boolean closeNotified;
+    private boolean isWindowClosed;
+    private long unackedBytes;
 
     /// Creates the connecting end of a stream.
     Stream(Kernel kernel, Path out, Destination destination, int localPort, LinkListener listener) {
@@ -108,7 +110,34 @@ final class Stream extends Socket implements TcpLink {
 
     /// Records that the peer's machine has accepted this many more bytes.
     void onAcked(int bytes) {
-        inFlightBytes -= bytes;
+        if (peer() instanceof Stream receiver && receiver.isWindowClosed)
+            receiver.unackedBytes += bytes;
+        else inFlightBytes -= bytes;
+    }
+
+    @Override
+    public void setWindowOpen(boolean isOpen) {
+        isWindowClosed = !isOpen;
+        if (!isOpen || !(peer() instanceof Stream sender)) return;
+        sender.inFlightBytes -= unackedBytes;
+        unackedBytes = 0;
+    }
+
+    @Override
+    public void closeWithReset() {
+        flush();
+        if (isOpen()) send(new TcpSegment.Rst(this));
+        close(true);
+    }
+
+    @Override
+    public void halfClose() {
+        flush();
+        if (isOpen()) send(new TcpSegment.HalfClose(this));
+    }
+
+    void onFinished() {
+        listener.finished(this);
     }
 
     @Override

@@ -13,4 +13,13 @@ public interface TcpLink extends Link {
     /// Sends a keepalive probe, and returns whether it is answered. A machine that has forgotten
     /// the connection answers with a reset.
     boolean probe();
+
+    /// Closes the link, so that the peer sees a reset after the data that is under way.
+    void closeWithReset();
+
+    /// Sends a FIN, and goes on receiving.
+    void halfClose();
+
+    /// While the window is closed, the bytes that arrive still count as unsent for the peer.
+    void setWindowOpen(boolean isOpen);
 }

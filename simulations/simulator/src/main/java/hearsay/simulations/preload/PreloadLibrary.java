@@ -28,6 +28,8 @@ public final class PreloadLibrary {
                     "clock.c",
                     "descriptors.c",
                     "files.c",
+                    "locks.c",
+                    "machine.c",
                     "polling.c",
                     "process.c",
                     "sockets.c",

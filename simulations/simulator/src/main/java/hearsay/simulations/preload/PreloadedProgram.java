@@ -126,7 +126,7 @@ public final class PreloadedProgram implements ServerProgram {
         return new PreloadedProcess(command, workspace, turnTimeout);
     }
 
-    /// The environment is fixed, because its size determines the addresses on the stack.
+    /// The environment is fixed, so that a run does not depend on its user.
     private ProcessBuilder command(List<String> arguments) {
         var command =
                 new ProcessBuilder(

@@ -51,6 +51,13 @@ void sleep_for(int64_t nanos) {
     await(never, NULL, monotonic_nanos + nanos);
 }
 
+// The two clocks are decades apart, so the value shows which one is meant.
+int64_t deadline_at(const struct timespec *time) {
+    if (time->tv_sec >= NEVER / NANOS_PER_SECOND) return NEVER;
+    int64_t nanos = time->tv_sec * NANOS_PER_SECOND + time->tv_nsec;
+    return nanos > wall_nanos / 2 ? nanos - wall_nanos + monotonic_nanos : nanos;
+}
+
 int nanosleep(const struct timespec *duration, struct timespec *remaining) {
     (void)remaining;
     sleep_for(duration->tv_sec * NANOS_PER_SECOND + duration->tv_nsec);

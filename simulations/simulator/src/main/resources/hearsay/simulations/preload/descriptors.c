@@ -9,8 +9,10 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <poll.h>
+#include <stdarg.h>
 #include <stdio.h>
 #include <sys/eventfd.h>
+#include <sys/ioctl.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
 #include <sys/uio.h>
@@ -126,6 +128,10 @@ ssize_t recv(int descriptor, void *bytes, size_t length, int flags) {
     return read(descriptor, bytes, length);
 }
 
+ssize_t __recv_chk(int descriptor, void *bytes, size_t length, size_t capacity, int flags) {
+    return recv(descriptor, bytes, length < capacity ? length : capacity, flags);
+}
+
 ssize_t send(int descriptor, const void *bytes, size_t length, int flags) {
     if (flags & ~MSG_NOSIGNAL) unsupported("send with flags");
     return write(descriptor, bytes, length);
@@ -144,4 +150,20 @@ int close(int descriptor) {
 int dup(int descriptor) {
     if (socket_of(descriptor) != NULL || is_pipe(descriptor)) unsupported("dup of a connection");
     return (int)syscall(SYS_dup, descriptor);
+}
+
+int dup2(int from, int to) {
+    if (socket_of(from) != NULL || socket_of(to) != NULL || is_pipe(from) || is_pipe(to))
+        unsupported("dup2 of a connection");
+    return (int)syscall(SYS_dup2, from, to);
+}
+
+int ioctl(int descriptor, unsigned long request, ...) {
+    if (socket_of(descriptor) != NULL) unsupported("ioctl on a socket");
+    va_list arguments;
+    va_start(arguments, request);
+    // NOLINTNEXTLINE(clang-analyzer-valist.Uninitialized): wrong when several files are analyzed
+    void *argument = va_arg(arguments, void *);
+    va_end(arguments);
+    return (int)syscall(SYS_ioctl, descriptor, request, argument);
 }

@@ -29,6 +29,10 @@ static uint64_t next_random(void) {
     return bits ^ bits >> 31;
 }
 
+int choose(int count) {
+    return (int)(next_random() % (uint64_t)count);
+}
+
 ssize_t getrandom(void *bytes, size_t length, unsigned flags) {
     (void)flags;
     for (size_t i = 0; i < length; i++) ((unsigned char *)bytes)[i] = (unsigned char)next_random();
@@ -78,7 +82,8 @@ static bool starts_with(const char *text, const char *prefix) {
 // /proc and /sys differ between runs. They would also make the server read the processor's
 // counter, in place of calling clock_gettime.
 static bool may_open(const char *path, bool truncates) {
-    if (starts_with(path, "/proc/") || starts_with(path, "/sys/")) {
+    if ((starts_with(path, "/proc/") && !starts_with(path, WORKING_DIRECTORY)) ||
+        starts_with(path, "/sys/")) {
         errno = ENOENT;
         return false;
     }
@@ -102,6 +107,11 @@ FILE *fopen(const char *path, const char *mode) {
     return may_open(path, mode[0] == 'w') ? REAL(fopen)(path, mode) : NULL;
 }
 
+int __open_2(const char *path, int flags) {
+    return open(path, flags);
+}
+
+int __open64_2(const char *path, int flags) __attribute__((alias("__open_2")));
 int open64(const char *path, int flags, ...) __attribute__((alias("open")));
 FILE *fopen64(const char *path, const char *mode) __attribute__((alias("fopen")));
 

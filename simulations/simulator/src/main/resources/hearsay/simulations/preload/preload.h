@@ -11,11 +11,13 @@
 //
 //   channel.c      the exchange
 //   threads.c      one thread at a time
+//   locks.c        mutexes, read-write locks and semaphores
 //   clock.c        time and sleeping
 //   sockets.c      TCP and names
 //   descriptors.c  read, write and close, for sockets, pipes and files
 //   polling.c      poll and epoll
-//   files.c        changes to files, and files that would reveal the real machine
+//   files.c        changes to files
+//   machine.c      answers that would differ between machines
 //   process.c      startup, fork, signals and exit
 //   unsupported.c  calls that end the run
 #pragma once
@@ -59,6 +61,8 @@ enum kind {
     CONNECT,
     SEND,
     CLOSE,
+    FINISH,
+    WINDOW,
     FORKED,
     SIGNAL_CHILD,
     PIPE_CHANGED,
@@ -119,6 +123,8 @@ extern int64_t monotonic_nanos;
 extern int64_t wall_nanos;
 
 void sleep_for(int64_t nanos);
+// Returns the monotonic time of an absolute timeout on either clock.
+int64_t deadline_at(const struct timespec *time);
 
 // ---- sockets.c ----
 
@@ -130,12 +136,17 @@ struct socket {
     int64_t peer;
     bool is_listening;
     bool is_connected;
-    bool is_at_end; // nothing will arrive after `input`
-    int error;
+    bool is_at_end;   // nothing will arrive after `input`
+    bool is_finished; // nothing more can be sent
+    bool is_window_closed;
+    int error; // until a call reports it
     struct buffer input;
     int64_t credit; // the free space in the send buffer
     int64_t receive_timeout_nanos;
+    int64_t send_timeout_nanos;
+    int epoll; // the instance that has the interest, or -1
     struct epoll_event interest;
+    int64_t ready_rank; // the position in the instance's ready list, or 0
 };
 
 // All sockets, oldest first.
@@ -164,11 +175,22 @@ int fail_with(int error);
 // False while the kernel is known to have no event for a pipe, which saves most system calls.
 extern bool pipes_may_be_ready;
 
+// Appends a socket to the ready list if it has an event of interest, and is not listed yet.
+void polling_on_change(struct socket *socket);
+
 // ---- files.c ----
 
 extern uint64_t random_state;
 
+// Lets the seed choose among several orders that Linux allows. Returns a number below `count`.
+int choose(int count);
+
 ssize_t file_write(int descriptor, const void *bytes, size_t length);
+
+// ---- machine.c ----
+
+// The name under which the server knows its directory. It is valid, and the same everywhere.
+#define WORKING_DIRECTORY "/proc/self/cwd"
 
 // ---- process.c ----
 

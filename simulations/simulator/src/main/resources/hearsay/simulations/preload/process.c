@@ -6,9 +6,11 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <linux/filter.h>
 #include <linux/seccomp.h>
 #include <signal.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/personality.h>
@@ -19,7 +21,7 @@
 #include <unistd.h>
 
 bool is_child;
-static char *channel_path;
+static char channel_path[PATH_MAX];
 static pid_t virtual_pid;
 static int fork_count;
 
@@ -32,13 +34,17 @@ static struct {
 
 // ---- Startup. ----
 
-// Some tables of the server hash pointers. The setting applies from the next execve on. Docker's
-// default profile forbids it, and the process then keeps its random addresses.
-static void disable_address_randomization(char **arguments, char **environment) {
-    int persona = personality(0xffffffff);
-    if (persona & ADDR_NO_RANDOMIZE) return;
-    if (personality((unsigned)persona | ADDR_NO_RANDOMIZE) == -1) return;
-    syscall(SYS_execve, arguments[0], arguments, environment);
+// Starts the program again under a fixed name, because INFO reports the name, and with fixed
+// addresses, because some tables hash pointers. Docker's default profile forbids the latter, and
+// the process then keeps its random addresses.
+static void restart_reproducibly(char **arguments, char **environment) {
+    static char name[] = "simulated-server";
+    if (strcmp(arguments[0], name) == 0) return;
+    personality((unsigned)personality(0xffffffff) | ADDR_NO_RANDOMIZE);
+    const char *program = arguments[0];
+    arguments[0] = name;
+    syscall(SYS_execve, program, arguments, environment);
+    abort();
 }
 
 // Standard input is a pipe from the simulator, which never writes to it. When it closes, because
@@ -76,11 +82,14 @@ static const char *require_variable(const char *name) {
 
 __attribute__((constructor)) static void start(int count, char **arguments, char **environment) {
     (void)count;
-    disable_address_randomization(arguments, environment);
-    // The server overwrites its environment to set its title.
-    channel_path = strdup(require_variable("HEARSAY_CHANNEL"));
+    restart_reproducibly(arguments, environment);
+    (void)snprintf(channel_path, sizeof channel_path, "%s", require_variable("HEARSAY_CHANNEL"));
     virtual_pid = (pid_t)strtol(require_variable("HEARSAY_PID"), NULL, 10);
     random_state = strtoull(require_variable("HEARSAY_SEED"), NULL, 16);
+    // The server copies its environment to the heap, where the lengths of paths would show.
+    unsetenv("HEARSAY_CHANNEL");
+    unsetenv("LD_LIBRARY_PATH");
+    unsetenv("LD_PRELOAD");
     channel_open(channel_path);
     die_with_simulator();
     forbid_real_network();

@@ -1,7 +1,8 @@
 // Runs one thread at a time, so that the order of their effects does not depend on the kernel.
 //
-// A thread runs until it blocks in `await`. It then hands over to the oldest thread that can
-// continue. If there is none, it ends the turn. All other threads wait on their semaphores.
+// A thread runs until it blocks in `await`. It then hands over to a thread that can
+// continue, which the seed chooses. If there is none, it ends the turn. All other threads wait on
+// their semaphores.
 #include "preload.h"
 
 #include <errno.h>
@@ -30,12 +31,15 @@ struct thread {
 static struct thread threads[MAX_THREADS];
 static int thread_count = 1;
 static struct thread *current = threads;
+static int (*real_sem_wait)(sem_t *);
 
-// Returns the oldest thread that can continue, after as many turns as that takes.
+// Returns a thread that can continue, after as many turns as that takes.
 static struct thread *next_thread(void) {
     for (;;) {
         int64_t deadline = NEVER;
-        for (struct thread *thread = threads; thread < threads + thread_count; thread++) {
+        int first = choose(thread_count);
+        for (int i = 0; i < thread_count; i++) {
+            struct thread *thread = &threads[(first + i) % thread_count];
             if (thread->is_finished) continue;
             if (thread->deadline <= monotonic_nanos) return thread;
             if (thread->is_ready(thread->argument)) return thread;
@@ -51,7 +55,7 @@ static void hand_over(struct thread *next) {
 }
 
 static void wait_for_hand_over(struct thread *self) {
-    while (sem_wait(&self->may_run) != 0) continue; // A signal has interrupted it.
+    while (real_sem_wait(&self->may_run) != 0) continue; // A signal has interrupted it.
 }
 
 bool await(predicate is_ready, void *argument, int64_t deadline) {
@@ -104,7 +108,10 @@ int pthread_create(pthread_t *handle, const pthread_attr_t *attributes, void *(*
     if (thread_count == MAX_THREADS) unsupported("pthread_create for more than 64 threads");
     struct thread *thread = &threads[thread_count];
     *thread = (struct thread){.start = start, .start_argument = argument};
-    if (thread_count == 1) sem_init(&threads[0].may_run, 0, 0);
+    if (thread_count == 1) {
+        real_sem_wait = REAL(sem_wait);
+        sem_init(&threads[0].may_run, 0, 0);
+    }
     sem_init(&thread->may_run, 0, 0);
     int error = REAL(pthread_create)(&thread->handle, attributes, run_thread, thread);
     if (error != 0) return error;
@@ -140,31 +147,27 @@ void threads_on_fork(void) {
     for (int i = 0; i < thread_count; i++) threads[i].is_finished = &threads[i] != current;
 }
 
-// ---- Mutexes and condition variables. ----
-
-static bool is_unlocked(void *mutex) {
-    if (pthread_mutex_trylock(mutex) != 0) return false;
-    pthread_mutex_unlock(mutex);
-    return true;
-}
-
-int pthread_mutex_lock(pthread_mutex_t *mutex) {
-    for (;;) {
-        int error = pthread_mutex_trylock(mutex);
-        if (error != EBUSY) return error;
-        await(is_unlocked, mutex, NEVER);
-    }
-}
+// ---- Condition variables. ----
 
 static bool is_signalled(void *thread) {
     return ((struct thread *)thread)->condition == NULL;
 }
 
-int pthread_cond_wait(pthread_cond_t *condition, pthread_mutex_t *mutex) {
+static int await_signal(pthread_cond_t *condition, pthread_mutex_t *mutex, int64_t deadline) {
     current->condition = condition;
     pthread_mutex_unlock(mutex);
-    await(is_signalled, current, NEVER);
-    return pthread_mutex_lock(mutex);
+    bool is_in_time = await(is_signalled, current, deadline);
+    pthread_mutex_lock(mutex);
+    return is_in_time ? 0 : ETIMEDOUT;
+}
+
+int pthread_cond_wait(pthread_cond_t *condition, pthread_mutex_t *mutex) {
+    return await_signal(condition, mutex, NEVER);
+}
+
+int pthread_cond_timedwait(pthread_cond_t *condition, pthread_mutex_t *mutex,
+                           const struct timespec *time) {
+    return await_signal(condition, mutex, deadline_at(time));
 }
 
 int pthread_cond_broadcast(pthread_cond_t *condition) {
