@@ -68,6 +68,7 @@
     <jspecify.version>1.0.1</jspecify.version>
     <picocli.version>4.7.7</picocli.version>
     <progressbar.version>0.10.2</progressbar.version>
+    <commons-statistics.version>1.2</commons-statistics.version>
     <xchart.version>4.0.3</xchart.version>
     <jackson.version>2.23.0</jackson.version>
     <snakeyaml.version>2.7</snakeyaml.version>
@@ -377,6 +378,11 @@
         <groupId>me.tongfei</groupId>
         <artifactId>progressbar</artifactId>
         <version>${progressbar.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-statistics-inference</artifactId>
+        <version>${commons-statistics.version}</version>
       </dependency>
       <!-- Headless plots of distributions, without the PDF and GIF writers. -->
       <dependency>

@@ -25,7 +25,7 @@
     </dependency>
     <dependency>
       <groupId>hearsay</groupId>
-      <artifactId>run</artifactId>
+      <artifactId>search</artifactId>
     </dependency>
     <dependency>
       <groupId>redis.clients</groupId>

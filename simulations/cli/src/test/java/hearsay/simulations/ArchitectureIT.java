@@ -68,8 +68,8 @@ class ArchitectureIT {
                     "launcher",
                     "run",
                     "review",
-                    "lab",
                     "search",
+                    "lab",
                     "serve",
                     "clients",
                     "cli");

@@ -79,6 +79,11 @@ record Setting(
         return Math.max(1, masters) * (1 + replicas) + (hasSpare ? 1 : 0);
     }
 
+    /// Returns the first master or replica of [#BUSY_SLOTS].
+    int busyNode(boolean isReplica) {
+        return FIRST_PORT + Math.max(0, masters - 2) + (isReplica ? Math.max(1, masters) : 0);
+    }
+
     /// Returns a slot of the shard in which a node starts; for the spare node, of the first shard.
     int slotOf(int port) {
         int shard = (port - FIRST_PORT) % masters;

@@ -25,6 +25,13 @@ record Step(
             case POWER_CUT -> now("power-cut = " + target + lasting);
             case STOP -> now("stop = " + target + lasting);
             case PAUSE -> now("pause = " + target + lasting);
+            case SLOW_DISK ->
+                    now(
+                            "slow-disk = %s, sync = %sms"
+                                            .formatted(
+                                                    target,
+                                                    setting.timeoutMillis() * 3 / 2 >> variant)
+                                    + lasting);
             case ISOLATE ->
                     now(
                             "isolate = "

@@ -13,6 +13,8 @@ enum StepKind {
     RESET_LINKS(Scope.ANY),
     FAILOVER(Scope.ANY),
 
+    /// An fsync takes up to 1.5 times the timeout.
+    SLOW_DISK(Scope.ANY),
     /// All processes crash at once, so that each must start from the files that it has written.
     CRASH_ALL(Scope.CLUSTER),
 
@@ -75,7 +77,7 @@ enum StepKind {
         return switch (this) {
             case CRASH, CRASH_ALL, STOP -> "restart";
             case POWER_CUT -> "power cut";
-            case PAUSE, ISOLATE, HOLD_LINK, HOLD_NODE, RESET_LINKS -> "delay";
+            case PAUSE, ISOLATE, HOLD_LINK, HOLD_NODE, RESET_LINKS, SLOW_DISK -> "delay";
             case FAILOVER, FORCED_FAILOVER, TAKEOVER -> "failover";
             case MOVE_SOME_SLOTS, MOVE_A_SHARD -> "migration";
             case OPEN_SLOT -> "open slot";
@@ -98,6 +100,10 @@ enum StepKind {
                 || this == REPLACE
                 || this == LOSE
                 || this == RESTORE;
+    }
+
+    boolean promotes() {
+        return this == FAILOVER || this == FORCED_FAILOVER || this == TAKEOVER;
     }
 
     boolean movesSlots() {

@@ -62,6 +62,10 @@ record Trial(Setting setting, List<Step> steps, long seed) {
 
     /// Returns the scenario, with the invariants that the documentation promises for it.
     Scenario toScenario() {
+        return toScenario("trial", SETTLE_TIME);
+    }
+
+    Scenario toScenario(String name, String settleTime) {
         int endMillis =
                 steps.stream()
                         .mapToInt(step ->
@@ -85,11 +89,11 @@ record Trial(Setting setting, List<Step> steps, long seed) {
                         .formatted(
                                 setting.toScenarioText(),
                                 endMillis + 2 * setting.timeoutMillis(),
-                                SETTLE_TIME,
+                                settleTime,
                                 steps.stream()
                                         .flatMap(step -> step.toFaults(setting).stream())
                                         .collect(Collectors.joining("\n")));
-        Scenario scenario = ScenarioFile.read(text, "trial.conf", new TreeMap<>());
+        Scenario scenario = ScenarioFile.read(text, name + ".conf", new TreeMap<>());
         var promised = new ArrayList<>(ALWAYS);
         if (steps.stream().noneMatch(step -> step.kind().overridesProtocol(setting))) {
             long moveCount = steps.stream().filter(step -> step.kind().movesSlots()).count();

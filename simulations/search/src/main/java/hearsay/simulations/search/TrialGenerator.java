@@ -2,6 +2,7 @@ package hearsay.simulations.search;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -47,6 +48,41 @@ final class TrialGenerator {
         for (int count = random.nextInt(2, 9); count > 0; count--)
             steps.add(drawStep(pick(kinds), setting, steps));
         return finish(setting, steps, random.nextInt(1, 1_000_000));
+    }
+
+    /// Draws a trial of up to three steps on plain machines with clients. A third of the steps are
+    /// slow disks and pauses, and half of the pauses end about when the failover begins.
+    Trial drawShort(Predicate<StepKind> isAllowed) {
+        Setting setting =
+                Stream.generate(() -> Setting.draw(random))
+                        .filter(each -> each.hasClients() && !each.hasPods())
+                        .findFirst()
+                        .orElseThrow();
+        List<StepKind> kinds =
+                Stream.of(StepKind.values())
+                        .filter(isAllowed)
+                        .filter(kind -> kind.appliesTo(setting))
+                        .toList();
+        List<StepKind> stalls =
+                Stream.of(StepKind.PAUSE, StepKind.SLOW_DISK).filter(isAllowed).toList();
+        var steps = new ArrayList<Step>();
+        for (int count = random.nextInt(1, 4); count > 0; count--) {
+            Step step = drawStep(pick(random.nextInt(3) == 0 ? stalls : kinds), setting, steps);
+            int millis =
+                    step.kind() == StepKind.PAUSE && random.nextBoolean()
+                            ? random.nextInt(
+                                    setting.timeoutMillis(), 2 * setting.timeoutMillis() + 1000)
+                            : step.millis();
+            // A random node is usually one that the clients do not need.
+            boolean isAimed = steps.isEmpty() && random.nextInt(3) > 0;
+            int node = isAimed ? setting.busyNode(step.kind().promotes()) : step.node();
+            int other = node == step.other() ? step.node() : step.other();
+            // So few steps would rarely cause the event that another one waits for.
+            steps.add(
+                    new Step(
+                            step.kind(), step.atMillis(), "", node, other, millis, step.variant()));
+        }
+        return finish(setting, steps, 1);
     }
 
     private List<StepKind> drawKinds(Setting setting) {

@@ -18,18 +18,26 @@ import hearsay.simulations.run.option.NumberOption;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
+import hearsay.simulations.scenario.ScenarioFormatter;
 import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.simulations.search.DrawnScenarios;
 import hearsay.simulations.story.BadStory;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -41,12 +49,15 @@ import picocli.CommandLine.Spec;
         header = "Runs scenarios on the model and on a real server, both in virtual time.",
         description = {
             "A scenario runs on the --server of the version that it names, or else on the first.",
-            "Exits with 1 if an invariant fails on one side only, if the medians of outage or lost writes differ by more than 10 %%, or if no scenario could be compared.",
+            "A suspected difference gets more seeds. Exits with 1 if verdicts, failovers or the loss of writes then differ, if the median outage differs by more than 10 %%, or if no scenario could be compared.",
             ""
         })
 final class CatalogueCommand implements Callable<Integer> {
 
     private static final String ROW = "%-34s  %-15s  %-15s  %s%n";
+
+    private static final int MIN_CONFIRMING_SEEDS = 24;
+    private static final int MAX_DRAWS = 10_000;
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -60,96 +71,172 @@ final class CatalogueCommand implements Callable<Integer> {
 
     @Mixin
     private ExperimentOptions options =
-            new ExperimentOptions().withOption(NumberOption.SEEDS, 100).withSeed();
+            new ExperimentOptions()
+                    .withOption(NumberOption.SEEDS, 100)
+                    .withOptional(
+                            NumberOption.RUNS,
+                            "Compares the server with this many runs of its plain processes, in place of the model.")
+                    .withSeed();
 
-    private int sameCount;
-    private int differentCount;
+    @Option(
+            names = "--draw",
+            paramLabel = "N",
+            description =
+                    "Compares N short scenarios from the search's generator, which --seed chooses.")
+    private int drawCount;
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "Saves each scenario and its result here. The same command then resumes.")
+    private @Nullable Path directory;
+
+    private final List<ComparisonRow> rows = new ArrayList<>();
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() throws IOException, InterruptedException {
         if (servers.programs().isEmpty() || servers.programs().contains(Optional.empty()))
             throw options.usageError("Name only real servers, as in --server redis-server.");
         List<ServerProgram> programs =
                 servers.programs().stream().flatMap(Optional::stream).toList();
-        List<Scenario> scenarios =
-                (names.isEmpty() ? ScenarioCatalogue.names() : names)
-                        .stream()
-                                .map(name -> ScenarioCatalogue.find(name, new TreeMap<>()))
-                                .toList();
+        List<Scenario> scenarios = scenarios();
         PrintWriter out = spec.commandLine().getOut();
         out.printf(
-                "Medians of %s seeds: the model / %s%n%n",
-                options.get(NumberOption.SEEDS), ServerPlan.describe(servers.programs()));
-        out.printf(ROW, "scenario", "outage, ms", "lost writes", "differences").flush();
+                isAgainstPlainProcesses()
+                        ? "%s seeds of %s, and its plain processes%n%n"
+                        : "Medians of at least %s seeds: the model / %s%n%n",
+                options.get(NumberOption.SEEDS),
+                ServerPlan.describe(servers.programs()));
+        out.printf(ROW, "scenario", "outage, ms", "lost writes", "differences (and notes)").flush();
         for (Scenario scenario : scenarios)
-            compare(scenario, RealServers.choose(scenario, programs), out);
+            report(scenario, RealServers.choose(scenario, programs), out);
+        long sameCount = rows.stream().filter(row -> row.differences().isEmpty()).count();
         out.printf(
-                        "%n%s agree, %s differ, %s are refused.%n",
-                        sameCount, differentCount, scenarios.size() - sameCount - differentCount)
+                        "%n%s agree, %s differ, %s are refused. In %s, the simulation is safer without a warning.%n",
+                        sameCount,
+                        rows.size() - sameCount,
+                        scenarios.size() - rows.size(),
+                        rows.stream().filter(ComparisonRow::isSilentlySafer).count())
                 .flush();
-        return differentCount == 0 && sameCount > 0 ? 0 : 1;
+        return sameCount == rows.size() && sameCount > 0 ? 0 : 1;
     }
 
-    private void compare(Scenario scenario, List<ServerProgram> programs, PrintWriter out)
-            throws InterruptedException {
-        ServerVersion version = ReportedVersion.modelOf(programs.getFirst().release());
-        Scenario onModel =
-                scenario.withWorld(scenario.world().withDirective("hearsay-version", version.id()));
-        var json = new JsonObject().put("name", onModel.name());
-        Scenario onBinary;
+    private boolean isAgainstPlainProcesses() {
+        return options.find(NumberOption.RUNS).isPresent();
+    }
+
+    private List<Scenario> scenarios() {
+        if (!spec.commandLine().getParseResult().hasMatchedOption("--draw"))
+            return (names.isEmpty() ? ScenarioCatalogue.names() : names)
+                    .stream().map(name -> ScenarioCatalogue.find(name, new TreeMap<>())).toList();
+        if (drawCount < 1 || drawCount > MAX_DRAWS)
+            throw options.usageError(
+                    "--draw must be from 1 to %s, but was %s.".formatted(MAX_DRAWS, drawCount));
+        if (!names.isEmpty())
+            throw options.usageError("--draw makes its own scenarios. Remove it, or the names.");
+        return LongStream.range(0, drawCount)
+                .mapToObj(index ->
+                        DrawnScenarios.draw(options.seed() + index, isAgainstPlainProcesses()))
+                .toList();
+    }
+
+    private void report(Scenario scenario, List<ServerProgram> programs, PrintWriter out)
+            throws IOException, InterruptedException {
+        var json = new JsonObject().put("name", scenario.name());
         try {
-            onBinary = RealServers.apply(onModel, programs.stream().map(Optional::of).toList());
+            ComparisonRow row = loadOrCompare(scenario, programs);
+            rows.add(row);
+            String notes = row.notes().isEmpty() ? "" : " (" + String.join("; ", row.notes()) + ")";
+            out.printf(
+                    ROW,
+                    scenario.name(),
+                    row.outage(),
+                    row.lostWrites(),
+                    ((row.isSilentlySafer() ? "SAFER: " : "")
+                                    + String.join("; ", row.differences())
+                                    + notes)
+                            .strip());
+            json.putAll(row.toJson());
         } catch (BadStory e) {
             out.printf(
-                            ROW,
-                            onModel.name(),
-                            "",
-                            "",
-                            "refused: " + e.text().lines().findFirst().orElse(""))
-                    .flush();
-            JsonReport.add(out, "scenarios", json.put("refused", e.text()));
-            return;
+                    ROW,
+                    scenario.name(),
+                    "",
+                    "",
+                    "refused: " + e.text().lines().findFirst().orElse(""));
+            json.put("refused", e.text());
         }
-        ModelComparison comparison;
-        try (var bar =
-                new SeedProgressBar(
-                        onModel.name(),
-                        2 * options.get(NumberOption.SEEDS),
-                        spec.commandLine().getErr())) {
-            // An invariant that cannot be seen from outside would fail on the model only.
-            var visible =
-                    onModel.invariants().stream()
-                            .filter(onBinary.checkedInvariants()::contains)
-                            .toList();
-            comparison = new ModelComparison(run(onModel.with(visible), bar), run(onBinary, bar));
-        }
-        List<String> differences = comparison.differences();
-        if (differences.isEmpty()) sameCount++;
-        else differentCount++;
-        out.printf(
-                        ROW,
-                        onModel.name(),
-                        comparison.formatMedians(MetricId.OUTAGE),
-                        comparison.formatMedians(MetricId.LOST_WRITES),
-                        String.join("; ", differences))
-                .flush();
-        JsonReport.add(out, "scenarios", json.put("differences", differences));
+        out.flush();
+        JsonReport.add(out, "scenarios", json);
     }
 
-    private List<SeedResult> run(Scenario scenario, SeedProgressBar bar)
-            throws InterruptedException {
-        var results = new ConcurrentLinkedQueue<SeedResult>();
-        new LocalSeedRunner(
-                        seed -> ScenarioRun.of(scenario, seed),
-                        WorldPool.maxParallelism(scenario, WorldPool.CORES))
-                .run(
-                        new SeedRange(
+    private ComparisonRow loadOrCompare(Scenario scenario, List<ServerProgram> programs)
+            throws IOException, InterruptedException {
+        if (directory == null) return compare(scenario, programs);
+        String text = ScenarioFormatter.of(scenario);
+        String subject =
+                "%s, %s seeds from %s, %s runs, scenario %08x"
+                        .formatted(
+                                ServerPlan.describe(servers.programs()),
+                                options.get(NumberOption.SEEDS),
                                 options.seed(),
-                                options.seed() + options.get(NumberOption.SEEDS) - 1),
-                        result -> {
-                            results.add(result);
-                            bar.onComplete(result);
-                        });
-        return List.copyOf(results);
+                                options.find(NumberOption.RUNS).orElse(0),
+                                text.hashCode());
+        Path file = Files.createDirectories(directory).resolve(scenario.name() + ".compared.json");
+        Optional<ComparisonRow> saved = ComparisonRow.load(file, subject);
+        if (saved.isPresent()) return saved.get();
+        Files.writeString(file.resolveSibling(scenario.name() + ".compared.conf"), text);
+        ComparisonRow row = compare(scenario, programs);
+        row.save(file, subject);
+        return row;
+    }
+
+    private ComparisonRow compare(Scenario scenario, List<ServerProgram> programs)
+            throws IOException, InterruptedException {
+        int seedCount = options.get(NumberOption.SEEDS);
+        if (isAgainstPlainProcesses())
+            return new PlainComparison(programs.getFirst())
+                    .compare(
+                            scenario,
+                            seedCount,
+                            options.get(NumberOption.RUNS),
+                            spec.commandLine().getErr());
+        ServerVersion version = ReportedVersion.modelOf(programs.getFirst().release());
+        Scenario exact =
+                scenario.withWorld(scenario.world().withDirective("hearsay-version", version.id()));
+        Scenario onBinary = RealServers.apply(exact, programs.stream().map(Optional::of).toList());
+        // An invariant that cannot be seen from outside would fail on the model only.
+        Scenario onModel = exact.with(onBinary.checkedInvariants());
+
+        var comparison = new ModelComparison(new ArrayList<>(), new ArrayList<>());
+        for (int count : List.of(seedCount, Math.max(2 * seedCount, MIN_CONFIRMING_SEEDS))) {
+            runUpTo(count, onModel, comparison.model());
+            runUpTo(count, onBinary, comparison.real());
+            if (!comparison.isSuspect()) break;
+        }
+        return new ComparisonRow(
+                comparison.formatMedians(MetricId.OUTAGE),
+                comparison.formatMedians(MetricId.LOST_WRITES),
+                comparison.differences(),
+                comparison.unconfirmed(),
+                comparison.isModelSafer() && !comparison.hasWarning());
+    }
+
+    private void runUpTo(int count, Scenario scenario, List<SeedResult> results)
+            throws InterruptedException {
+        var seeds = new SeedRange(options.seed() + results.size(), options.seed() + count - 1);
+        var shared = Collections.synchronizedList(results);
+        try (var bar =
+                new SeedProgressBar(scenario.name(), seeds.count(), spec.commandLine().getErr())) {
+            new LocalSeedRunner(
+                            seed -> ScenarioRun.of(scenario, seed),
+                            WorldPool.maxParallelism(scenario, WorldPool.CORES))
+                    .run(
+                            seeds,
+                            result -> {
+                                shared.add(result);
+                                bar.onComplete(result);
+                            });
+        }
     }
 }

@@ -3,20 +3,24 @@ package hearsay.simulations.experiment.compare;
 import hearsay.simulations.campaign.SeedResult;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.MetricId;
-import hearsay.simulations.run.sample.MedianConfidenceInterval;
 import hearsay.simulations.statistics.Sample;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.apache.commons.statistics.inference.FisherExactTest;
+import org.apache.commons.statistics.inference.MannWhitneyUTest;
 
 /// The results of one scenario on the model and on the binary that it imitates. The two draw their
 /// random numbers differently, so only distributions can be compared, not single seeds.
 record ModelComparison(List<SeedResult> model, List<SeedResult> real) {
 
-    private static final List<MetricId> METRICS = List.of(MetricId.OUTAGE, MetricId.LOST_WRITES);
+    /// A scenario has up to about five tests, so two equal runtimes differ in fewer than 5 % of
+    /// them.
+    private static final double SIGNIFICANCE = 0.01;
+
+    private static final double SUSPICION = 0.25;
 
     private static final double TOLERANCE = 0.1;
 
@@ -29,64 +33,125 @@ record ModelComparison(List<SeedResult> model, List<SeedResult> real) {
         return values.isEmpty() ? "-" : Long.toString(Math.round(Sample.of(values).median()));
     }
 
-    /// Describes each problem that only one side has, and each median that differs by more than 10
-    /// %.
+    /// Returns whether these runs differ enough to be worth more seeds.
+    boolean isSuspect() {
+        return !traitsOf(model).keySet().equals(traitsOf(real).keySet())
+                || !differences(SUSPICION).isEmpty()
+                || isOutageApart();
+    }
+
+    /// Describes the differences that are not sampling error.
     List<String> differences() {
+        return differences(SIGNIFICANCE);
+    }
+
+    /// Describes what only one side has shown, but too rarely to rule out sampling error.
+    List<String> unconfirmed() {
+        return rates().filter(rate ->
+                        (rate.onModel == 0 || rate.onBinary == 0) && pValue(rate) >= SIGNIFICANCE)
+                .map(this::describe)
+                .toList();
+    }
+
+    /// Returns whether some difference makes the model look safer than the binary.
+    boolean isModelSafer() {
+        return rates().anyMatch(rate -> pValue(rate) < SIGNIFICANCE && rate.onModel < rate.onBinary)
+                || (outageDiffers(SIGNIFICANCE) && medianOutage(model) < medianOutage(real));
+    }
+
+    /// Returns whether the model's answer warns of a difference from real servers.
+    boolean hasWarning() {
+        return model.stream()
+                .flatMap(result -> result.runSummary().stream())
+                .anyMatch(summary -> !summary.caveats().isEmpty());
+    }
+
+    private List<String> differences(double significance) {
         var differences = new ArrayList<String>();
-        var ofModel = problemsOf(model);
-        var ofReal = problemsOf(real);
-        ofModel.forEach((problem, seed) -> {
-            if (!ofReal.containsKey(problem))
-                differences.add("only on the model: %s (seed %s)".formatted(problem, seed));
-        });
-        ofReal.forEach((problem, seed) -> {
-            if (!ofModel.containsKey(problem))
-                differences.add("only on the binary: %s (seed %s)".formatted(problem, seed));
-        });
         if (Stream.concat(model.stream(), real.stream())
                 .allMatch(result -> result.metrics().isEmpty()))
             differences.add("no run has finished");
-        for (MetricId metric : METRICS) compare(metric).ifPresent(differences::add);
+        rates().filter(rate -> pValue(rate) < significance)
+                .map(this::describe)
+                .forEach(differences::add);
+        if (outageDiffers(significance)) differences.add(MetricId.OUTAGE.name());
         return differences;
     }
 
-    /// Returns the lowest seed of each problem.
-    private static SortedMap<String, Long> problemsOf(List<SeedResult> results) {
-        var problems = new TreeMap<String, Long>();
-        for (var result : results) {
-            for (var verdict : result.failedVerdicts())
-                problems.merge(
-                        verdict.invariant().name()
-                                + (verdict instanceof InvariantResult.Violated
-                                        ? " is violated"
-                                        : " is undecided"),
-                        result.seed(),
-                        Math::min);
-            if (result.isInconclusive())
-                problems.merge("an inconclusive run", result.seed(), Math::min);
-        }
-        return problems;
+    /// The number of runs on each side that have a trait.
+    private record Rate(String trait, int onModel, int onBinary) {}
+
+    private Stream<Rate> rates() {
+        var ofModel = traitsOf(model);
+        var ofReal = traitsOf(real);
+        return Stream.concat(ofModel.keySet().stream(), ofReal.keySet().stream())
+                .distinct()
+                .map(trait ->
+                        new Rate(
+                                trait,
+                                ofModel.getOrDefault(trait, 0),
+                                ofReal.getOrDefault(trait, 0)));
     }
 
-    private Optional<String> compare(MetricId metric) {
-        List<Double> ours = valuesOf(model, metric);
-        List<Double> theirs = valuesOf(real, metric);
-        if (ours.isEmpty() && theirs.isEmpty()) return Optional.empty();
-        if (ours.isEmpty() || theirs.isEmpty())
-            return Optional.of(metric.name() + " is measured on one side only");
-        double expected = Sample.of(theirs).median();
-        if (Math.abs(Sample.of(ours).median() - expected) <= TOLERANCE * expected)
-            return Optional.empty();
-        return Optional.of(
-                metric.name() + (intervalsOverlap(ours, theirs) ? " (may be sampling error)" : ""));
+    private String describe(Rate rate) {
+        return "%s in %s / %s of %s seeds"
+                .formatted(rate.trait, rate.onModel, rate.onBinary, model.size());
     }
 
-    private static boolean intervalsOverlap(List<Double> ours, List<Double> theirs) {
-        var first = MedianConfidenceInterval.of(ours).orElse(null);
-        var second = MedianConfidenceInterval.of(theirs).orElse(null);
-        return first == null
-                || second == null
-                || (first.lower() <= second.to() && second.lower() <= first.to());
+    private double pValue(Rate rate) {
+        return FisherExactTest.withDefaults()
+                .test(
+                        new int[][] {
+                            {rate.onModel, model.size() - rate.onModel},
+                            {rate.onBinary, real.size() - rate.onBinary}
+                        })
+                .getPValue();
+    }
+
+    private static SortedMap<String, Integer> traitsOf(List<SeedResult> results) {
+        var counts = new TreeMap<String, Integer>();
+        for (var result : results)
+            for (String trait : traitsOf(result)) counts.merge(trait, 1, Integer::sum);
+        return counts;
+    }
+
+    private static List<String> traitsOf(SeedResult result) {
+        var traits = new ArrayList<String>();
+        for (var verdict : result.failedVerdicts())
+            traits.add(
+                    verdict.invariant().name()
+                            + (verdict instanceof InvariantResult.Violated
+                                    ? " is violated"
+                                    : " is undecided"));
+        if (result.isInconclusive()) traits.add("inconclusive");
+        if (MetricId.LOST_WRITES.find(result.metrics()).orElse(0) > 0)
+            traits.add("writes are lost");
+        for (int count = 1; count <= MetricId.FAILOVERS.find(result.metrics()).orElse(0); count++)
+            traits.add(count == 1 ? "a failover" : count + " or more failovers");
+        return traits;
+    }
+
+    private boolean outageDiffers(double significance) {
+        return isOutageApart()
+                && MannWhitneyUTest.withDefaults()
+                                .test(outagesOf(model), outagesOf(real))
+                                .getPValue()
+                        < significance;
+    }
+
+    private boolean isOutageApart() {
+        return Math.abs(medianOutage(model) - medianOutage(real)) > TOLERANCE * medianOutage(real);
+    }
+
+    private static double medianOutage(List<SeedResult> results) {
+        return Sample.of(outagesOf(results)).median();
+    }
+
+    /// A scenario without clients has no outage.
+    private static double[] outagesOf(List<SeedResult> results) {
+        return results.stream()
+                .mapToDouble(result -> MetricId.OUTAGE.find(result.metrics()).orElse(0))
+                .toArray();
     }
 
     private static List<Double> valuesOf(List<SeedResult> results, MetricId metric) {

@@ -6,6 +6,7 @@ import hearsay.simulations.campaign.SeedResult;
 import hearsay.simulations.check.Invariant;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.MetricId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -24,7 +25,9 @@ class ModelComparisonTest {
     void a_violation_on_one_side_is_a_difference() {
         var violated = new InvariantResult.Violated(new Invariant("views-converge", ""), "", 0, "");
         assertThat(new ModelComparison(runs(1000), runs(1000, violated)).differences())
-                .containsExactly("only on the binary: views-converge is violated (seed 1)");
+                .containsExactly("views-converge is violated in 0 / 7 of 7 seeds");
+        assertThat(new ModelComparison(runs(1000), runs(1000, violated)).isModelSafer()).isTrue();
+        assertThat(new ModelComparison(runs(1000, violated), runs(1000)).isModelSafer()).isFalse();
         assertThat(new ModelComparison(runs(1000, violated), runs(1000, violated)).differences())
                 .isEmpty();
     }
@@ -33,6 +36,24 @@ class ModelComparisonTest {
     void two_sides_that_both_failed_to_run_do_not_agree() {
         var failed = List.of(new SeedResult(1, List.of(), List.of(), 0, 0, Optional.empty()));
         assertThat(new ModelComparison(failed, failed).differences()).isNotEmpty();
+    }
+
+    @Test
+    void a_single_violation_asks_for_more_seeds_and_is_not_yet_a_difference() {
+        var real = new ArrayList<>(runs(1000));
+        real.set(
+                0,
+                runs(
+                                1000,
+                                new InvariantResult.Violated(
+                                        new Invariant("whole-files", ""), "", 0, ""))
+                        .getFirst());
+        var comparison = new ModelComparison(runs(1000), real);
+
+        assertThat(comparison.isSuspect()).isTrue();
+        assertThat(comparison.differences()).isEmpty();
+        assertThat(comparison.unconfirmed())
+                .containsExactly("whole-files is violated in 0 / 1 of 7 seeds");
     }
 
     private static List<SeedResult> runs(double outage, InvariantResult... failed) {
