@@ -167,6 +167,12 @@ public final class Member {
         return new FastPathAccess(state, heartbeats, packetHandler, cron, this::finishEvent);
     }
 
+    /// Makes this member request each fsync with the event that causes it, as Redis does. Otherwise
+    /// those on which no message depends wait for the next tick.
+    public void syncWithoutDelay() {
+        state.out.syncWithoutDelay();
+    }
+
     /// Replaces a tick while this member can neither send nor receive because nodes.conf is being
     /// written. After one node timeout it may have been replaced, so it stops serving until it
     /// hears from the others again.

@@ -44,6 +44,8 @@ final class Outbox {
         }
     }
 
+    private boolean syncsWithoutDelay;
+
     void defer(DeferredTask task) {
         deferredTasks.add(task);
     }
@@ -86,9 +88,15 @@ final class Outbox {
         deferredSave = deferredSave.max(SaveLevel.WRITE);
     }
 
+    /// Makes [#saveSoonSync] as urgent as [#saveSync].
+    void syncWithoutDelay() {
+        syncsWithoutDelay = true;
+    }
+
     /// Requests a save with fsync at the next tick.
     void saveSoonSync() {
-        deferredSave = SaveLevel.SYNC;
+        if (syncsWithoutDelay) saveSync();
+        else deferredSave = SaveLevel.SYNC;
     }
 
     /// Makes the saves that were deferred to this tick due.

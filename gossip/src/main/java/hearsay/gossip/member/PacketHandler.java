@@ -23,6 +23,7 @@ import hearsay.gossip.model.NodeFlags;
 import hearsay.gossip.model.NodeId;
 import hearsay.gossip.version.Difference;
 import hearsay.gossip.view.Node;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Receives packets: identifies the sender, processes the common header, and passes heartbeats to
@@ -52,6 +53,7 @@ final class PacketHandler {
                 && heartbeatHandler.tryHandleUnchanged(link, heartbeat)) return;
         var header = message.header();
         if (isWrongPeer(link, header)) {
+            creditToFormerPeer(Objects.requireNonNull(link.node()), header);
             if (message instanceof Heartbeat) clearAddress(link);
             return;
         }
@@ -92,6 +94,14 @@ final class PacketHandler {
         var node = link.node();
         if (link.inbound() || node == null || node.isInHandshake()) return false;
         return !node.id().equals(header.sender());
+    }
+
+    /// Redis and Valkey take the sender from the link, and store its epochs before they compare the
+    /// IDs. A dead master can so get a newer epoch than its successor, and win its slots back.
+    private void creditToFormerPeer(Node peer, Header header) {
+        if (!state.has(Difference.SENDER_IS_VERIFIED)) process(peer, header);
+        else if (header.configEpoch() > peer.configEpoch())
+            state.appliedImprovements.add(Difference.SENDER_IS_VERIFIED);
     }
 
     private void clearAddress(Link link) {

@@ -137,6 +137,7 @@ public enum Difference {
             "A master that finishes an import takes a new config epoch if another master shares its own."),
     LATE_VOTES_ARE_IGNORED("-", "-",
             "A vote from an earlier election does not count if it arrives while the next one is scheduled."),
+    SENDER_IS_VERIFIED("-", "-", "The epochs of a new node at a peer's address are not credited to that peer."),
 
     // ---- Cluster: commands. ----
 
@@ -167,6 +168,8 @@ public enum Difference {
             "READONLY and READWRITE work without cluster mode, where a replica can redirect clients."),
     DUAL_CHANNEL_REPLICATION("-", "8.0",
             "With `dual-channel-replication-enabled`, a snapshot has its own connection, and the replica buffers the stream meanwhile."),
+    RECEIVED_SNAPSHOT_WAITS_FOR_CRON("-", "9.0", "A replica loads a snapshot that it has written to disk only at its next replication cron, up to 1 s later."),
+    EMPTY_STREAM_GETS_PING("-", "9.1", "A master at offset 0 pings its replicas within a second, so that they do not delay an election."),
     OLD_REPLICAS_GET_OLD_RDB("-", "9.1",
             "A replica that runs Redis or Valkey 8 gets a diskless snapshot in RDB version 11."),
     BLOCKED_CLIENTS_ARE_REDIRECTED("-", "9.0",
@@ -382,6 +385,7 @@ public enum Difference {
                             OPEN_SLOTS_FOLLOW_FAILOVER,
                             SHARED_EPOCH_IS_BUMPED,
                             LATE_VOTES_ARE_IGNORED,
+                            SENDER_IS_VERIFIED,
                             SHARDS_SKIPS_FAILED_MASTER));
 
     private final String redisReleases;

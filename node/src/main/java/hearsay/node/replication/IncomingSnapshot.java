@@ -1,5 +1,6 @@
 package hearsay.node.replication;
 
+import hearsay.gossip.version.Difference;
 import hearsay.node.config.ReplicationSettings;
 import hearsay.node.config.ReplicationSettings.DisklessLoad;
 import hearsay.node.config.Settings;
@@ -48,6 +49,7 @@ final class IncomingSnapshot {
     private KeyThrottle throttle = new KeyThrottle(0);
     private BytePace pace = new BytePace(DeclaredData.UNLIMITED, 0);
     private long bytesWritten;
+    private @Nullable Runnable postponedLoad;
     private long startMillis;
     private boolean isLoading;
 
@@ -226,6 +228,18 @@ final class IncomingSnapshot {
 
     private void load(SnapshotFiles.IncomingFile from, long length) {
         isInstallingFile = true;
+        if (settings.server().version().has(Difference.RECEIVED_SNAPSHOT_WAITS_FOR_CRON))
+            postponedLoad = () -> loadNow(from, length);
+        else loadNow(from, length);
+    }
+
+    void everySecond() {
+        var load = postponedLoad;
+        postponedLoad = null;
+        if (load != null) load.run();
+    }
+
+    private void loadNow(SnapshotFiles.IncomingFile from, long length) {
         from.load(
                 length,
                 () -> {
@@ -305,6 +319,7 @@ final class IncomingSnapshot {
     /// Cancels the transfer after a lost link or unusable input. Data that was already flushed is
     /// not restored.
     void cancel() {
+        postponedLoad = null;
         if (file != null) file.discard();
         file = null;
         loader = null;

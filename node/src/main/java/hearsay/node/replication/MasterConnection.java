@@ -254,6 +254,8 @@ final class MasterConnection implements LinkListener {
             if (timedOut && isReading) {
                 fail(
                         "Timeout receiving bulk data from MASTER... If the problem persists try to set the 'repl-timeout' parameter in redis.conf to a larger value.");
+            } else {
+                snapshot.everySecond();
             }
         } else if (session == null) {
             if (timedOut) fail("Timeout connecting to the MASTER...");

@@ -555,9 +555,7 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
             server.log()
                     .notice(
                             "Dual channel replication: Replica main channel failed to establish PSYNC within the grace period (60 seconds).");
-        if (canPing
-                && !attached.isEmpty()
-                && (secondsElapsed - 1) % settings().pingPeriodSeconds() == 0) {
+        if (canPing && !attached.isEmpty() && isPingDue()) {
             stream.append(PING);
         }
         for (var replica : attached) sendKeepAlive(replica);
@@ -629,5 +627,14 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
         var bytes = text.getBytes(StandardCharsets.US_ASCII);
         replica.sink.write(bytes, 0, bytes.length);
         replica.session.link().flush();
+    }
+
+    private boolean isPingDue() {
+        return (secondsElapsed - 1) % settings().pingPeriodSeconds() == 0
+                || (stream.offset() == 0
+                        && server.settings()
+                                .server()
+                                .version()
+                                .has(Difference.EMPTY_STREAM_GETS_PING));
     }
 }
