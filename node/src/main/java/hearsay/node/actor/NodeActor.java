@@ -123,6 +123,12 @@ public final class NodeActor {
             return FastPath.NONE;
         }
 
+        /// Returns whether the owner imitates Redis' event loop. It then sends [Signal#CRON]
+        /// itself, and sends nothing while the node waits for its disk.
+        default boolean simulatesEventLoop() {
+            return false;
+        }
+
         /// Called once, before any other method, when the node has been created. Lets tests inspect
         /// its components on the node's thread.
         default void onCreated(NodeComponents components) {}
@@ -153,8 +159,7 @@ public final class NodeActor {
     private static final Duration CRON_PERIOD = Duration.ofMillis(100);
 
     /// The delay of a real server's first cron. It decides when heartbeats fall, and so how soon a
-    /// fault at a fixed time is detected. Only exact versions use it, so that the saved seeds of
-    /// the others keep their histories.
+    /// fault at a fixed time is detected.
     private static final Duration FIRST_CRON_DELAY = Duration.ofMillis(1);
 
     /// Runs tasks on the timer's thread, since they only send a message.
@@ -177,6 +182,7 @@ public final class NodeActor {
     private boolean isServerIdleChecked;
     private int idleTicks;
     private boolean isTerminated;
+    private boolean hasLoggedRole;
 
     /// @param clusterDeps null if cluster mode is disabled
     public static Behavior<Message> create(
@@ -240,14 +246,11 @@ public final class NodeActor {
     /// Starts the cron timer directly on the scheduler. Akka's timers check the actor's log level
     /// on every tick, which costs a simulated node a tenth of its time.
     private Cancellable startCronTimer(ActorContext<Message> context) {
-        boolean isExact = server.settings().server().version().isExact();
+        if (owner.simulatesEventLoop()) return Cancellable.alreadyCancelled();
         return context.getSystem()
                 .scheduler()
                 .scheduleWithFixedDelay(
-                        isExact ? FIRST_CRON_DELAY : CRON_PERIOD,
-                        CRON_PERIOD,
-                        () -> self.accept(Signal.CRON),
-                        SAME_THREAD);
+                        FIRST_CRON_DELAY, CRON_PERIOD, () -> self.accept(Signal.CRON), SAME_THREAD);
     }
 
     private Behavior<Message> onStop(Cancellable cron) {
@@ -272,6 +275,9 @@ public final class NodeActor {
                         clusterActions,
                         server.log());
         clusterMembership.attach(owner.fastPath());
+        if (owner.simulatesEventLoop() && !owner.fastPath().writesNodesConfOnExit())
+            clusterMembership.saveLikeRedis(
+                    task -> defer(() -> self.accept(new TaskCompleted(task))));
         clusterMembership.buffers().setLimit(server.settings().cluster().linkSendbufLimit());
         components.attachMembership(clusterMembership);
         dispatcher.enableClusterRouting(member);
@@ -330,6 +336,8 @@ public final class NodeActor {
             case SaveResult(var response) -> onSaveResult(response);
             case TaskCompleted(var callback) -> callback.run();
         }
+        // A late role would let the observer sample a promoted node as if it were a replica.
+        if (hasLoggedRole) logRole();
         server.flush();
         if (membership != null) membership.endTurn(server.nowMillis());
         if (!isStorageScheduled && components.storage().hasWork()) {
@@ -393,7 +401,7 @@ public final class NodeActor {
         // A shutdown may have completed. A further PING would be pending in nodes.conf, and after a
         // slow load the restarted node would declare its recipient failed.
         if (isTerminated) return;
-        server.log().setRole(components.replication().isMaster() ? 'M' : 'S');
+        logRole();
         if (membership == null || components.storage().isLoading()) return;
         membership.tick(server.nowMillis());
     }
@@ -419,6 +427,11 @@ public final class NodeActor {
             }
             case ConfigWriter.SaveFailed(String reason) -> membership.onSaveFailed(reason);
         }
+    }
+
+    private void logRole() {
+        hasLoggedRole = true;
+        server.log().setRole(components.replication().isMaster() ? 'M' : 'S');
     }
 
     private void onSigint() {

@@ -13,6 +13,8 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /// Executes the effects of a [Member], in order.
 ///
@@ -61,6 +63,12 @@ public final class Membership {
     private FastPath fastPath = FastPath.NONE;
     private FastPathAccess fastPathAccess;
 
+    /// See [#saveLikeRedis].
+    private @Nullable Executor beforeSleep;
+
+    /// Whether a save waits for the end of the iteration, so that the member can still take events.
+    private boolean isSaveScheduled;
+
     public Membership(
             Member member, Bus bus, NodesConfWriter confWriter, ClusterActions actions, Log log) {
         this.member = member;
@@ -76,6 +84,16 @@ public final class Membership {
     public void attach(FastPath newFastPath) {
         fastPath = newFastPath;
         fastPathAccess = member.attach(newFastPath);
+    }
+
+    /// Makes the node wait for its disk as often as Redis does: once at the end of each iteration
+    /// of the event loop that has changed an epoch or an owner. A simulation would otherwise
+    /// understate what a slow disk does.
+    ///
+    /// @param beforeSleep runs a task after the other events of the current iteration
+    public void saveLikeRedis(Executor beforeSleep) {
+        this.beforeSleep = beforeSleep;
+        member.syncWithoutDelay();
     }
 
     public FastPathAccess fastPathAccess() {
@@ -104,7 +122,7 @@ public final class Membership {
     public void tick(long nowMillis) {
         if (haveRoutesChanged) actions.onRoutesChanged();
         haveRoutesChanged = false;
-        if (isSaving()) {
+        if (isSaving() && !isSaveScheduled) {
             if (firstMissedTickMillis == UNSET) firstMissedTickMillis = nowMillis;
             // Bypass the queue: these effects are not persisted, and clients must see them now.
             for (var effect : member.onStalled(nowMillis - firstMissedTickMillis, nowMillis)) {
@@ -136,7 +154,7 @@ public final class Membership {
             return;
         }
         if (isLoading && event instanceof Event.LinkClosed(long link)) discardEvents(link);
-        if (isLoading || isSaving()) {
+        if (isLoading || (isSaving() && !isSaveScheduled)) {
             deferredEvents.add(event);
             return;
         }
@@ -220,7 +238,7 @@ public final class Membership {
         var newEffects = new ArrayList<Effect>();
         while (!deferredEvents.isEmpty())
             newEffects.addAll(deliver(deferredEvents.remove(), nowMillis));
-        effects.add(newEffects);
+        applyEffects(newEffects);
         reportPausedOffset(nowMillis);
         boolean missedTick = firstMissedTickMillis != UNSET;
         firstMissedTickMillis = UNSET;
@@ -295,7 +313,31 @@ public final class Membership {
 
     /// Executes effects, after any that are still queued.
     public void applyEffects(List<Effect> newEffects) {
-        effects.add(newEffects);
+        if (beforeSleep == null
+                || newEffects.isEmpty()
+                || !(isSaving()
+                        || (newEffects.getFirst() instanceof Effect.Save save && save.sync()))) {
+            effects.add(newEffects);
+            return;
+        }
+        var waiting = new ArrayList<Effect>();
+        for (var effect : newEffects) {
+            if (precedesSave(effect)) execute(effect);
+            else waiting.add(effect);
+        }
+        effects.add(waiting);
+    }
+
+    /// Redis logs a decision and changes its role before it saves, and holds back only its packets.
+    /// A vote counts as given when it is sent.
+    private static boolean precedesSave(Effect effect) {
+        return switch (effect) {
+            case Effect.RecordEvent(var event) -> !(event instanceof ClusterLogEvent.VoteGranted);
+            case Effect.ReplicateFrom follow -> true;
+            case Effect.ForgetOffset forget -> true;
+            case Effect.BecomeMaster promotion -> true;
+            default -> false;
+        };
     }
 
     /// Executes one effect. Returns true if it started a save.
@@ -312,7 +354,13 @@ public final class Membership {
             }
             case Effect.Send(long link, var message) -> buffers.send(link, message);
             case Effect.Save save -> {
-                return !tryWriteNow(save);
+                if (beforeSleep == null || !save.sync()) return !tryWriteNow(save);
+                isSaveScheduled = true;
+                beforeSleep.execute(() -> {
+                    isSaveScheduled = false;
+                    tryWriteNow(save);
+                });
+                return true;
             }
             case Effect.AwaitSaved() -> isAwaitingSave = true;
             case Effect.ReplicateFrom(var master, var address) -> actions.replicateFrom(address);

@@ -33,6 +33,16 @@ public interface BackgroundIo {
         return submit(steps);
     }
 
+    /// Like [#submit], for steps that Redis runs in its event loop. A real node goes on serving,
+    /// but a simulated one blocks as Redis does.
+    default CompletionStage<Void> submitBlocking(List<Step> steps) {
+        return submit(steps);
+    }
+
+    /// Reports that Redis would wait for an fsync here, which the node does not need. A simulated
+    /// node blocks for as long.
+    default void onSyncSkipped() {}
+
     /// Waits briefly so that more work can join the batch that is about to be
     /// [submitted][#submitUrgent]. The delay is a small fraction of the time such a batch usually
     /// takes.

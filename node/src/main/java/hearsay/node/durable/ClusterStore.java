@@ -103,7 +103,7 @@ public final class ClusterStore
             return CompletableFuture.failedFuture(
                     new IOException("no file is open for " + persistenceId));
         }
-        return location.io.submit(steps.apply(location.file));
+        return location.io.submitBlocking(steps.apply(location.file));
     }
 
     @Override

@@ -247,7 +247,8 @@ public final class AppendOnlyFile implements Propagation.Sink {
     }
 
     private void applyChange(AofFiles.Change change, Consumer<@Nullable IOException> callback) {
-        background.submit(change.steps(), failure -> completeChange(change, failure, callback));
+        background.submitBlocking(
+                change.steps(), failure -> completeChange(change, failure, callback));
     }
 
     private static void completeChange(

@@ -30,6 +30,11 @@ final class BackgroundDiskTasks {
         whenComplete(disk.background().submit(steps), callback);
     }
 
+    /// See [hearsay.node.disk.BackgroundIo#submitBlocking].
+    void submitBlocking(List<Step> steps, Consumer<@Nullable IOException> callback) {
+        whenComplete(disk.background().submitBlocking(steps), callback);
+    }
+
     /// Runs the steps without queueing them behind slow operations. Used for the AOF.
     void submitSeparately(List<Step> steps, Consumer<@Nullable IOException> callback) {
         whenComplete(disk.background().submitSeparately(steps), callback);

@@ -83,7 +83,7 @@ final class ReceivedFile implements SnapshotFiles.IncomingFile {
                     if (length < bytesWritten) file.truncate(length);
                 };
         if (isPersistent) {
-            background.submit(
+            background.submitBlocking(
                     List.of(
                             truncateStep,
                             file::sync,
@@ -97,6 +97,9 @@ final class ReceivedFile implements SnapshotFiles.IncomingFile {
         // renamed to the file loaded at startup, because it could be incomplete.
         try {
             for (var step : List.of(truncateStep, file::close)) step.run();
+            // Redis syncs the file and then its directory.
+            disk.background().onSyncSkipped();
+            disk.background().onSyncSkipped();
             onRenamed(null);
         } catch (IOException e) {
             onRenamed(e);

@@ -27,6 +27,7 @@ final class SentinelConfFile {
     private final ActorRef<ConfigWriter.Response> replyTo;
     private @Nullable ActorRef<ConfigWriter.Command> writer;
     private int writerCount;
+    private int skippedSyncCount;
 
     /// @param serverSettings the directives that are not specific to Sentinel
     SentinelConfFile(
@@ -48,6 +49,8 @@ final class SentinelConfFile {
 
     /// Starts a save. The result is sent to the actor.
     void save(SentinelEffect.Save save) {
+        // Each save syncs the file and its directory.
+        skippedSyncCount = 2 * (save.changeCount() - 1);
         write(oldText -> SentinelConfRewriter.of(oldText, serverSettings, save.conf()));
     }
 
@@ -69,6 +72,8 @@ final class SentinelConfFile {
     boolean handleResult(ConfigWriter.Response result) {
         return switch (result) {
             case ConfigWriter.Saved saved -> {
+                for (; skippedSyncCount > 0; skippedSyncCount--)
+                    world.confFile().disk().background().onSyncSkipped();
                 log.notice("Sentinel new configuration saved on disk");
                 yield true;
             }

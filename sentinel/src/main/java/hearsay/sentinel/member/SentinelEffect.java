@@ -31,7 +31,9 @@ public sealed interface SentinelEffect {
     }
 
     /// Write and sync sentinel.conf. All later effects and replies must wait until that is done.
-    record Save(SentinelSettings conf) implements SentinelEffect {}
+    ///
+    /// @param changeCount the number of changes in it, for each of which Redis writes the file
+    record Save(SentinelSettings conf, int changeCount) implements SentinelEffect {}
 
     /// Emit a Sentinel event: log `name text` if the level is enabled, and publish `text` on the
     /// channel `name` unless the level is DEBUG. Scripts have their own effect.

@@ -18,6 +18,7 @@ final class SentinelOutbox {
     private int saveIndex = NO_SAVE;
     private boolean saveDeferred;
     private boolean crashed;
+    private int changeCount;
 
     void add(SentinelEffect effect) {
         if (!crashed) effects.add(effect);
@@ -37,6 +38,7 @@ final class SentinelOutbox {
 
     /// Requests a save. The following effects wait until the file is written.
     void requestSave() {
+        changeCount++;
         if (saveIndex == NO_SAVE && !crashed) saveIndex = effects.size();
     }
 
@@ -58,7 +60,9 @@ final class SentinelOutbox {
     }
 
     List<SentinelEffect> drain(Supplier<SentinelSettings> conf) {
-        if (saveIndex != NO_SAVE) effects.add(saveIndex, new SentinelEffect.Save(conf.get()));
+        if (saveIndex != NO_SAVE)
+            effects.add(saveIndex, new SentinelEffect.Save(conf.get(), changeCount));
+        changeCount = 0;
         saveIndex = NO_SAVE;
         if (effects.isEmpty()) return List.of();
         var drained = effects;

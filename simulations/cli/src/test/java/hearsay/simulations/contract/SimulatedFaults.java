@@ -44,7 +44,8 @@ abstract class SimulatedFaults extends FaultContract {
     private static String surroundings(String keyword) {
         return switch (keyword) {
             case "pause-worker" -> "workloads = [{ kind = fenced-lock, clients = 1 }]";
-            case "delete-pod", "rolling-update", "drain" -> "world { kubernetes {} }";
+            case "delete-pod", "rolling-update", "drain", "slow-lookup", "failed-lookup" ->
+                    "world { kubernetes {} }";
             default -> "";
         };
     }

@@ -7,6 +7,7 @@ public enum Capability {
     LONG_COMMANDS("long commands"),
     WORKERS("workers"),
     KUBERNETES("Kubernetes"),
+    NAME_SERVICE("a simulated name service"),
     CLOCKS("control of the clocks"),
     DISKS("control of the disks"),
     BACKUPS("a copy of the initial files"),

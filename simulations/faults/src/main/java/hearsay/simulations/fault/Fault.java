@@ -377,6 +377,21 @@ public sealed interface Fault {
         }
     }
 
+    /// Makes every lookup of the targets' names slow, or lets it fail, until reverted.
+    ///
+    /// @param time how long a lookup takes
+    record Lookups(Duration time, boolean fail) implements OnNetwork {
+        public Lookups {
+            if (fail) ArgumentChecks.requireNonNegative("takes", time);
+            else ArgumentChecks.requirePositive("takes", time);
+        }
+
+        @Override
+        public List<Capability> requirements() {
+            return List.of(Capability.NAME_SERVICE);
+        }
+    }
+
     // --- Client connections
 
     /// Applies a rule to the commands that clients send to the targets. Reverted by removing the

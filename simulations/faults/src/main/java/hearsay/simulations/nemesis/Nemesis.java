@@ -247,6 +247,7 @@ public final class Nemesis {
                                     count == 0 ? Integer.MAX_VALUE : count,
                                     isFrom),
                             steps);
+            case Fault.Lookups lookups -> network.impairLookups(lookups, target, platform());
             case Fault.ResetLinks f -> network.reset(target, steps);
             case Fault.Hold f -> network.hold(target, steps);
             case Fault.Release f -> {

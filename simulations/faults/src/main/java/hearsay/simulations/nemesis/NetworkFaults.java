@@ -2,6 +2,7 @@ package hearsay.simulations.nemesis;
 
 import hearsay.simulations.fault.Capability;
 import hearsay.simulations.fault.ClientFaultSyntax;
+import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.Fault.Partition;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.fault.Topology;
@@ -10,6 +11,7 @@ import hearsay.simulations.testbed.Effect;
 import hearsay.simulations.testbed.FaultEvent;
 import hearsay.simulations.testbed.LinkCondition;
 import hearsay.simulations.testbed.Network;
+import hearsay.simulations.testbed.ScenarioTestbed;
 import hearsay.simulations.testbed.Target;
 import hearsay.simulations.testbed.Testbed;
 import java.util.ArrayList;
@@ -140,6 +142,13 @@ final class NetworkFaults {
             text.append(drop.isFromTargets() ? " to " : " from ")
                     .append(Target.names(target.others()));
         return text.toString();
+    }
+
+    Effect impairLookups(Fault.Lookups fault, Target target, ScenarioTestbed.Platform platform) {
+        String text =
+                (fault.fail() ? "lookups of names fail after " : "lookups of names take ")
+                        + Quantities.of(fault.time());
+        return logged(text + where(target), target, platform.impairLookups(fault, target.ports()));
     }
 
     Effect hold(Target target, Steps steps) {

@@ -114,6 +114,7 @@ public final class FaultFormatter {
             case Fault.Pause pause -> "pause";
             case Fault.PauseWorker pause -> "pause-worker";
             case Fault.Busy busy -> "busy";
+            case Fault.Lookups lookups -> lookups.fail() ? "failed-lookup" : "slow-lookup";
             case Fault.DeletePod deletion -> "delete-pod";
             case Fault.RollingUpdate update -> "rolling-update";
             case Fault.Drain drain -> "drain";
@@ -207,6 +208,7 @@ public final class FaultFormatter {
                                     .orElse("")
                             + address.map(text -> ", address = " + text).orElse("");
             case Fault.Drain drain -> ", parallel = " + drain.parallel();
+            case Fault.Lookups lookups -> ", takes = " + Quantities.of(lookups.time());
             case Fault.RollingUpdate update -> "";
             case Fault.Crash crash -> "";
             case Fault.Stop stop -> "";

@@ -31,6 +31,7 @@ import java.util.function.Function;
 /// busy = any master, kind = script   or command
 /// delete-pod = 7003, grace-period = 0s, volume = lost, address = of 7004      or new, kept
 /// rolling-update = all               drain = machine 1, parallel = 1
+/// slow-lookup = all, takes = 3s       failed-lookup = 7000, takes = 0s
 /// pause-worker = it                  a number, any
 /// clock-jump = 7000, by = -1h        clock-drift = 7000, ppm = 500
 /// isolate = minority of the masters, clients = with-targets      halves, ring, bridge, mute, deaf
@@ -121,6 +122,15 @@ public final class FaultKeywords {
         parsers.put(
                 "send", s -> new Fault.Order(s.required("command", "PING", Function.identity())));
         parsers.put("busy", s -> new Fault.Busy(s.enumValue("kind", Fault.Busy.Kind.SCRIPT)));
+        parsers.put(
+                "slow-lookup",
+                s ->
+                        new Fault.Lookups(
+                                s.required(
+                                        "takes", Duration.ofSeconds(1), Quantities::parseDuration),
+                                false));
+        parsers.put(
+                "failed-lookup", s -> new Fault.Lookups(s.duration("takes", Duration.ZERO), true));
         parsers.put("delete-pod", FaultKeywords::parseDeletePod);
         parsers.put("rolling-update", s -> new Fault.RollingUpdate());
         parsers.put("drain", s -> new Fault.Drain(s.integer("parallel", 1)));

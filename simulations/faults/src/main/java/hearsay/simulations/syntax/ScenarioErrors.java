@@ -11,6 +11,18 @@ public final class ScenarioErrors {
 
     private final List<BadStory.Mistake> errors = new ArrayList<>();
 
+    private boolean isForRealServers;
+
+    /// Makes [#addForModel] do nothing, because the servers will check their own configuration.
+    public void assumeRealServers() {
+        isForRealServers = true;
+    }
+
+    /// Adds an error about a directive that our nodes refuse, but a real server may accept.
+    public void addForModel(ConfigOrigin origin, String text) {
+        if (!isForRealServers) add(origin, text);
+    }
+
     public void add(ConfigOrigin origin, String text) {
         var error = new BadStory.Mistake(fileName(origin), Math.max(0, origin.lineNumber()), text);
         if (!errors.contains(error)) errors.add(error);

@@ -29,7 +29,13 @@ public enum RuntimeKind {
     EMBEDDED(
             "in-process nodes (the test kit and serve)",
             allExcept(
-                    BACKUPS, LONG_COMMANDS, WORKERS, KUBERNETES, CLIENT_MACHINES, HELD_MIGRATIONS)),
+                    BACKUPS,
+                    LONG_COMMANDS,
+                    WORKERS,
+                    KUBERNETES,
+                    Capability.NAME_SERVICE,
+                    CLIENT_MACHINES,
+                    HELD_MIGRATIONS)),
     JVMS("JVMs (--on jvms)", EnumSet.of(PARTITIONS, CLIENT_FAULTS)),
     PRIVATE_NETWORK(
             "JVMs on a private network (--on network-jvms)",
@@ -46,6 +52,7 @@ public enum RuntimeKind {
                     LONG_COMMANDS,
                     WORKERS,
                     KUBERNETES,
+                    Capability.NAME_SERVICE,
                     CLIENT_MACHINES,
                     HELD_MIGRATIONS,
                     LOST_WRITES)),

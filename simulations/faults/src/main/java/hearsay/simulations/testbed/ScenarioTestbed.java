@@ -35,6 +35,8 @@ public interface ScenarioTestbed extends Testbed {
 
         Effect pauseWorker(int number);
 
+        Effect impairLookups(Fault.Lookups fault, List<Integer> ports);
+
         /// Holds the migrations of all running nodes in a state, or releases them.
         void setMigrationsHeld(MigrationState state, boolean isHeld);
     }

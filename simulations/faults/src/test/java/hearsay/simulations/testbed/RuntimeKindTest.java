@@ -36,6 +36,7 @@ class RuntimeKindTest {
                     Map.entry("delay-command", "by = 1s"),
                     Map.entry("delay-reply", "by = 1s"),
                     Map.entry("slow-reply", "bytes = 1"),
+                    Map.entry("slow-lookup", "takes = 1s"),
                     Map.entry("slow-disk", "sync = 1s"),
                     Map.entry("unreadable-file", "file = a"),
                     Map.entry("lose-file", "file = a"),

@@ -228,6 +228,7 @@ final class ClusterLaunch {
             launchMillis = Math.max(launchMillis, TimeUnit.SECONDS.toMillis(timeoutSeconds));
         String wanted = nodeTimeoutOf(directives);
         if (!plan.cluster()
+                || UpDirectives.renames(directives, "CONFIG")
                 || !wanted.matches("[0-9]{1,9}")
                 || Long.parseLong(wanted) >= launchMillis) return directives;
         var adjusted = new ArrayList<>(directives);

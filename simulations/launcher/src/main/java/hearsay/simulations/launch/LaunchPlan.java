@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The processes that a [ProcessLauncher] starts: a topology, and the settings of its processes.
@@ -144,6 +145,12 @@ public final class LaunchPlan {
     /// Adds a redis.conf directive for all nodes.
     public LaunchPlan directive(String name, Object value) {
         directives.add(List.of(name, value.toString()));
+        return this;
+    }
+
+    /// Adds a redis.conf directive with any number of arguments for all nodes.
+    public LaunchPlan directive(String name, List<String> arguments) {
+        directives.add(Stream.concat(Stream.of(name), arguments.stream()).toList());
         return this;
     }
 

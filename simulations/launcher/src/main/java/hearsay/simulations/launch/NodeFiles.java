@@ -3,7 +3,10 @@ package hearsay.simulations.launch;
 import hearsay.gossip.topology.ClusterPlan;
 import hearsay.gossip.topology.ClusterPlan.PlannedNode;
 import hearsay.gossip.topology.NodesConfGenerator;
+import hearsay.simulations.binary.BusProtection;
 import hearsay.simulations.process.ClusterCertificates;
+import hearsay.simulations.process.PendingLaunch;
+import hearsay.simulations.process.PrivateNetwork;
 import hearsay.simulations.process.ProcessDirectory;
 import hearsay.simulations.program.NodeKind;
 import java.io.IOException;
@@ -91,6 +94,10 @@ record NodeFiles(
             directives.add(List.of("cluster-config-file", "nodes.conf"));
             if (ClusterCertificates.of(clusterDirectory).isPresent())
                 directives.add(List.of("tls-cluster", "yes"));
+            if (!assignment.kindOf(node).isHearsay()
+                    && isLocal(node)
+                    && PendingLaunch.protectsBus(clusterDirectory))
+                directives.add(List.of(BusProtection.DIRECTIVE, "no"));
             if (!assignment.ownsBusPort(node))
                 directives.add(List.of("cluster-port", Integer.toString(assignment.busPort(node))));
         }
@@ -103,6 +110,12 @@ record NodeFiles(
         directives.add(List.of("repl-diskless-sync-delay", "0"));
         directives.addAll(extraDirectives);
         return directives;
+    }
+
+    /// Returns whether only this machine can reach the node.
+    private boolean isLocal(PlannedNode node) {
+        return hostOf.apply(node).matches("127\\..*|::1|localhost")
+                || PrivateNetwork.of(clusterDirectory).isPresent();
     }
 
     /// Returns the directives with which a JVM joins the Akka cluster, if there is one.

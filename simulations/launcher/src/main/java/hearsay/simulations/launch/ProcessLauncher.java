@@ -49,7 +49,7 @@ final class ProcessLauncher {
         this.cluster = cluster;
         // Only this machine can reach a private network, although not through its loopback device.
         if (plan.hasOwnNetwork) directives.add(List.of("protected-mode", "no"));
-        directives.addAll(UpDirectives.complete(plan.directives));
+        directives.addAll(UpDirectives.complete(plan.directives, plan.program));
         launcherAccess = LauncherUser.addTo(directives);
         ClusterPlan nodes = plan.nodes();
         assignment =

@@ -255,7 +255,7 @@ public final class UpCommand implements Callable<Integer> {
         ClusterPlan nodes = plan.nodes();
         NodeKind nodeKind = plan.program;
         if (askPassword) rest.addAll(List.of("--requirepass", PasswordPrompt.prompt()));
-        plan.directives.addAll(UpDirectives.parse(rest));
+        plan.directives.addAll(UpDirectives.parse(rest, nodeKind));
         addBusDirective(plan);
         addVersionDirective(plan.directives, nodeKind, out);
         checkAnnouncedPorts(nodes, plan.directives);

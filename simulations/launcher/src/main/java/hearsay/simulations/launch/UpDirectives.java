@@ -3,8 +3,10 @@ package hearsay.simulations.launch;
 import hearsay.node.config.ConfigTokenizer;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.ProgramName;
+import hearsay.simulations.program.NodeKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -35,7 +37,16 @@ final class UpDirectives {
     /// value.
     private static final String USER = "user";
 
+    private static final String RENAME = "rename-command";
+
     private UpDirectives() {}
+
+    static boolean renames(List<List<String>> directives, String command) {
+        return directives.stream()
+                .anyMatch(line ->
+                        line.getFirst().equalsIgnoreCase(RENAME)
+                                && line.get(1).equalsIgnoreCase(command));
+    }
 
     /// Returns the names of the directives that the user may set.
     static List<String> settableNames() {
@@ -49,7 +60,7 @@ final class UpDirectives {
 
     /// @return each directive's name and values, in order
     /// @throws CommandFailedException if a directive is unknown or reserved for `up`
-    static List<List<String>> parse(List<String> args) {
+    static List<List<String>> parse(List<String> args, NodeKind program) {
         List<List<String>> directives = new ArrayList<>();
         for (String arg : args) {
             if (arg.startsWith("--")) {
@@ -63,20 +74,25 @@ final class UpDirectives {
                 directives.getLast().add(arg);
             }
         }
-        return complete(directives);
+        return complete(directives, program);
     }
 
     /// Checks directives, and returns them with the login that replicas need.
-    static List<List<String>> complete(List<List<String>> given) {
+    static List<List<String>> complete(List<List<String>> given, NodeKind program) {
         List<List<String>> directives = new ArrayList<>();
         for (List<String> directive : given) directives.add(new ArrayList<>(directive));
         for (List<String> directive : directives) {
-            check(directive.getFirst());
+            check(directive.getFirst(), program);
             if (directive.getFirst().equals(USER)) splitRules(directive);
             if (directive.size() == 1)
                 throw CommandFailedException.usage(
                         "The directive --" + directive.getFirst() + " needs a value.");
         }
+        for (String command : List.of("PING", "INFO", "CLUSTER"))
+            if (renames(directives, command))
+                throw CommandFailedException.usage(
+                        "%s cannot be renamed, because the launcher needs it to observe the nodes."
+                                .formatted(command));
         addMasterauth(directives);
         return directives;
     }
@@ -116,12 +132,16 @@ final class UpDirectives {
                                         .formatted(user)));
     }
 
-    private static void check(String name) {
-        if (!name.equals(USER) && hearsay.node.config.Directives.find(name) == null)
+    /// A real server knows its own directives best, and names a wrong one when it starts.
+    private static void check(String name, NodeKind program) {
+        if (program.isHearsay()
+                && !name.equals(RENAME)
+                && !name.equals(USER)
+                && hearsay.node.config.Directives.find(name) == null)
             throw CommandFailedException.usage(
                     "'--%s' is neither an option of up (see %s up --help) nor a directive of Redis 7.2."
                             .formatted(name, ProgramName.NAME));
-        if (RESERVED.contains(name))
+        if (RESERVED.contains(name.toLowerCase(Locale.ROOT)))
             throw CommandFailedException.usage(
                     "'--" + name + "' cannot be given: up sets it for each node.");
     }

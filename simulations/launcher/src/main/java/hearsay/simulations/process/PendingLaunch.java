@@ -1,6 +1,9 @@
 package hearsay.simulations.process;
 
+import hearsay.simulations.binary.BusProtection;
+import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.console.CommandFailedException;
+import hearsay.simulations.preload.PreloadedProgram;
 import hearsay.simulations.program.NodeKind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -107,6 +110,19 @@ public final class PendingLaunch {
     /// Replaces redis-server and redis-sentinel in all later starts of a cluster's processes.
     public static void setServerProgram(Path directory, String program) throws IOException {
         Files.writeString(directory.resolve(SERVER_PROGRAM_FILE), program);
+    }
+
+    /// Returns whether a cluster's redis-server needs permission for a bus without TLS.
+    public static boolean protectsBus(Path directory) {
+        Path file = directory.resolve(SERVER_PROGRAM_FILE);
+        try {
+            return BusProtection.isKnownTo(
+                    PreloadedProgram.find(
+                                    Files.exists(file) ? Files.readString(file) : "redis-server")
+                            .path());
+        } catch (IOException | ServerException e) {
+            return false; // The start reports a missing program.
+        }
     }
 
     private static List<String> commandOf(

@@ -93,7 +93,8 @@ public record CampaignSpec(
     /// @throws BadStory if one of them is missing
     Scenario toScenario() {
         return RealServers.apply(
-                ScenarioFile.read(scenarioText, scenarioName + ".conf", new TreeMap<>()),
+                ScenarioFile.read(
+                        scenarioText, scenarioName + ".conf", new TreeMap<>(), !servers.isEmpty()),
                 servers.stream().map(Server::find).toList());
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.process.ProcessDirectory;
 import hearsay.simulations.program.NodeJvm;
+import hearsay.simulations.program.NodeKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ class UpDirectivesTest {
     @Test
     void parses_directive_names_and_values() {
         assertThat(
-                        UpDirectives.parse(
+                        parse(
                                 List.of(
                                         "--cluster-node-timeout",
                                         "2000",
@@ -38,14 +39,14 @@ class UpDirectivesTest {
 
     @Test
     void requirepass_adds_masterauth() {
-        assertThat(UpDirectives.parse(List.of("--requirepass", "secret")))
+        assertThat(parse(List.of("--requirepass", "secret")))
                 .contains(List.of("masterauth", "secret"));
     }
 
     @Test
     void masterauth_uses_password_of_masteruser() {
         assertThat(
-                        UpDirectives.parse(
+                        parse(
                                 List.of(
                                         "--requirepass",
                                         "secret",
@@ -60,7 +61,7 @@ class UpDirectivesTest {
 
     @Test
     void splits_quoted_user_rules_and_adds_launcher_user() {
-        var directives = UpDirectives.parse(List.of("--user", "app on >secret +@all"));
+        var directives = parse(List.of("--user", "app on >secret +@all"));
         assertThat(directives).containsExactly(List.of("user", "app", "on", ">secret", "+@all"));
         var launcherAccess = LauncherUser.addTo(directives).orElseThrow();
         assertThat(directives)
@@ -89,7 +90,7 @@ class UpDirectivesTest {
         var args = new ArrayList<>(List.of(first.split(" ")));
         args.addAll(List.of(extraArgs));
         return new RedisCliCommand(new ClusterDirectoryOption(), port -> "127.0.0.1")
-                .forNodes(7000, false, UpDirectives.parse(args))
+                .forNodes(7000, false, parse(args))
                 .substring("redis-cli -p 7000".length())
                 .strip();
     }
@@ -122,8 +123,18 @@ class UpDirectivesTest {
     }
 
     private static void assertRejected(String reason, String... args) {
-        assertThatThrownBy(() -> UpDirectives.parse(List.of(args)))
+        assertThatThrownBy(() -> parse(List.of(args)))
                 .isInstanceOf(CommandFailedException.class)
                 .hasMessageContaining(reason);
+    }
+
+    @Test
+    void a_real_server_may_get_a_directive_that_our_nodes_do_not_know() {
+        assertThat(UpDirectives.parse(List.of("--newer", "1"), NodeKind.REDIS_SERVER))
+                .containsExactly(List.of("newer", "1"));
+    }
+
+    private static List<List<String>> parse(List<String> args) {
+        return UpDirectives.parse(args, NodeKind.HEARSAY);
     }
 }

@@ -126,4 +126,9 @@ public interface InspectedNode {
     default Optional<KeyspaceView> dataIfMigrationTarget() {
         return Optional.empty();
     }
+
+    /// Returns false if the node refuses to report its [#digest].
+    default boolean hasDigest() {
+        return true;
+    }
 }

@@ -215,4 +215,14 @@ final class PolledNodeView extends ReportedNodeView {
     private NodeReport report() {
         return report.orElseThrow(() -> new IllegalStateException(name() + " is not running"));
     }
+
+    @Override
+    public boolean hasDigest() {
+        try (var node = connect()) {
+            node.call("DEBUG", "SLEEP", "0");
+            return true;
+        } catch (IOException e) {
+            return !(e instanceof RespConnection.ErrorReplyException);
+        }
+    }
 }

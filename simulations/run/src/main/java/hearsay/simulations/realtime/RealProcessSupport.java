@@ -118,11 +118,6 @@ public final class RealProcessSupport {
                     if (kind.usesRedisServer() && isHearsayDirective(name) && !value.equals("no"))
                         unsupported.add("Hearsay nodes, because of %s %s".formatted(name, value));
                 });
-        if (world.directives().containsKey("rename-command")
-                || world.directives().containsKey("user")
-                || world.directives().values().stream()
-                        .anyMatch(value -> WorldPlan.valuesOf(value).size() > 1))
-            unsupported.add("rename-command, user and directives with several values");
 
         if (!world.observedNodes().isEmpty() && !NodeListWriter.canLaunch(world))
             unsupported.add("nodes with individual settings");

@@ -19,6 +19,7 @@ import hearsay.simulations.process.ClusterOverview;
 import hearsay.simulations.process.ClusterOverview.Row;
 import hearsay.simulations.process.ClusterStatus;
 import hearsay.simulations.process.NodeStatus;
+import hearsay.simulations.program.RespConnection;
 import hearsay.simulations.scenario.FaultEffects;
 import hearsay.simulations.scenario.RunCoverageCheck;
 import hearsay.simulations.scenario.RunResult;
@@ -195,10 +196,18 @@ public final class RealScenarioRun {
         for (Row row : overview.rows()) {
             if (!row.isMaster()) continue;
             try (var node = group.connect(row.member().port(), (int) Polling.TIMEOUT.toMillis())) {
-                node.call("FLUSHALL");
+                deleteAllKeys(node);
             }
         }
         return awaitHealth();
+    }
+
+    private static void deleteAllKeys(RespConnection node) throws IOException {
+        try {
+            node.call("FLUSHALL");
+        } catch (RespConnection.ErrorReplyException disabled) {
+            while (!node.call("DBSIZE").equals("0")) node.call("DEL", node.call("RANDOMKEY"));
+        }
     }
 
     private ClusterOverview awaitHealth() throws InterruptedException {

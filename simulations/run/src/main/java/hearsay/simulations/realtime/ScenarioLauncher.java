@@ -98,7 +98,10 @@ public record ScenarioLauncher(
         // On a private network, digest requests come from this machine but not through its
         // loopback device.
         up.directive("enable-debug-command", world.hasPrivateNetwork() ? "yes" : "local");
-        directives.forEach(up::directive);
+        directives.forEach((name, values) -> {
+            for (String value : WorldPlan.valuesOf(values))
+                up.directive(name, value.isBlank() ? List.of("") : WorldPlan.wordsOf(value));
+        });
         if (!plan.isCluster()) return withSentinels(up, plan);
         // Redis logs failure suspicions only at debug level.
         return up.directive("loglevel", "debug");

@@ -219,7 +219,12 @@ public class RunCommand implements Callable<Integer> {
                     ScenarioCatalogue.names().contains(baseName) && !Files.exists(Path.of(name));
             return inCatalogue
                     ? ScenarioCatalogue.scenario(baseName, parameters)
-                    : ScenarioCatalogue.find(name, parameters);
+                    : ScenarioCatalogue.find(
+                            name,
+                            parameters,
+                            !versions.isPresent()
+                                    && options.worlds().stream()
+                                            .allMatch(this::hasOnlyRealServers));
         } catch (BadStory e) {
             throw new CommandFailedException(BadStory.EXIT_CODE, String.valueOf(e.getMessage()));
         }
@@ -247,6 +252,12 @@ public class RunCommand implements Callable<Integer> {
         page.add(world, results);
         page.write(out);
         return ScenarioExperiment.exitCode(results);
+    }
+
+    private boolean hasOnlyRealServers(WorldKind world) {
+        return world == WorldKind.VIRTUAL
+                ? servers.areAllReal()
+                : world.usesRedisServer() && world != WorldKind.MIXED;
     }
 
     private PortRangeAllocator newPortAllocator(Scenario loaded) {

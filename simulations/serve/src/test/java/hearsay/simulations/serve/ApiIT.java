@@ -61,7 +61,14 @@ final class ApiIT {
         keywords.addAll(List.of("kill", "partition", "lose-writes"));
         // These are valid only in a scenario.
         keywords.removeAll(
-                List.of("pause-worker", "busy", "delete-pod", "drain", "rolling-update"));
+                List.of(
+                        "pause-worker",
+                        "busy",
+                        "delete-pod",
+                        "drain",
+                        "rolling-update",
+                        "slow-lookup",
+                        "failed-lookup"));
         var fields = (JSONObject) API.document.query("/components/schemas/FaultRequest/properties");
         assertThat(((JSONArray) fields.query("/fault/enum")).toList())
                 .containsExactlyInAnyOrderElementsOf(keywords);

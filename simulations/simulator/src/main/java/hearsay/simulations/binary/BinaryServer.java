@@ -91,11 +91,12 @@ public final class BinaryServer {
         this.host = host;
         this.simulation = simulation;
         this.endpoint = endpoint;
+        var configuration = new ServerConfiguration(launch.program());
         workspace = Workspace.create();
         disk = new DiskMirror(workspace.dataDirectory(), launch.directory(), simulatedDisk);
         ServerProcess started = null;
         try {
-            started = start();
+            started = start(configuration);
             server =
                     new TurnRunner(started.accept(), simulation, host::wallNanos, new Turns(false));
         } catch (IOException | ServerException e) {
@@ -112,7 +113,8 @@ public final class BinaryServer {
                         simulation.eventQueue()::nanos,
                         host.address().port(),
                         ReportedStatus.queriesOf(launch),
-                        launch.observation().login());
+                        launch.observation().login(),
+                        configuration::rename);
         log =
                 new ServerLog(
                         eventLog.nodeLog(launch.name()),
@@ -122,8 +124,8 @@ public final class BinaryServer {
         server.post(Message.of(MessageKind.ADDRESS, 0, Message.address(host.localIp() + ":0")));
     }
 
-    private ServerProcess start() throws IOException {
-        var configuration = new ServerConfiguration(launch.program().release());
+    private ServerProcess start(ServerConfiguration configuration) throws IOException {
+
         disk.populate(configuration::adapt);
         Path file = Path.of(launch.isSentinel() ? "sentinel.conf" : "redis.conf");
         if (launch.directives().isPresent()) {

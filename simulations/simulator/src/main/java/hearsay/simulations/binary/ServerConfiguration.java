@@ -6,6 +6,11 @@ import hearsay.gossip.version.Release;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Adapts the configuration that the simulator writes for its model to a real server.
@@ -19,10 +24,25 @@ final class ServerConfiguration {
     private static final Pattern AUXILIARY_FIELDS =
             Pattern.compile("(?m)^(\\w{40} \\S+@\\d+),\\S*");
 
-    private final Release release;
+    /// A new name of a command with which the simulator asks for the status.
+    private static final Pattern RENAMED =
+            Pattern.compile(
+                    "(?im)^rename-command +[\"']?(PING|INFO|CLUSTER|DEBUG)[\"']? +[\"']?([^\\s\"']*).*");
 
-    ServerConfiguration(Release release) {
-        this.release = release;
+    private final Release release;
+    private final boolean protectsBus;
+    private final Map<String, String> newNames = new TreeMap<>();
+
+    ServerConfiguration(ServerProgram program) {
+        release = program.release();
+        protectsBus = BusProtection.isKnownTo(program.path());
+    }
+
+    /// Returns a query with the name that the adapted files give to its command.
+    String rename(String query) {
+        if (newNames.isEmpty()) return query;
+        String command = query.split(" ", 2)[0];
+        return newNames.getOrDefault(command, command) + query.substring(command.length());
     }
 
     /// Returns the command-line arguments. They override the configuration file.
@@ -43,9 +63,26 @@ final class ServerConfiguration {
     byte[] adapt(String name, byte[] content) {
         if (!name.endsWith(".conf")) return content;
         String text = new String(content, ISO_8859_1);
-        if (!name.equals("nodes.conf"))
-            return DROPPED.matcher(text).replaceAll("").getBytes(ISO_8859_1);
+        if (!name.equals("nodes.conf")) return adaptDirectives(text).getBytes(ISO_8859_1);
         if (release.isIn("7.2", "7.2")) return content;
         return AUXILIARY_FIELDS.matcher(text).replaceAll("$1").getBytes(ISO_8859_1);
+    }
+
+    private String adaptDirectives(String text) {
+        String adapted =
+                RENAMED.matcher(DROPPED.matcher(text).replaceAll(""))
+                        .replaceAll(this::keepReachable);
+        // This comes first, so that a scenario can override it.
+        return protectsBus && text.contains("cluster-enabled yes")
+                ? BusProtection.DIRECTIVE + " no\n" + adapted
+                : adapted;
+    }
+
+    /// Gives a disabled command a name that only the simulator uses.
+    private String keepReachable(MatchResult line) {
+        String command = line.group(1).toUpperCase(Locale.ROOT);
+        String name = line.group(2).isEmpty() ? "HEARSAY-" + command : line.group(2);
+        newNames.put(command, name);
+        return Matcher.quoteReplacement("rename-command " + command + " " + name);
     }
 }

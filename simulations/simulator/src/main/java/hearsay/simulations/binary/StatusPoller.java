@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,7 @@ final class StatusPoller implements Connection {
     private final LongSupplier nanos;
     private final String serverAddress;
     private final List<String> login;
+    private final UnaryOperator<String> renamer;
     private List<String> queries;
 
     /// The queries of the round in progress that have not been answered.
@@ -55,7 +57,9 @@ final class StatusPoller implements Connection {
             LongSupplier nanos,
             int port,
             List<String> queries,
-            List<String> login) {
+            List<String> login,
+            UnaryOperator<String> renamer) {
+        this.renamer = renamer;
         this.login = login;
         this.sockets = sockets;
         this.nanos = nanos;
@@ -85,7 +89,7 @@ final class StatusPoller implements Connection {
         for (String query : queries) {
             if (!isClusterDue && query.startsWith("CLUSTER")) continue;
             unanswered.add(query);
-            request.append(query).append("\r\n");
+            request.append(renamer.apply(query)).append("\r\n");
         }
         send(request);
     }

@@ -43,7 +43,7 @@ final class ScenarioOptions {
     /// @throws BadStory listing all errors in the scenario
     Scenario loadScenario(String nameOrFile) {
         if (!classPath.isEmpty()) UserClasses.install(classPath);
-        Scenario scenario = ScenarioCatalogue.find(nameOrFile, settings());
+        Scenario scenario = ScenarioCatalogue.find(nameOrFile, settings(), servers.areAllReal());
         Scenario adjusted = applyOverrides(scenario);
         return scenario.fix()
                 .map(fix ->

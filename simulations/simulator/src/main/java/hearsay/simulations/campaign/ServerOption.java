@@ -32,6 +32,11 @@ public final class ServerOption {
         return List.copyOf(names);
     }
 
+    /// Returns whether no node is modelled.
+    public boolean areAllReal() {
+        return !names.isEmpty() && !names.contains(MODEL);
+    }
+
     /// Returns the programs, of which an empty one is the model; none if the option was not given.
     ///
     /// @throws BadStory if a program is unsuitable

@@ -26,7 +26,7 @@ final class EqualReplicas extends InvariantCheck {
 
     private final InvariantContext context;
     private final Map<NodeId, Long> offsetsWhenHealed = new HashMap<>(); // never iterated
-    private InvariantResult.@Nullable Unknown undecided;
+    private @Nullable InvariantResult undecided;
 
     EqualReplicas(InvariantContext context) {
         super(INVARIANT);
@@ -73,7 +73,11 @@ final class EqualReplicas extends InvariantCheck {
             var id = node.master();
             var master = id == null ? null : masters.get(id);
             if (id == null || master == null) continue;
-            compare(node, master, digests.computeIfAbsent(id, key -> master.digest()));
+            if (!master.hasDigest())
+                undecided =
+                        new InvariantResult.NotObservable(
+                                INVARIANT, "the nodes refuse DEBUG DIGEST");
+            else compare(node, master, digests.computeIfAbsent(id, key -> master.digest()));
         }
     }
 

@@ -45,7 +45,7 @@ record SimulatedNodeView(Host host, Durability durability) implements InspectedN
     @Override
     public boolean isSaving() {
         var membership = components().membership();
-        return membership != null && membership.isSaving();
+        return host.isWaitingForDisk() || (membership != null && membership.isSaving());
     }
 
     @Override

@@ -1,5 +1,7 @@
 package hearsay.simulations.disk;
 
+import java.time.Duration;
+
 /// Models what a file system may do with unsynced changes on a power cut. Appended bytes survive up
 /// to an arbitrary offset.
 public enum FileSystemModel {
@@ -28,6 +30,14 @@ public enum FileSystemModel {
     /// journal. Otherwise, any change may survive without earlier ones.
     boolean ordersDirectoryChanges() {
         return ordersDirectoryChanges;
+    }
+
+    /// Returns the longest time for which a directory change stays in memory. ext4 commits its
+    /// journal every 5 s.
+    long commitNanos(long writebackNanos) {
+        return this == EXT4
+                ? Math.min(writebackNanos, Duration.ofSeconds(5).toNanos())
+                : writebackNanos;
     }
 
     /// Returns whether a file's data is written before a rename replaces another file with it.

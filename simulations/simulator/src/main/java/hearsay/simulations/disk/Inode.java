@@ -48,6 +48,9 @@ final class Inode {
 
     private int renamedSize;
 
+    /// The time at which the last fsync ends. A write has to wait for that.
+    long syncEndNanos;
+
     int size() {
         return size;
     }
@@ -127,6 +130,7 @@ final class Inode {
     /// Keeps what is on disk, plus a random part of the unsynced data.
     void powerCut(RandomGenerator rng, boolean zeroBlocks) {
         pendingSyncs.clear();
+        syncEndNanos = 0;
         if (onDisk != null && rng.nextBoolean()) {
             bytes = onDisk;
             size = syncedSize;

@@ -9,18 +9,31 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /// One process's handle to a [SimulatedDisk], valid for the life of the process. Background I/O
-/// takes virtual time; synchronous calls take none.
+/// takes virtual time; a synchronous call returns at once, and blocks the [Caller] afterwards.
 public final class ProcessDisk implements Disk, BackgroundIo {
 
+    /// The event loop of the process.
+    public interface Caller {
+        void blockFor(long nanos);
+
+        void blockUntil(CompletionStage<?> done);
+    }
+
     private final SimulatedDisk disk;
+    private @Nullable Caller caller;
     private final List<Runnable> continuations = new ArrayList<>(1);
     private boolean paused;
     private boolean killed;
 
     ProcessDisk(SimulatedDisk disk) {
         this.disk = disk;
+    }
+
+    public void setCaller(Caller eventLoop) {
+        caller = eventLoop;
     }
 
     /// Kills the process: it performs no further step and receives no result. What it wrote stays
@@ -51,6 +64,27 @@ public final class ProcessDisk implements Disk, BackgroundIo {
         var done = new CompletableFuture<Void>();
         runSteps(steps.iterator(), done);
         return done;
+    }
+
+    @Override
+    public CompletionStage<Void> submitBlocking(List<Step> steps) {
+        var done = submit(steps);
+        if (caller != null && !done.toCompletableFuture().isDone()) caller.blockUntil(done);
+        return done;
+    }
+
+    @Override
+    public CompletionStage<Void> submitUrgent(List<Step> steps) {
+        return submitBlocking(steps);
+    }
+
+    @Override
+    public void onSyncSkipped() {
+        blockForSync();
+    }
+
+    private void blockForSync() {
+        if (caller != null && !disk.isInStep()) caller.blockFor(disk.nextSyncNanos());
     }
 
     private void runSteps(Iterator<Step> steps, CompletableFuture<Void> done) {
@@ -97,12 +131,12 @@ public final class ProcessDisk implements Disk, BackgroundIo {
 
     @Override
     public OpenFile create(String path) throws IOException {
-        return new ProcessFile(requireAlive().create(path));
+        return new ProcessFile(requireAlive().create(path), path);
     }
 
     @Override
     public OpenFile openForAppend(String path) throws IOException {
-        return new ProcessFile(requireAlive().openForAppend(path));
+        return new ProcessFile(requireAlive().openForAppend(path), path);
     }
 
     @Override
@@ -118,6 +152,7 @@ public final class ProcessDisk implements Disk, BackgroundIo {
     @Override
     public void syncDirectory(String directory) throws IOException {
         requireAlive().syncDirectory(directory);
+        blockForSync();
     }
 
     private SimulatedDisk requireAlive() throws IOException {
@@ -129,7 +164,11 @@ public final class ProcessDisk implements Disk, BackgroundIo {
 
         private final OpenFile file;
 
-        ProcessFile(OpenFile file) {
+        /// The other files that are appended to during an fsync are written by a child of Redis.
+        private final boolean isIncrementalAof;
+
+        ProcessFile(OpenFile file, String path) {
+            isIncrementalAof = path.contains(".incr");
             this.file = file;
         }
 
@@ -137,6 +176,8 @@ public final class ProcessDisk implements Disk, BackgroundIo {
         public void append(byte[] bytes, int offset, int length) throws IOException {
             requireAlive();
             file.append(bytes, offset, length);
+            if (caller != null && isIncrementalAof && !disk.isInStep())
+                caller.blockFor(disk.remainingSyncNanos(file));
         }
 
         @Override
@@ -155,6 +196,7 @@ public final class ProcessDisk implements Disk, BackgroundIo {
         public void sync() throws IOException {
             requireAlive();
             file.sync();
+            blockForSync();
         }
 
         @Override

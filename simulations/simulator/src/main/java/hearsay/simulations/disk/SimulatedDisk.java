@@ -36,6 +36,7 @@ public final class SimulatedDisk implements Disk {
     private long longestSyncNanos;
     private long capacityBytes = Long.MAX_VALUE;
     private boolean nextSyncFails;
+    private boolean wasSlowedDown;
     private @Nullable SystemCall currentCall;
     private int powerCutCount;
 
@@ -84,7 +85,7 @@ public final class SimulatedDisk implements Disk {
         for (var process : processes) process.kill();
         processes.clear();
         long flushedUntilNanos = eventQueue.nanos() - flushDelayNanos;
-        names.flush(flushedUntilNanos);
+        names.flush(eventQueue.nanos() - fileSystem.commitNanos(flushDelayNanos));
         names.powerCut(rng, fileSystem.ordersDirectoryChanges());
         for (var file : names.files()) {
             file.flush(flushedUntilNanos);
@@ -110,6 +111,11 @@ public final class SimulatedDisk implements Disk {
     /// Applies the given speed to all further syncs and writes.
     public void slowDown(DiskSpeed slowSpeed) {
         speed = slowSpeed;
+        wasSlowedDown = true;
+    }
+
+    public boolean wasSlowedDown() {
+        return wasSlowedDown;
     }
 
     /// Restores the normal speed.
@@ -282,7 +288,9 @@ public final class SimulatedDisk implements Disk {
                             : Math.max(0, capacityBytes - usedBytes());
             int written = (int) Math.min(length, available);
             file.append(bytes, offset, written, eventQueue.nanos());
-            if (currentCall != null) currentCall.nanos += (long) (written * speed.nanosPerByte());
+            if (currentCall != null)
+                currentCall.nanos +=
+                        remainingSyncNanos(this) + (long) (written * speed.nanosPerByte());
             if (written == length) return;
             counts.failedWrites++;
             throw new IOException("No space left on device");
@@ -308,6 +316,9 @@ public final class SimulatedDisk implements Disk {
                 throw new IOException("Input/output error");
             }
             SimulatedDisk.this.sync(() -> file.endSync(pending));
+            if (currentCall != null)
+                file.syncEndNanos =
+                        Math.max(file.syncEndNanos, eventQueue.nanos() + currentCall.nanos);
         }
 
         @Override
@@ -320,11 +331,25 @@ public final class SimulatedDisk implements Disk {
             persist.run();
             return;
         }
+        currentCall.nanos += nextSyncNanos();
+        currentCall.onCompletion.add(persist);
+    }
+
+    long nextSyncNanos() {
         long nanos = speed.syncNanos().applyAsLong(rng);
         longestSyncNanos = Math.max(longestSyncNanos, nanos);
         counts.timedSyncs++;
-        currentCall.nanos += nanos;
-        currentCall.onCompletion.add(persist);
+        return nanos;
+    }
+
+    /// Returns the time for which a write to the file would wait for an fsync in progress.
+    long remainingSyncNanos(OpenFile file) {
+        return Math.max(0, ((SimulatedFile) file).file.syncEndNanos - eventQueue.nanos());
+    }
+
+    /// Returns whether the caller is a step of [#execute], which accounts for its time.
+    boolean isInStep() {
+        return currentCall != null;
     }
 
     /// A system call in progress: its duration, and the actions to run when it completes.

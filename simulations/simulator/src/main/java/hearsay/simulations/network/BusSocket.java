@@ -49,7 +49,7 @@ final class BusSocket extends Socket implements LinkTable.Identified {
     }
 
     void send(BusMessage message) {
-        if (kernel.isPaused()) {
+        if (kernel.defersOutput()) {
             kernel.runOrDefer(() -> send(message));
             return;
         }

@@ -2,10 +2,17 @@ package hearsay.simulations.network;
 
 import hearsay.node.link.LinkListener;
 import hearsay.node.link.Links;
+import hearsay.simulations.fault.Fault;
 import hearsay.simulations.runtime.EventQueue;
+import hearsay.simulations.testbed.Effect;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The name service of a world: its records, and the caches that make answers stale. Network faults
@@ -26,6 +33,9 @@ public final class Dns {
 
     private record CacheEntry(@Nullable String ip, long expiresNanos) {}
 
+    private record Impairment(Fault.Lookups fault, Predicate<String> affects, AtomicLong hits) {}
+
+    private final List<Impairment> impairments = new ArrayList<>();
     private final DnsPlan plan;
     private final EventQueue eventQueue;
     private final StaleAnswerListener listener;
@@ -57,6 +67,8 @@ public final class Dns {
 
     /// Returns the resolver's answer, or null if it has none. The caller accounts for the delay.
     public @Nullable String resolve(String name) {
+        for (var impairment : impairments)
+            if (impairment.fault.fail() && impairment.affects.test(name)) return null;
         var entry = cache.get(name);
         if (entry == null || entry.expiresNanos <= eventQueue.nanos()) {
             entry = new CacheEntry(propagated.get(name), eventQueue.nanos() + plan.ttl().toNanos());
@@ -66,18 +78,37 @@ public final class Dns {
         return entry.ip;
     }
 
-    public long delayNanos() {
-        return plan.delay().toNanos();
+    /// Starts a lookup, and returns the time until its answer.
+    public long delayNanos(String name) {
+        long nanos = plan.delay().toNanos();
+        for (var impairment : impairments) {
+            if (!impairment.affects.test(name)) continue;
+            impairment.hits.incrementAndGet();
+            nanos = Math.max(nanos, impairment.fault.time().toNanos());
+        }
+        return nanos;
+    }
+
+    /// Applies a fault to the lookups of some names, whatever the resolver has cached.
+    public Effect impair(Fault.Lookups fault, Predicate<String> affects) {
+        var impairment = new Impairment(fault, affects, new AtomicLong());
+        impairments.add(impairment);
+        return new Effect(
+                () -> impairments.remove(impairment),
+                impairment.hits::get,
+                "nobody looked up the names of its nodes");
     }
 
     /// Returns links that also accept names, and ask the resolver for each connection.
-    public Links forServer(Links links) {
-        return new ResolvingLinks(links, Duration.ZERO);
+    ///
+    /// @param onLookup receives the time of each lookup, for which a server blocks
+    public Links forServer(Links links, LongConsumer onLookup) {
+        return new ResolvingLinks(links, Duration.ZERO, onLookup);
     }
 
     /// Returns links that also accept names, and have a cache of their own.
     public Links forClient(Links links) {
-        return new ResolvingLinks(links, plan.clientTtl());
+        return new ResolvingLinks(links, plan.clientTtl(), nanos -> {});
     }
 
     private void reportIfStale(String name, @Nullable String answer, boolean isFromClientCache) {
@@ -91,9 +122,11 @@ public final class Dns {
 
         private final Links links;
         private final Duration ttl;
+        private final LongConsumer onLookup;
         private final Map<String, CacheEntry> ownCache = new HashMap<>(); // never iterated
 
-        ResolvingLinks(Links links, Duration ttl) {
+        ResolvingLinks(Links links, Duration ttl, LongConsumer onLookup) {
+            this.onLookup = onLookup;
             this.links = links;
             this.ttl = ttl;
         }
@@ -110,9 +143,11 @@ public final class Dns {
                 links.open(cached.ip, port, timeoutMillis, client);
                 return;
             }
+            long nanos = delayNanos(host);
+            onLookup.accept(nanos);
             var unused =
                     eventQueue.after(
-                            delayNanos(),
+                            nanos,
                             () -> {
                                 String ip = resolve(host);
                                 long expiresNanos = eventQueue.nanos() + ttl.toNanos();

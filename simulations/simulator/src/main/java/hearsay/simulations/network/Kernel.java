@@ -24,17 +24,29 @@ final class Kernel {
         @Nullable Socket accept(Socket initiator);
     }
 
+    /// An event that waits for the process.
+    ///
+    /// @param source the socket that it makes ready, or any other object
+    /// @param isAccept true if the process reads from the socket only in a later iteration
+    private record PendingEvent(Object source, boolean isAccept, Runnable action) {}
+
     private final NetworkMachine machine;
     private final EventQueue eventQueue;
     private final DeliveryTracker deliveries;
     private final Function<NetworkMachine, @Nullable Kernel> kernelLookup;
     private final Map<Integer, PortAcceptor> acceptors = new LinkedHashMap<>();
     private final List<Socket> sockets = new ArrayList<>();
-    private final ArrayDeque<Runnable> pendingEvents = new ArrayDeque<>();
+    private final ArrayDeque<PendingEvent> pendingEvents = new ArrayDeque<>();
     private final ArrayDeque<Runnable> deferredActions = new ArrayDeque<>();
     private boolean attached = true;
     private boolean paused;
     private boolean catchingUp;
+    private boolean hasEventLoop;
+    private boolean hasWoken;
+
+    /// Whether the process is reading events that it has missed. Redis writes its replies only at
+    /// the end of such an iteration, after any save.
+    private boolean isInIteration;
 
     /// @param kernelLookup finds the kernel of the process running on a machine
     Kernel(
@@ -70,7 +82,7 @@ final class Kernel {
     void resume() {
         if (!paused) return;
         paused = false;
-        while (!deferredActions.isEmpty()) deferredActions.remove().run();
+        endIteration();
         if (pendingEvents.isEmpty() || catchingUp) return;
         catchingUp = true;
         eventQueue.after(0, this::catchUp);
@@ -78,17 +90,63 @@ final class Kernel {
 
     private void catchUp() {
         catchingUp = false;
+        if (paused) return;
+        endIteration();
+        if (pendingEvents.isEmpty()) return;
+        int count = Integer.MAX_VALUE;
+        if (hasEventLoop) {
+            count = orderIteration();
+            isInIteration = true;
+            // The process first finishes this iteration, with its timers and its saves.
+            catchingUp = true;
+            eventQueue.after(1, this::catchUp);
+        }
         // Handling an event may pause or terminate the process.
-        while (!paused && attached) {
+        for (; count > 0 && !paused && attached; count--) {
             var event = pendingEvents.peek();
             if (event == null) return;
-            event.run();
+            event.action.run();
             pendingEvents.poll();
         }
     }
 
-    boolean isPaused() {
-        return paused;
+    private void endIteration() {
+        isInIteration = false;
+        while (!deferredActions.isEmpty()) deferredActions.remove().run();
+    }
+
+    /// Moves the events of the next iteration of an event loop to the front, and returns their
+    /// number. As with epoll, the process takes the sockets in the order in which they became
+    /// ready, and reads all that each of them has.
+    private int orderIteration() {
+        var bySource = new LinkedHashMap<Object, List<PendingEvent>>();
+        var later = new ArrayList<PendingEvent>();
+        for (var event : pendingEvents) {
+            var own = bySource.computeIfAbsent(event.source, source -> new ArrayList<>());
+            (!own.isEmpty() && own.getFirst().isAccept ? later : own).add(event);
+        }
+        pendingEvents.clear();
+        bySource.values().forEach(pendingEvents::addAll);
+        pendingEvents.addAll(later);
+        return pendingEvents.size() - later.size();
+    }
+
+    void useEventLoop() {
+        hasEventLoop = true;
+    }
+
+    void onDelivered() {
+        hasWoken = true;
+    }
+
+    boolean takeWakeUp() {
+        boolean result = hasWoken;
+        hasWoken = false;
+        return result;
+    }
+
+    boolean defersOutput() {
+        return paused || isInIteration;
     }
 
     boolean isAttached() {
@@ -97,6 +155,7 @@ final class Kernel {
 
     void detach(boolean abruptly) {
         if (!attached) return;
+        if (!paused) endIteration();
         attached = false;
         deliveries.recordExit();
         for (var socket : sockets) socket.onInterrupted();
@@ -120,9 +179,14 @@ final class Kernel {
 
     /// Delivers an event to the process: immediately if it is running, otherwise after it resumes.
     void dispatch(Runnable event) {
+        dispatch(event, false, event);
+    }
+
+    /// See [PendingEvent] for the parameters.
+    void dispatch(Object source, boolean isAccept, Runnable event) {
         if (!attached) return;
         if (canReceive()) event.run();
-        else pendingEvents.add(event);
+        else pendingEvents.add(new PendingEvent(source, isAccept, event));
     }
 
     /// Delivers an event to the process asynchronously, never within the current call.
@@ -132,7 +196,7 @@ final class Kernel {
 
     /// Runs an action for the process: immediately, or on resume if it is paused.
     void runOrDefer(Runnable action) {
-        if (paused) deferredActions.add(action);
+        if (defersOutput()) deferredActions.add(action);
         else action.run();
     }
 

@@ -6,6 +6,7 @@ import hearsay.node.bus.BusListener;
 import hearsay.node.link.LinkListener;
 import hearsay.node.link.Links;
 import java.util.List;
+import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -29,12 +30,14 @@ public final class NetworkEndpoint {
 
     /// Returns links that also accept names. A lookup may outlast the process, which then connects
     /// nowhere.
-    public Links links(@Nullable Dns dns) {
+    public Links links(@Nullable Dns dns, LongConsumer onLookup) {
         Links links = links();
         if (dns == null) return links;
-        return dns.forServer((host, port, timeoutMillis, listener) -> {
-            if (kernel.isAttached()) links.open(host, port, timeoutMillis, listener);
-        });
+        return dns.forServer(
+                (host, port, timeoutMillis, listener) -> {
+                    if (kernel.isAttached()) links.open(host, port, timeoutMillis, listener);
+                },
+                onLookup);
     }
 
     /// Returns the connector for outgoing streams. Hosts are numeric IPs; `localhost` and
@@ -85,6 +88,16 @@ public final class NetworkEndpoint {
     /// Returns the shortcuts of `heartbeats = fast`. They also create the process's bus.
     public FastHeartbeats fastHeartbeats(FastHeartbeats.Process process, RandomGenerator random) {
         return new FastHeartbeats(kernel, nat, paths, fastPeers, process, random);
+    }
+
+    /// Makes the process receive the events that it has missed as an event loop with epoll would.
+    public void useEventLoop() {
+        kernel.useEventLoop();
+    }
+
+    /// Returns whether the process has received data since the last call.
+    public boolean takeWakeUp() {
+        return kernel.takeWakeUp();
     }
 
     /// Pauses the process, as in a long garbage collection.

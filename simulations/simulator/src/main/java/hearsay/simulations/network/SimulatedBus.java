@@ -8,10 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// The cluster bus over the simulated network. Each link is a connection that carries messages.
 final class SimulatedBus implements PacketBus, Kernel.PortAcceptor {
 
-    /// Connect timeout of a link, the same as for the bus over remoting.
-    private static final long MODEL_TIMEOUT_NANOS = 1_400_000_000L;
-
-    /// Connect timeout of a real server's link: that of Linux, with `tcp_syn_retries` 6.
+    /// Connect timeout of a link: that of Linux, with `tcp_syn_retries` 6.
     private static final long KERNEL_TIMEOUT_NANOS = 127_000_000_000L;
 
     private final Kernel kernel;
@@ -37,10 +34,7 @@ final class SimulatedBus implements PacketBus, Kernel.PortAcceptor {
         }
         var target = nat.target(peer.ip(), peer.busPort());
         createSocket(linkId, paths.to(paths.machine(target.ip())), target.port())
-                .connect(
-                        listener instanceof PacketBus.Listener
-                                ? KERNEL_TIMEOUT_NANOS
-                                : MODEL_TIMEOUT_NANOS);
+                .connect(KERNEL_TIMEOUT_NANOS);
     }
 
     BusSocket createSocket(long linkId, Path path, int port) {

@@ -114,7 +114,7 @@ abstract class Socket {
     void onAck() {
         if (state != State.CONNECTING) return;
         open();
-        kernel.dispatch(this::notifyOpened);
+        kernel.dispatch(this, true, this::notifyOpened);
     }
 
     /// Opens the connection on both sides at once.
@@ -253,7 +253,7 @@ abstract class Socket {
         } else if (kernel.canReceive()) {
             deliver(segment);
         } else {
-            kernel.dispatch(() -> deliver(segment));
+            kernel.dispatch(this, false, () -> deliver(segment));
         }
     }
 
@@ -263,6 +263,7 @@ abstract class Socket {
             return;
         }
         kernel.deliveries().recordDelivery(out.to(), out.from(), segment.kind(), segment.size());
+        kernel.onDelivered();
         segment.deliver(this);
     }
 
@@ -349,6 +350,6 @@ abstract class Socket {
         if (state != State.OPEN) return;
         state = State.CLOSED;
         kernel.remove(this);
-        kernel.dispatch(this::notifyClosed);
+        kernel.dispatch(this, false, this::notifyClosed);
     }
 }

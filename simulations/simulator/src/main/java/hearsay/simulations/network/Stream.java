@@ -89,7 +89,7 @@ final class Stream extends Socket implements TcpLink {
     @Override
     public void flush() {
         if (length == 0 || !isOpen()) return;
-        if (kernel.isPaused()) {
+        if (kernel.defersOutput()) {
             kernel.runOrDefer(this::flush);
             return;
         }
@@ -148,7 +148,7 @@ final class Stream extends Socket implements TcpLink {
     @Override
     public void close(boolean now) {
         if (!isOpen()) return;
-        if (kernel.isPaused()) {
+        if (kernel.defersOutput()) {
             kernel.runOrDefer(() -> close(now));
             return;
         }

@@ -5,11 +5,13 @@ import java.util.Arrays;
 /// The events of an [EventQueue] that are not due soon, ordered by due time and then by sequence
 /// number.
 ///
-/// Every node ticks 100 ms after its previous tick. Ticks are therefore due in insertion order and
-/// are kept in a ring buffer; only other timers need the [TimerHeap].
+/// Every node ticks about 100 ms after its previous tick. Ticks are therefore mostly due in
+/// insertion order and are kept in a ring buffer; only other timers need the [TimerHeap].
 final class TimerQueue {
 
     private static final long TICK_NANOS = 100_000_000;
+
+    private static final long MAX_DRIFT_NANOS = 2_000_000;
 
     private final TimerHeap heap = new TimerHeap();
     private long[] due = new long[16];
@@ -39,7 +41,11 @@ final class TimerQueue {
     /// @param sequence the sequence number, greater than all previous ones
     /// @param delayNanos the delay from the current time, which never decreases
     void add(long dueNanos, long sequence, QueuedEvent action, long delayNanos) {
-        boolean isTick = delayNanos == TICK_NANOS;
+        boolean isTick =
+                delayNanos >= TICK_NANOS
+                        && delayNanos < TICK_NANOS + MAX_DRIFT_NANOS
+                        && (tickCount == 0
+                                || dueNanos >= due[head + tickCount - 1 & due.length - 1]);
         if (isTick) addTick(dueNanos, sequence, action);
         else heap.add(dueNanos, sequence, action);
         if (dueNanos >= firstDue) return;

@@ -10,6 +10,7 @@ import hearsay.simulations.workload.ConnectionOptions;
 import hearsay.simulations.workload.SimulatedEventLoop;
 import hearsay.simulations.world.ClientAddresses;
 import hearsay.simulations.world.Host;
+import hearsay.simulations.world.Login;
 import hearsay.simulations.world.ManagedService;
 import hearsay.simulations.world.SentinelPlan;
 import hearsay.simulations.world.World;
@@ -50,7 +51,8 @@ final class ClientHosts {
                                 world.plan().sentinelPlan().sentinelsPerClient()),
                 clientHosts::ports,
                 clientHosts::nodeName,
-                0);
+                0,
+                Login.ofClients(world.plan()).applyTo(ConnectionSettings.DEFAULT));
     }
 
     private ClientEnvironment behind(ManagedService service) {
@@ -61,7 +63,7 @@ final class ClientHosts {
                 client -> new Ports(links.track(ports(client).links()), loop),
                 address -> links.replyingNode(),
                 0,
-                ConnectionSettings.DEFAULT,
+                Login.ofClients(world.plan()).applyTo(ConnectionSettings.DEFAULT),
                 new Endpoint(ManagedService.RELAY_IP, ManagedService.READER_PORT),
                 ConnectionOptions.DEFAULT);
     }

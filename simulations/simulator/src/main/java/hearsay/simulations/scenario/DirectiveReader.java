@@ -15,6 +15,7 @@ import hearsay.simulations.world.SentinelPlan;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -64,20 +65,27 @@ final class DirectiveReader {
     static SortedMap<String, String> readRedisConf(
             ScenarioSection section, Optional<ServerVersion> version) {
         SortedMap<String, String> directives = new TreeMap<>();
-        for (String name : section.keys()) {
-            List<String> values = section.lines(name);
+        for (String key : section.keys()) {
+            String name = key.toLowerCase(Locale.ROOT);
+            List<String> values = section.lines(key);
             if (!values.isEmpty()) directives.put(name, String.join("\n", values));
-            findError(name, values, Optional.empty())
-                    .flatMap(error -> findError(name, values, version))
-                    .ifPresent(error -> section.errors().add(section.originOf(name), error));
+            if (RESERVED_DIRECTIVES.contains(name))
+                section.errors()
+                        .add(
+                                section.originOf(key),
+                                "'" + name + "' is set by the simulator itself, for each node");
+            else
+                findError(name, values, Optional.empty())
+                        .flatMap(error -> findError(name, values, version))
+                        .ifPresent(error ->
+                                section.errors().addForModel(section.originOf(key), error));
         }
         return directives;
     }
 
     private static Optional<String> findError(
             String name, List<String> values, Optional<ServerVersion> version) {
-        if (RESERVED_DIRECTIVES.contains(name))
-            return Optional.of("'" + name + "' is set by the simulator itself, for each node");
+
         if (Directives.find(name) == null && !DECLARATIONS.contains(name))
             return Optional.of(unknownDirectiveMessage(name));
         var text = new StringBuilder();
@@ -104,7 +112,9 @@ final class DirectiveReader {
         List<String> options = sentinels.lines(key).stream().map(String::strip).toList();
         findSentinelError(options)
                 .ifPresent(error ->
-                        sentinels.errors().add(sentinels.originOf(key), key + ": " + error));
+                        sentinels
+                                .errors()
+                                .addForModel(sentinels.originOf(key), key + ": " + error));
         return options;
     }
 

@@ -38,6 +38,7 @@ final class FaultArgumentValidator {
                             Map.entry("loss", "probability = 20%"),
                             Map.entry("reshard", "slots = 0-99"),
                             Map.entry("move-slots", "slots = 0-99"),
+                            Map.entry("slow-lookup", "takes = 2s"),
                             Map.entry("slow-disk", "sync = 2s"),
                             Map.entry("unreadable-file", "file = dump.rdb")));
 

@@ -137,6 +137,10 @@ final class FaultReader {
                 section.build(() -> {
                     Fault parsed = reader.apply(section);
                     RuntimeKind.SIMULATED.check(parsed);
+                    if (parsed instanceof Fault.Lookups && !world.hasNames())
+                        throw new IllegalArgumentException(
+                                key
+                                        + " needs names; expected kubernetes {} or managed { endpoint = dns } in the world");
                     if (parsed instanceof Fault.OnPods request) checkPods(request);
                     return world.managed()
                             .map(plan -> adaptToManaged(parsed, target, section, plan))

@@ -112,6 +112,11 @@ public final class RealServers {
                             problems.add(
                                     "'%s %s' is a setting of the model, which real servers do not have"
                                             .formatted(name, value));
+                        if (name.matches("tls-(port|cluster|replication)")
+                                && !value.matches("0|no"))
+                            problems.add(
+                                    "the simulator must read the traffic, so it cannot use TLS; remove "
+                                            + name);
                         if (name.equals("io-threads") && !value.equals("1"))
                             problems.add(
                                     "io-threads must be 1, because they wait by spinning, but was "

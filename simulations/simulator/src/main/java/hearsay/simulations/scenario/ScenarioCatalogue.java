@@ -85,6 +85,12 @@ public final class ScenarioCatalogue {
     ///
     /// @throws BadStory if the scenario is missing or invalid
     public static Scenario find(String nameOrFile, SortedMap<String, String> settings) {
+        return find(nameOrFile, settings, false);
+    }
+
+    /// @param isForRealServers true if no node is modelled, so that a file may set any directive
+    public static Scenario find(
+            String nameOrFile, SortedMap<String, String> settings, boolean isForRealServers) {
         if (isKnownBugName(nameOrFile)) return scenario(nameOrFile, settings);
         boolean isFile =
                 nameOrFile.indexOf('/') >= 0
@@ -97,7 +103,10 @@ public final class ScenarioCatalogue {
                     List.of(new BadStory.Mistake(nameOrFile, 0, unreadableReason(nameOrFile))));
         try {
             return ScenarioFile.read(
-                    TextFileReader.readHocon(Path.of(nameOrFile)), nameOrFile, settings);
+                    TextFileReader.readHocon(Path.of(nameOrFile)),
+                    nameOrFile,
+                    settings,
+                    isForRealServers);
         } catch (InputException e) {
             throw new BadStory(List.of(new BadStory.Mistake(nameOrFile, e.line(), e.reason())));
         }

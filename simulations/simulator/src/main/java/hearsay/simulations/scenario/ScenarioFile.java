@@ -82,6 +82,17 @@ public final class ScenarioFile {
         return read(text, file, settings, ClusterReader.load());
     }
 
+    /// @param isForRealServers true if no node is modelled, so that any directive may be set
+    public static Scenario read(
+            String text,
+            String file,
+            SortedMap<String, String> settings,
+            boolean isForRealServers) {
+        var reader = new ScenarioFile(file, ClusterReader.load());
+        if (isForRealServers) reader.errors.assumeRealServers();
+        return reader.read(text, settings);
+    }
+
     /// @param clusterReader reads the real clusters that `like` refers to
     static Scenario read(
             String text,

@@ -15,8 +15,10 @@ import hearsay.simulations.network.NetworkEndpoint;
 import hearsay.simulations.network.TcpLink;
 import hearsay.simulations.testbed.Operator;
 import hearsay.simulations.workload.SimulatedEventLoop;
+import hearsay.simulations.world.Login;
 import hearsay.simulations.world.World;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -44,6 +46,19 @@ final class SimulatedOperator implements Operator {
         this.world = world;
     }
 
+    private Login loginAt(int port) {
+        return world.sentinels().contains(world.host(port))
+                ? Login.NONE
+                : Login.ofClients(world.plan());
+    }
+
+    @Override
+    public List<String> migrateLogin(int port) {
+        var words = new ArrayList<>(loginAt(port).arguments());
+        if (!words.isEmpty()) words.addFirst(words.size() == 1 ? "AUTH" : "AUTH2");
+        return words;
+    }
+
     private Links links() {
         if (endpoint == null) endpoint = world.network().attach(IP);
         return endpoint.links();
@@ -56,7 +71,9 @@ final class SimulatedOperator implements Operator {
 
     @Override
     public void sendLine(int port, String line, Consumer<Outcome> onOutcome) {
-        links().open(
+        loginAt(port)
+                .applyTo(links())
+                .open(
                         hostOf(port),
                         port,
                         LINE_TIMEOUT_MILLIS,
@@ -192,7 +209,10 @@ final class SimulatedOperator implements Operator {
                             .withProtocol(2)
                             .withTimeouts(SESSION_TIMEOUT_MILLIS, SESSION_TIMEOUT_MILLIS);
             var unused =
-                    Connection.open(Endpoint.of(world.host(port).address()), settings, ports)
+                    Connection.open(
+                                    Endpoint.of(world.host(port).address()),
+                                    loginAt(port).applyTo(settings),
+                                    ports)
                             .whenComplete((opened, failure) -> {
                                 if (opened == null) {
                                     onFailure.accept(

@@ -99,4 +99,19 @@ record SimulatedPlatform(World world, Testbed testbed) implements ScenarioTestbe
             if (migrations != null) migrations.setHeld(state, isHeld);
         }
     }
+
+    @Override
+    public Effect impairLookups(Fault.Lookups fault, List<Integer> ports) {
+        var service = world.managedService();
+        // The only name of a managed primary belongs to its current master.
+        return Objects.requireNonNull(world.dns())
+                .impair(
+                        fault,
+                        name ->
+                                service != null
+                                        ? ports.contains(service.masterPort())
+                                        : ports.stream()
+                                                .map(world.plan()::podName)
+                                                .anyMatch(name::equals));
+    }
 }

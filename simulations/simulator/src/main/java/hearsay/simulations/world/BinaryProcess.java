@@ -127,7 +127,7 @@ final class BinaryProcess implements SimulatedProcess, ServerHost {
         else
             context.simulation
                     .eventQueue()
-                    .after(dns.delayNanos(), () -> onAnswer.accept(dns.resolve(name)));
+                    .after(dns.delayNanos(name), () -> onAnswer.accept(dns.resolve(name)));
     }
 
     @Override

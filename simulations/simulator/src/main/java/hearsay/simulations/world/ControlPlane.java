@@ -50,7 +50,7 @@ public final class ControlPlane {
         plan = world.platform().kubernetes().orElseThrow();
         eventQueue = simulation.eventQueue();
         locations = world.locations();
-        var client = new KubeletClient(network, eventQueue);
+        var client = new KubeletClient(network, eventQueue, Login.ofClients(world));
         var services =
                 new Pod.Services(
                         eventQueue,

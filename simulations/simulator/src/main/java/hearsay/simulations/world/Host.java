@@ -163,6 +163,11 @@ public final class Host {
         return paused;
     }
 
+    /// See [SimulatedProcess#isWaitingForDisk].
+    public boolean isWaitingForDisk() {
+        return process != null && process.isWaitingForDisk();
+    }
+
     boolean isStalled() {
         return stallCount > 0;
     }

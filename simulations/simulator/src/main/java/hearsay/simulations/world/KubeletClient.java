@@ -23,17 +23,20 @@ final class KubeletClient {
     }
 
     private final Links links;
+    private final Login login;
     private final EventQueue eventQueue;
 
-    KubeletClient(Network network, EventQueue eventQueue) {
+    KubeletClient(Network network, EventQueue eventQueue, Login login) {
         links = network.attachEverywhere(IP).links();
+        this.login = login;
         this.eventQueue = eventQueue;
     }
 
     /// @param command inline commands; "" only connects
     void send(Host host, String command, Duration timeout, Callback callback) {
         var exchange = new Exchange(command, callback);
-        links.open(host.address().ip(), host.port(), timeout.toMillis(), exchange);
+        (command.isEmpty() ? links : login.applyTo(links))
+                .open(host.address().ip(), host.port(), timeout.toMillis(), exchange);
         exchange.timer = eventQueue.after(timeout.toNanos(), exchange::close);
     }
 

@@ -1,7 +1,5 @@
 package hearsay.simulations.world;
 
-import java.util.List;
-
 /// Sets a world up like a group of the test kit. Every process still has a machine of its own, but
 /// is reached and announced at its port of 127.0.0.1.
 ///
@@ -20,10 +18,4 @@ public record LoopbackPlan(
         String password) {
 
     public static final String IP = "127.0.0.1";
-
-    /// Returns the arguments of AUTH; empty if the nodes need none.
-    List<String> login() {
-        if (password.isEmpty()) return List.of();
-        return user.isEmpty() ? List.of(password) : List.of(user, password);
-    }
 }

@@ -47,6 +47,7 @@ public final class ManagedService {
     ManagedService(
             ManagedPlan plan,
             Optional<LoopbackPlan> loopback,
+            Login login,
             List<Host> nodes,
             Network network,
             @Nullable Dns dns,
@@ -73,8 +74,8 @@ public final class ManagedService {
                                 addresses,
                                 plan.downAfter().toMillis(),
                                 plan.oldConnections(),
-                                loopback.map(LoopbackPlan::user).orElse(""),
-                                loopback.map(LoopbackPlan::password).orElse("")),
+                                login.user(),
+                                login.password()),
                         relay.links(),
                         network.attach(MONITOR_IP).links(),
                         (delayNanos, task) -> eventQueue.after(delayNanos, task),

@@ -62,6 +62,7 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
     private final ProcessDisk disk;
     private final NetworkEndpoint endpoint;
     private final ClientGate clientGate;
+    private final ProcessLoop<NodeActor.Message> loop;
     private final @Nullable SimulatedData data;
     private final @Nullable FastHeartbeats fastHeartbeats;
     private final PausableMailbox<NodeActor.Message> pausableMailbox =
@@ -105,6 +106,17 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
                         ? endpoint.fastHeartbeats(
                                 new FastProcess(), new SplittableRandom(rng.nextLong()))
                         : null;
+        loop =
+                new ProcessLoop<>(
+                        simulation.eventQueue(),
+                        pausableMailbox,
+                        this::send,
+                        disk,
+                        endpoint,
+                        clientGate);
+        loop.startCron(
+                NodeActor.Signal.CRON,
+                fastHeartbeats == null ? new SplittableRandom(rng.nextLong()) : null);
         if (fastPath().writesNodesConfOnExit()) host.deleteFile("nodes.conf");
         var config = loadConfig(directives);
         var environment =
@@ -112,7 +124,7 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
                         host.clock(),
                         host.clock()::nanos,
                         rng,
-                        endpoint.links(dns),
+                        endpoint.links(dns, loop::blockFor),
                         host.log(),
                         new SimulatedMachine(
                                 1000 + host.startCount(),
@@ -133,6 +145,20 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
                 simulation.spawn(
                         Behaviors.intercept(() -> pausableMailbox, node),
                         "node-" + host.name() + "-" + host.startCount());
+    }
+
+    private void send(NodeActor.Message message) {
+        if (sender != null) sender.accept(message);
+    }
+
+    @Override
+    public boolean simulatesEventLoop() {
+        return true;
+    }
+
+    @Override
+    public boolean isWaitingForDisk() {
+        return loop.isBlocked();
     }
 
     private Bus createBus(BusListener listener) {
@@ -203,7 +229,7 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
     public void onExit(boolean failed) {
         // The final save has been written, but its time has yet to pass.
         if (!exited && host.isStalled()) host.stall(0, () -> exitAfterStall(failed));
-        else exit(failed);
+        else loop.exitWhenUnblocked(() -> exit(failed));
     }
 
     /// The kernel has held back the node's last output, such as the handover to a replica.
@@ -228,11 +254,8 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
             host.disk().putFile(Host.NODES_CONF, member.conf().text().getBytes(UTF_8));
         host.recordImprovements(this);
         exited = true;
-        pausableMailbox.kill();
-        disk.kill();
         if (data != null) data.onKilled();
-        endpoint.detach(abruptly);
-        clientGate.close();
+        loop.kill(abruptly);
         actor.tell(NodeActor.Signal.CRON); // Any message makes the killed actor stop.
     }
 
@@ -273,19 +296,12 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
 
     @Override
     public void pause() {
-        pausableMailbox.pause();
-        disk.pause();
-        endpoint.pause();
-        clientGate.pause();
+        loop.pause();
     }
 
     @Override
     public void resume() {
-        var bufferedMessages = pausableMailbox.resume();
-        if (sender != null) bufferedMessages.forEach(sender);
-        disk.resume();
-        endpoint.resume();
-        clientGate.resume();
+        loop.resume();
     }
 
     private void pauseFor(long micros) {

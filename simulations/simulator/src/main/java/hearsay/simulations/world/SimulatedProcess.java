@@ -44,4 +44,9 @@ interface SimulatedProcess {
     void pause();
 
     void resume();
+
+    /// Returns whether a modelled node is blocked in a call to its disk.
+    default boolean isWaitingForDisk() {
+        return false;
+    }
 }

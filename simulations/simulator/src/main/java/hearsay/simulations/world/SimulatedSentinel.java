@@ -53,6 +53,7 @@ final class SimulatedSentinel implements SimulatedProcess, SentinelListener {
     private final ProcessDisk disk;
     private final NetworkEndpoint endpoint;
     private final ClientGate clientGate;
+    private final ProcessLoop<SentinelActor.Message> loop;
     private final PausableMailbox<SentinelActor.Message> pausableMailbox =
             new PausableMailbox<>(SentinelActor.Message.class, SentinelActor.Signal.CRON);
     private final ActorRef<SentinelActor.Message> actor;
@@ -87,7 +88,7 @@ final class SimulatedSentinel implements SimulatedProcess, SentinelListener {
                         host.clock(),
                         host.clock()::nanos,
                         rng,
-                        endpoint.links(dns),
+                        endpoint.links(),
                         host.log(),
                         new SimulatedMachine(
                                 FIRST_PID + host.startCount(), micros -> {}, DeclaredData.NONE),
@@ -107,6 +108,14 @@ final class SimulatedSentinel implements SimulatedProcess, SentinelListener {
                 simulation.spawn(
                         Behaviors.intercept(() -> pausableMailbox, behavior),
                         "sentinel-" + host.name() + "-" + host.startCount());
+        loop =
+                new ProcessLoop<>(
+                        simulation.eventQueue(),
+                        pausableMailbox,
+                        actor::tell,
+                        disk,
+                        endpoint,
+                        clientGate);
     }
 
     /// Resolves names as Redis does: the Sentinel stalls until it has the answer.
@@ -114,7 +123,7 @@ final class SimulatedSentinel implements SimulatedProcess, SentinelListener {
 
         @Override
         public @Nullable String resolve(String hostname) {
-            long nanos = dns.delayNanos();
+            long nanos = dns.delayNanos(hostname);
             if (nanos >= MIN_LOGGED_LOOKUP_NANOS && host.isUp())
                 host.logStall(nanos, Cause.LOOKUP, "to resolve " + hostname);
             if (nanos > 0) host.stall(nanos, () -> {});
@@ -179,10 +188,7 @@ final class SimulatedSentinel implements SimulatedProcess, SentinelListener {
     @Override
     public void kill(boolean abruptly) {
         exited = true;
-        pausableMailbox.kill();
-        disk.kill();
-        endpoint.detach(abruptly);
-        clientGate.close();
+        loop.kill(abruptly);
         actor.tell(SentinelActor.Signal.CRON); // Any message makes the killed actor stop.
     }
 
@@ -193,17 +199,11 @@ final class SimulatedSentinel implements SimulatedProcess, SentinelListener {
 
     @Override
     public void pause() {
-        pausableMailbox.pause();
-        disk.pause();
-        endpoint.pause();
-        clientGate.pause();
+        loop.pause();
     }
 
     @Override
     public void resume() {
-        for (var message : pausableMailbox.resume()) actor.tell(message);
-        disk.resume();
-        endpoint.resume();
-        clientGate.resume();
+        loop.resume();
     }
 }

@@ -127,6 +127,7 @@ public final class World implements AutoCloseable {
                                 new ManagedService(
                                         managed,
                                         plan.platform().loopback(),
+                                        Login.ofClients(plan),
                                         hosts(),
                                         network,
                                         dns,
@@ -232,6 +233,7 @@ public final class World implements AutoCloseable {
                                     plan.masterName(group),
                                     infrastructure.configuredHost(master),
                                     master.port()));
+            masters.append(Login.sentinelDirectives(plan, plan.masterName(group)));
         }
         for (int i = 0; i < plan.sentinelPlan().sentinels(); i++) {
             int port = SentinelPlan.FIRST_PORT + i;
@@ -300,9 +302,7 @@ public final class World implements AutoCloseable {
         var loopback = plan.platform().loopback();
         var observation =
                 new ServerLaunch.Observation(
-                        loopback.filter(any -> !isSentinel)
-                                .map(LoopbackPlan::login)
-                                .orElse(List.of()),
+                        isSentinel ? List.of() : Login.ofObserver(plan, port).arguments(),
                         loopback.isPresent());
         List<String> masterNames =
                 IntStream.range(0, plan.masters()).mapToObj(plan::masterName).toList();
@@ -470,9 +470,14 @@ public final class World implements AutoCloseable {
                             + String.join(" and ", plan.servers().describe())
                             + ", in virtual time.");
         if (plan.heartbeatMode() == HeartbeatMode.FAST) caveats.add(HeartbeatMode.FAST_NOTICE);
+        if (plan.heartbeatMode() == HeartbeatMode.FAST
+                && hosts.values().stream().anyMatch(host -> host.disk().wasSlowedDown()))
+            caveats.add(
+                    "With fast heartbeats, a slow disk does not stall the saves of nodes.conf, as it does on real servers. Use heartbeats = exact.");
         var improvements = new TreeSet<String>();
         for (var host : hosts.values()) improvements.addAll(host.improvementNotices());
         caveats.addAll(improvements);
+        caveats.addAll(Login.caveats(plan));
         return caveats;
     }
 
@@ -545,6 +550,7 @@ public final class World implements AutoCloseable {
         if (isCluster()) text.append("cluster-enabled yes\n");
         text.append("cluster-node-timeout ").append(plan.nodeTimeout().toMillis()).append('\n');
         text.append(infrastructure.announceDirectives(host.address()));
+        text.append(Login.nodeDirectives(plan, host.port()));
         text.append(directives);
         plan.platform().loopback().ifPresent(loopback -> text.append(loopback.redisConf()));
         if (!plan.observedNodes().isEmpty())

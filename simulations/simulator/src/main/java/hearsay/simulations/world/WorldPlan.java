@@ -2,6 +2,7 @@ package hearsay.simulations.world;
 
 import hearsay.gossip.model.Slot;
 import hearsay.gossip.topology.ClusterPlan;
+import hearsay.node.config.ConfigTokenizer;
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.disk.FileSystemModel;
@@ -201,6 +202,12 @@ public record WorldPlan(
     /// Splits the value of a directive into one value for each line of redis.conf.
     public static List<String> valuesOf(String value) {
         return List.of(value.split("\n", -1));
+    }
+
+    /// Splits one of the [#valuesOf] a directive as a server does. An unclosed quote stays part of
+    /// one word.
+    public static List<String> wordsOf(String value) {
+        return Objects.requireNonNullElse(ConfigTokenizer.split(value), List.of(value));
     }
 
     /// Returns a copy that starts at another port.

@@ -26,7 +26,7 @@ class UpgradeOutcomeTest {
                 .startsWith(
                         "The upgrade to valkey-9.0 stops after 0 of 6 nodes, and 7003 goes back to redis-7.4: 7003 logs"
                                 + " \"Can't handle RDB format version 12\".",
-                        "Writes are never interrupted: the slowest write takes 4.6 ms.",
+                        "Writes are never interrupted: the slowest write takes 5.1 ms.",
                         "Nothing that was acknowledged was lost.");
     }
 

@@ -59,9 +59,9 @@ class BusTest {
         busA.open(2, Address.NONE);
         busA.open(3, Address.of("10.0.0.9", 7000));
         assertThat(listenerA.drain()).isEmpty();
-        advance(2 * SECOND);
+        advance(128 * SECOND);
         assertThat(listenerA.drain())
-                .containsExactly("0 closed 2", "200 closed 1", "1400000 closed 3");
+                .containsExactly("0 closed 2", "200 closed 1", "127000000 closed 3");
     }
 
     @Test

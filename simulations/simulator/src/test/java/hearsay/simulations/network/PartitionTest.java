@@ -129,10 +129,10 @@ class PartitionTest {
         network.isolate(fixture.ips(1));
         sender.bus.send(link, NetworkFixture.vote(1));
         sender.openLink(receiver);
-        fixture.advance(SECOND);
+        fixture.advance(127 * SECOND);
         assertThat(sender.listener.drainWithoutTimes()).containsExactly("closed 2");
         network.heal();
-        fixture.advance(10 * SECOND);
+        fixture.advance(120 * SECOND);
         assertThat(receiver.listener.drainWithoutTimes()).containsExactly("auth-ack 1 by -1");
     }
 

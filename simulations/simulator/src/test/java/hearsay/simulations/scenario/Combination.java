@@ -75,6 +75,7 @@ record Combination(List<String> features) {
             entry("delay-command", "all, by = 100ms"),
             entry("delay-reply", "all, by = 100ms"),
             entry("slow-reply", "all, bytes = 100"),
+            entry("slow-lookup", "all, takes = 200ms"),
             entry("slow-disk", "master of slot 0, sync = 200ms"),
             entry("unreadable-file", "master of slot 0, file = dump.rdb"),
             entry("lose-file", "master of slot 0, file = dump.rdb"),

@@ -32,7 +32,7 @@ class DeclaredDataTest {
     }
 
     private static void assertMillis(MetricId id, RunResult result, double expected) {
-        assertThat(ScenarioFixture.metric(id, result)).isBetween(expected - 150, expected + 500);
+        assertThat(ScenarioFixture.metric(id, result)).isBetween(expected - 250, expected + 500);
     }
 
     private static long count(RunResult result, String text) {

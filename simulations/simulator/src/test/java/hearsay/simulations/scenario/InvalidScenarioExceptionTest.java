@@ -67,11 +67,11 @@ class InvalidScenarioExceptionTest {
                         .formatted(
                                 "after, at, bandwidth, between, bridge, busy, clock-drift, clock-jump,"
                                         + " crash, cut-reply, deaf, delay, delay-command, delay-reply, delete-pod, drain, drop, drop-reply,"
-                                        + " duplication, error-reply, every, failed-sync, failover,"
+                                        + " duplication, error-reply, every, failed-lookup, failed-sync, failover,"
                                         + " for, from, full-disk, halves, heal, hold, isolate,"
                                         + " lose-file, loss, mean, move-slots, mute, nth, on, pause, pause-worker, power-cut,"
                                         + " random, refuse-connections, release, reordering, reset-connection, reset-links, reshard, restart,"
-                                        + " ring, rolling-restart, rolling-update, send, silence, slow-disk, slow-reply, stop, times, unreadable-file, until, weight"));
+                                        + " ring, rolling-restart, rolling-update, send, silence, slow-disk, slow-lookup, slow-reply, stop, times, unreadable-file, until, weight"));
     }
 
     @Test
@@ -203,7 +203,7 @@ class InvalidScenarioExceptionTest {
                         + " loss, duplication, reordering, bandwidth, drop, reset-links, hold, release,"
                         + " reset-connection, error-reply, delay-command, silence, drop-reply, cut-reply,"
                         + " delay-reply, slow-reply, refuse-connections,"
-                        + " slow-disk, full-disk, failed-sync, unreadable-file, lose-file, heal, failover, reshard, move-slots, send, busy, delete-pod, rolling-update, drain, random");
+                        + " slow-disk, full-disk, failed-sync, unreadable-file, lose-file, heal, failover, reshard, move-slots, send, busy, slow-lookup, failed-lookup, delete-pod, rolling-update, drain, random");
         assertFaultRejected(
                 "{ at = 1s, crash = all, pause = all }",
                 "a fault must have one type, but has crash and pause");

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Randomized
 class PersistenceScenariosTest {
 
-    private static final int SEED_COUNT = Integer.getInteger("hearsay.seeds", 3);
+    private static final int SEED_COUNT = Integer.getInteger("hearsay.seeds", 4);
 
     /// The outcome of a run.
     private record Outcome(List<String> violatedInvariants, List<Metric> metrics) {}

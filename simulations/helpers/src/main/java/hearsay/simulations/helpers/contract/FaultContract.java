@@ -380,6 +380,19 @@ public abstract class FaultContract {
     }
 
     private void addMachineCases() {
+        // MIGRATE is a command that looks up a name.
+        String migrate = "MIGRATE redis-0 1 k 0 5000";
+        for (String keyword : List.of("slow-lookup", "failed-lookup"))
+            addEffect(
+                    keyword + " = all, takes = 500ms",
+                    nodes -> {
+                        nodes.ask(nodes.master, "INCR k");
+                        assertThat(nodes.time(() -> nodes.ask(nodes.master, migrate)))
+                                .isGreaterThan(DELAY);
+                        nodes.revert();
+                        assertThat(nodes.time(() -> nodes.ask(nodes.master, migrate)))
+                                .isLessThan(DELAY);
+                    });
         addEffect(
                 "clock-jump = %1$s, by = 40s",
                 nodes -> assertThat(clockLead(nodes)).isGreaterThan(Duration.ofSeconds(20)));

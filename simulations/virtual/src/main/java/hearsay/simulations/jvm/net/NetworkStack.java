@@ -75,7 +75,7 @@ public final class NetworkStack implements ApplicationProcess.Sockets, SocketImp
     long lookupDelayNanos(String name) {
         var dns = world.dns();
         if (dns == null) throw outside("looks up the host name " + name);
-        return dns.delayNanos();
+        return dns.delayNanos(name);
     }
 
     @Nullable InetAddress lookUp(String name) {

@@ -1,0 +1,167 @@
+package hearsay.simulations.world;
+
+import hearsay.simulations.disk.ProcessDisk;
+import hearsay.simulations.network.NetworkEndpoint;
+import hearsay.simulations.runtime.EventQueue;
+import hearsay.simulations.runtime.QueuedEvent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// The event loop of a modelled process. Like that of Redis, it does not run while the process is
+/// paused or waits for its disk.
+///
+/// The two differ in what comes next. A signal interrupts `epoll_wait`, so a resumed process runs
+/// its timers before it reads its sockets. After a call to the disk, the sockets come first.
+final class ProcessLoop<M> implements ProcessDisk.Caller {
+    private static final long FIRST_CRON_NANOS = 1_000_000;
+
+    /// The period of the cron, and the thousandth by which Linux lets a timeout expire late.
+    private static final long CRON_NANOS = 100_100_000;
+
+    /// A loop that was woken between two ticks rounds its next timeout up to a multiple of this.
+    private static final long TIMEOUT_UNIT_NANOS = 1_000_000;
+
+    private final EventQueue eventQueue;
+    private final PausableMailbox<M> mailbox;
+    private final Consumer<M> sender;
+    private final ProcessDisk disk;
+    private final NetworkEndpoint endpoint;
+    private final ClientGate clientGate;
+
+    /// The timers that have become due while the loop was not running.
+    private final List<Runnable> overdue = new ArrayList<>();
+
+    private @Nullable Runnable pendingExit;
+    private boolean isPaused;
+    private boolean isStopped;
+    private int blockCount;
+    private long blockedUntilNanos;
+
+    /// @param sender sends a message to the process
+    ProcessLoop(
+            EventQueue eventQueue,
+            PausableMailbox<M> mailbox,
+            Consumer<M> sender,
+            ProcessDisk disk,
+            NetworkEndpoint endpoint,
+            ClientGate clientGate) {
+        this.eventQueue = eventQueue;
+        this.mailbox = mailbox;
+        this.sender = sender;
+        this.disk = disk;
+        this.endpoint = endpoint;
+        this.clientGate = clientGate;
+        disk.setCaller(this);
+        endpoint.useEventLoop();
+    }
+
+    /// Sends `tick` at the times of Redis' cron, which drifts, and starts a new period after a
+    /// stall.
+    ///
+    /// @param rng null for the mean drift of a busy process, which is faster to simulate
+    void startCron(M tick, @Nullable RandomGenerator rng) {
+        eventQueue.schedule(
+                eventQueue.nanos() + FIRST_CRON_NANOS,
+                new QueuedEvent() {
+                    @Override
+                    public void run() {
+                        if (disk.isKilled()) return;
+                        if (isStopped) {
+                            overdue.add(this::run);
+                            return;
+                        }
+                        sender.accept(tick);
+                        eventQueue.schedule(
+                                eventQueue.nanos() + CRON_NANOS + driftNanos(rng), this);
+                    }
+                });
+    }
+
+    private long driftNanos(@Nullable RandomGenerator rng) {
+        if (rng == null) return TIMEOUT_UNIT_NANOS / 2;
+        return endpoint.takeWakeUp() ? rng.nextLong(TIMEOUT_UNIT_NANOS) : 0;
+    }
+
+    void pause() {
+        isPaused = true;
+        disk.pause();
+        stop();
+    }
+
+    void resume() {
+        isPaused = false;
+        if (!isBlocked()) {
+            proceed();
+            runOverdue();
+        }
+        disk.resume();
+    }
+
+    boolean isBlocked() {
+        return blockCount > 0;
+    }
+
+    @Override
+    public void blockFor(long nanos) {
+        if (nanos == 0) return;
+        blockedUntilNanos = Math.max(blockedUntilNanos, eventQueue.nanos()) + nanos;
+        block();
+        var unused = eventQueue.at(blockedUntilNanos, this::unblock);
+    }
+
+    @Override
+    public void blockUntil(CompletionStage<?> done) {
+        block();
+        var unused = done.whenComplete((result, failure) -> unblock());
+    }
+
+    /// Lets the process exit once its last calls to the disk have returned.
+    void exitWhenUnblocked(Runnable exit) {
+        if (isBlocked()) pendingExit = exit;
+        else exit.run();
+    }
+
+    private void block() {
+        blockCount++;
+        stop();
+    }
+
+    private void unblock() {
+        if (--blockCount > 0 || isPaused || disk.isKilled()) return;
+        proceed();
+        if (!overdue.isEmpty()) eventQueue.after(0, this::runOverdue);
+    }
+
+    private void stop() {
+        if (isStopped) return;
+        isStopped = true;
+        mailbox.pause();
+        endpoint.pause();
+        clientGate.pause();
+    }
+
+    private void proceed() {
+        isStopped = false;
+        mailbox.resume().forEach(sender);
+        endpoint.resume();
+        clientGate.resume();
+        if (pendingExit != null) pendingExit.run();
+    }
+
+    private void runOverdue() {
+        var timers = List.copyOf(overdue);
+        overdue.clear();
+        timers.forEach(Runnable::run);
+    }
+
+    void kill(boolean abruptly) {
+        mailbox.kill();
+        disk.kill();
+        endpoint.detach(abruptly);
+        clientGate.close();
+    }
+}

@@ -1,0 +1,206 @@
+package hearsay.simulations.campaign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigRenderOptions;
+import hearsay.simulations.answer.Verdict;
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.preload.PreloadedProgram;
+import hearsay.simulations.scenario.RealServers;
+import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.ScenarioCatalogue;
+import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.tiers.ExternalTools;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Cases in which the simulator was safer than plain servers, or refused their configuration.
+class FidelityIT {
+    private static final String HARDENED =
+            """
+            requirepass = "'a secret'", protected-mode = yes, enable-debug-command = no
+            rename-command = ["DEBUG ''", "FLUSHALL ''"], unixsocket = "/no/such/socket", unixsocketperm = 700
+            """;
+
+    @TempDir Path directory;
+
+    @BeforeAll
+    static void requireCompiler() {
+        var unused = ExternalTools.require("cc");
+    }
+
+    @Test
+    void resumed_master_reads_its_sockets_in_the_order_of_arrival() {
+        String text =
+                """
+                world.node-timeout = 15s, lasts = 5s, settles = 3s
+                faults = [{ at = 2s, pause = 7000, for = 2s }, { at = 3s, failover = 7003, kind = force }]
+                """;
+        for (var run : onBoth(read(text)))
+            assertThat(MetricId.LOST_WRITES.require(run.metrics())).isGreaterThan(1);
+    }
+
+    @Test
+    void sync_of_nodes_conf_blocks_the_clients() {
+        String text =
+                """
+                world.node-timeout = 15s, lasts = 8s, settles = 3s
+                faults = [{ at = 1s, slow-disk = 7001, sync = 1s }, { at = 2s, failover = 7003 }]
+                """;
+        for (var run : onBoth(read(text)))
+            assertThat(MetricId.MAX_LATENCY.require(run.metrics())).isGreaterThan(2000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"sentinel-busy-disk, 1", "sentinel-unresolved-name, 0"})
+    void stalled_servers_fail_over_as_in_the_published_report(String name, int failovers) {
+        for (var run : onBoth(ScenarioCatalogue.scenario(name)))
+            assertThat(MetricId.FAILOVERS.require(run.metrics())).isEqualTo(failovers);
+    }
+
+    @Test
+    void reused_address_empties_a_shard_unless_the_answer_names_an_improvement() {
+        String text =
+                """
+                world { version = %s, node-timeout = 1s }, lasts = 14s, settles = 5s
+                faults = [
+                  { at = 1s, crash = 7004, for = 9s }, { at = 2s, crash = 7000 }, { at = 6s, restart = 7000, disk = lost }
+                  { at = 7s, send = 7000, command = "CLUSTER MEET host-of:7001 7001" }, { at = 8s, reshard = 7000, slots = 16383 }
+                ]
+                """;
+        assertThat(
+                        LongStream.rangeClosed(1, 20)
+                                .mapToObj(seed ->
+                                        ScenarioRun.of(read(text.formatted("valkey-9.1.0")), seed))
+                                .anyMatch(run -> MetricId.LOST_WRITES.require(run.metrics()) > 5))
+                .isTrue();
+        assertThat(ScenarioRun.of(read(text.formatted("redis-7.2")), 1).caveats())
+                .anyMatch(caveat -> caveat.contains("sender-is-verified"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "masters = 3",
+                "masters = 3, redis-conf.user = \"default off\"",
+                "masters = 1, sentinels.count = 3",
+                "managed {}",
+                "kubernetes.readiness { check = synced, period = 1s }"
+            })
+    void hardened_servers_serve_and_fail_over(String world) {
+        String text =
+                """
+                world { node-timeout = 1s, %s, redis-conf { %s } }, lasts = 8s
+                faults = [{ at = 500ms, send = 7000, command = DBSIZE }, { at = 1s, pause = 7000, for = 5s }]
+                """
+                        .formatted(world, HARDENED);
+        for (var run : onBoth(read(text))) {
+            assertThat(Verdict.of(run).exitCode()).as("%s", Verdict.of(run)).isZero();
+            assertThat(run.faultResults()).allMatch(fault -> fault.hits() > 0);
+            assertThat(MetricId.FAILOVERS.require(run.metrics())).isEqualTo(1);
+            assertThat(MetricId.ACKNOWLEDGED_WRITES.require(run.metrics())).isGreaterThan(30);
+            assertThat(run.caveats()).anyMatch(caveat -> caveat.contains("masterauth"));
+        }
+    }
+
+    @Test
+    void directive_that_only_the_server_knows_is_refused_only_for_the_model() {
+        String text =
+                "about = test, world { masters = 1, replicas = 0, redis-conf.slowlog-entry-max-argc = 20 }, lasts = 1s";
+
+        assertThat(Verdict.of(run(read(text), ExternalTools.requireServer("redis-8.8"))).exitCode())
+                .isZero();
+        assertThatThrownBy(() -> ScenarioFile.read(text, "test.conf", new TreeMap<>()))
+                .hasMessageContaining("unknown directive");
+    }
+
+    @Test
+    void module_is_loaded() throws Exception {
+        Path source =
+                Files.writeString(
+                        directory.resolve("module.c"),
+                        """
+                        int RedisModule_OnLoad(void **context) {
+                            void (*describe)(void *, const char *, int, int);
+                            ((int (*)(const char *, void *))context[0])("RedisModule_SetModuleAttribs", &describe);
+                            describe(context, "tiny", 1, 1);
+                            return 0;
+                        }
+                        """);
+        Path module = directory.resolve("module.so");
+        assertThat(
+                        new ProcessBuilder(
+                                        "cc",
+                                        "-shared",
+                                        "-fPIC",
+                                        "-o",
+                                        module.toString(),
+                                        source.toString())
+                                .start()
+                                .waitFor())
+                .isZero();
+
+        var run =
+                run(
+                        read(
+                                "world { masters = 1, replicas = 0, redis-conf.loadmodule = \"%s\" }, lasts = 1s"
+                                        .formatted(module)),
+                        redis());
+
+        assertThat(run.eventLog().serverLog("7000")).contains("Module 'tiny' loaded");
+    }
+
+    @Test
+    void hash_does_not_depend_on_the_path_of_the_server() throws IOException {
+        String text = "world { masters = 1, sentinels.count = 3 }, lasts = 2s, settles = 1s";
+        Path link =
+                Files.createSymbolicLink(directory.resolve("the-server-of-a-colleague"), redis());
+
+        assertThat(run(read(text), link).hash()).isEqualTo(run(read(text), redis()).hash());
+    }
+
+    private static List<RunResult> onBoth(Scenario scenario) {
+        return List.of(ScenarioRun.of(scenario, 1), run(scenario, redis()));
+    }
+
+    private static RunResult run(Scenario scenario, Path server) {
+        return ScenarioRun.of(
+                RealServers.apply(
+                        scenario, List.of(Optional.of(PreloadedProgram.find(server.toString())))),
+                1);
+    }
+
+    private static Scenario read(String text) {
+        String defaults =
+                """
+                about = test, world { version = redis-7.2.11, redis-conf.repl-diskless-sync-delay = 0 }
+                workloads = [{ kind = counters, rate = 40, clients = 5, keys = 30, reads = 0, timeout = 10s }]
+                """;
+        var merged =
+                ConfigFactory.parseString(text).withFallback(ConfigFactory.parseString(defaults));
+        return ScenarioFile.read(
+                merged.root().render(ConfigRenderOptions.concise()),
+                "test.conf",
+                new TreeMap<>(),
+                true);
+    }
+
+    private static Path redis() {
+        return ExternalTools.requireServer("redis-7.2");
+    }
+}
