@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -58,6 +59,9 @@ final class CatalogueCommand implements Callable<Integer> {
 
     private static final int MIN_CONFIRMING_SEEDS = 24;
     private static final int MAX_DRAWS = 10_000;
+
+    /// Some drawn scenarios send a real server into an endless loop, in every seed.
+    private static final Duration TURN_TIMEOUT = Duration.ofSeconds(5);
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -98,7 +102,10 @@ final class CatalogueCommand implements Callable<Integer> {
         if (servers.programs().isEmpty() || servers.programs().contains(Optional.empty()))
             throw options.usageError("Name only real servers, as in --server redis-server.");
         List<ServerProgram> programs =
-                servers.programs().stream().flatMap(Optional::stream).toList();
+                servers.programs().stream()
+                        .flatMap(Optional::stream)
+                        .map(program -> program.withTurnTimeout(TURN_TIMEOUT))
+                        .toList();
         List<Scenario> scenarios = scenarios();
         PrintWriter out = spec.commandLine().getOut();
         out.printf(
