@@ -28,7 +28,7 @@
     </dependency>
     <dependency>
       <groupId>hearsay</groupId>
-      <artifactId>faults</artifactId>
+      <artifactId>observer</artifactId>
     </dependency>
     <!-- Compile-time only: users of @HearsayCluster supply the JUnit 5 or 6 that runs their tests. -->
     <dependency>

@@ -293,6 +293,7 @@ final class HeartbeatHandler {
         var master = state.view.node(masterId);
         if (master == null || currentMaster == master) return;
         state.view.setMasterOf(sender, master);
+        state.hasSeenReplicaCycle |= master.isMyself() && master.master() == sender;
         if (state.has(Difference.SUB_REPLICA_FOLLOWS_ROLE_CHANGE)) {
             var grandmaster = SlotClaims.grandmaster(state.self());
             if (grandmaster != null) follow(grandmaster, true);

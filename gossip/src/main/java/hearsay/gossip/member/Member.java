@@ -543,4 +543,9 @@ public final class Member {
     public NodesConf conf() {
         return NodesConfConverter.of(view);
     }
+
+    /// Returns whether this node has been a replica of its own replica.
+    public boolean hasSeenReplicaCycle() {
+        return state.hasSeenReplicaCycle;
+    }
 }

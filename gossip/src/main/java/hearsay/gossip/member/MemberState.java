@@ -43,6 +43,9 @@ final class MemberState {
     /// Whether this node has ever received data from that master.
     boolean hasReachedMaster;
 
+    /// See [Member#hasSeenReplicaCycle].
+    boolean hasSeenReplicaCycle;
+
     /// The nodes that were PFAIL at the last tick. Every heartbeat includes them.
     final List<Node> suspects = new ArrayList<>();
 

@@ -42,6 +42,7 @@ import hearsay.simulations.review.ReviewCommand;
 import hearsay.simulations.run.RunCommand;
 import hearsay.simulations.search.SearchCommand;
 import hearsay.simulations.serve.ServeCommand;
+import hearsay.simulations.specification.ProtocolCommand;
 import hearsay.simulations.workers.SeedsCommand;
 import java.util.List;
 import java.util.Set;
@@ -126,8 +127,11 @@ public final class Launcher {
                                     FixCommand.class)),
                     new Noun(
                             "check",
-                            "Tests client libraries, or common claims about Redis.",
-                            List.of(ClientsCommand.class, ClaimsCommand.class)));
+                            "Tests the protocol, client libraries, or common claims about Redis.",
+                            List.of(
+                                    ProtocolCommand.class,
+                                    ClientsCommand.class,
+                                    ClaimsCommand.class)));
 
     private static final Set<String> SHORT_COMMANDS =
             Set.of("status", "wait", "kill", "crash", "pause", "resume", "failover", "fault");

@@ -368,6 +368,47 @@ public sealed interface Fault {
         }
     }
 
+    /// Holds messages in one direction. As with TCP, what follows on their connection waits too.
+    /// Reverted as by [Release].
+    ///
+    /// @param type empty for all types
+    /// @param from true for messages that the targets send, false for those sent to them
+    /// @param count the maximum number to catch; 0 for no limit
+    record HoldMessages(Optional<MessageType> type, boolean from, Connection connection, int count)
+            implements OnNetwork {
+
+        /// One of a pair's two connections, as the sender of the message sees it.
+        public enum Connection {
+            ANY,
+            OUTBOUND,
+            INBOUND
+        }
+
+        public HoldMessages {
+            if (count < 0)
+                throw new IllegalArgumentException("count must not be negative, but was " + count);
+        }
+
+        @Override
+        public List<Capability> requirements() {
+            return List.of(Capability.BUS_MESSAGES);
+        }
+    }
+
+    /// Delivers the oldest messages that a [HoldMessages] has caught, which stays active. Not
+    /// reverted.
+    record ReleaseMessages(int count) implements Fault {
+        public ReleaseMessages {
+            if (count < 1)
+                throw new IllegalArgumentException("count must be at least 1, but was " + count);
+        }
+
+        @Override
+        public List<Capability> requirements() {
+            return List.of(Capability.BUS_MESSAGES);
+        }
+    }
+
     /// Delivers held traffic in order. Not reverted.
     record Release() implements Fault {
 

@@ -59,6 +59,9 @@ public record ScheduledFault(
             case Fault.DropMessages drop -> true;
             case Fault.ResetLinks reset -> true;
             case Fault.Hold hold -> true;
+            case Fault.HoldMessages hold -> true;
+            case Fault.Release release -> true;
+            case Fault.ReleaseMessages release -> true;
             default -> false;
         };
     }

@@ -1,5 +1,6 @@
 package hearsay.simulations.nemesis;
 
+import hearsay.client.connection.Reply;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.Fault.Partition;
 import hearsay.simulations.fault.ScheduledFault;
@@ -7,6 +8,7 @@ import hearsay.simulations.fault.TargetSelector;
 import hearsay.simulations.fault.TargetSelectorText;
 import hearsay.simulations.fault.When;
 import hearsay.simulations.testbed.FaultEvent;
+import hearsay.simulations.testbed.Operator;
 import hearsay.simulations.testbed.ScenarioTestbed;
 import hearsay.simulations.testbed.ScenarioTestbed.Trigger;
 import hearsay.simulations.testbed.Target;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +70,22 @@ public final class FaultScheduler {
             var rng = randomFor(scheduled);
             triggers.add(scheduled.when(), cause -> inject(scheduled, cause, rng), rng);
         }
+    }
+
+    /// Injects a fault at once, whatever its time. The result is empty if it has no target.
+    ///
+    /// @param cause its source is the node that the target `it` selects
+    public Optional<Injection> injectNow(ScheduledFault scheduled, Optional<Trigger> cause) {
+        int count = attempts.size();
+        inject(scheduled, cause, randomFor(scheduled));
+        return attempts.stream().skip(count).map(Attempt::injection).findFirst();
+    }
+
+    /// Sends a command like a [Fault.Order], but in a session, and passes on its reply if there is
+    /// one.
+    public void call(
+            Operator.Session session, int port, String command, Consumer<Optional<Reply>> onReply) {
+        nemesis.operator().call(session, port, command, steps, onReply);
     }
 
     private RandomGenerator randomFor(ScheduledFault scheduled) {

@@ -250,9 +250,10 @@ public final class Nemesis {
             case Fault.Lookups lookups -> network.impairLookups(lookups, target, platform());
             case Fault.ResetLinks f -> network.reset(target, steps);
             case Fault.Hold f -> network.hold(target, steps);
+            case Fault.HoldMessages hold -> network.holdMessages(target, hold, steps);
+            case Fault.ReleaseMessages(var count) -> network.releaseMessages(target, count, steps);
             case Fault.Release f -> {
-                int count =
-                        heal(each -> each.fault() instanceof Fault.Hold && affectsAny(each, ports));
+                int count = heal(each -> isReleasedBy(each, target));
                 yield Effect.done(() -> count, "no traffic of its nodes was being held");
             }
             case Fault.Client(var rule) -> testbed.addClientFault(rule, target);
@@ -289,6 +290,17 @@ public final class Nemesis {
         if (target.isEverywhere() && (isEverything || what == Fault.Heal.What.NETWORK))
             steps.await(LiveTestbed::healInheritedFaults);
         return Effect.done();
+    }
+
+    private static boolean isReleasedBy(Injection injection, Target release) {
+        return (injection.fault() instanceof Fault.Hold
+                        || injection.fault() instanceof Fault.HoldMessages)
+                && (release.isEverywhere() || affectsAny(injection, release.ports()))
+                && (!release.isLink() || affectsAny(injection, release.others()));
+    }
+
+    OperatorActions operator() {
+        return operator;
     }
 
     private static boolean affectsAny(Injection injection, List<Integer> ports) {

@@ -4,6 +4,7 @@ import hearsay.simulations.fault.Capability;
 import hearsay.simulations.fault.ClientFaultSyntax;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.Fault.Partition;
+import hearsay.simulations.fault.MessageType;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.fault.Topology;
 import hearsay.simulations.testbed.Cut;
@@ -11,6 +12,7 @@ import hearsay.simulations.testbed.Effect;
 import hearsay.simulations.testbed.FaultEvent;
 import hearsay.simulations.testbed.LinkCondition;
 import hearsay.simulations.testbed.Network;
+import hearsay.simulations.testbed.Route;
 import hearsay.simulations.testbed.ScenarioTestbed;
 import hearsay.simulations.testbed.Target;
 import hearsay.simulations.testbed.Testbed;
@@ -153,6 +155,31 @@ final class NetworkFaults {
 
     Effect hold(Target target, Steps steps) {
         return logged("holds what is sent" + where(target), target, network(steps).hold(target));
+    }
+
+    Effect holdMessages(Target target, Fault.HoldMessages fault, Steps steps) {
+        String type = fault.type().map(MessageType::keyword).orElse("messages");
+        steps.validate(
+                fault.type().map(each -> each.occursIn(testbed.topology())).orElse(true),
+                "type",
+                "these nodes never send " + type);
+        return logged(
+                "holds " + type + where(target),
+                target,
+                network(steps).holdMessages(target, fault));
+    }
+
+    Effect releaseMessages(Target target, int maxCount, Steps steps) {
+        Route route = target.isLink() ? target.route(true) : target.route();
+        int count =
+                network(steps)
+                        .releaseMessages(
+                                target.isEverywhere() ? (from, to) -> true : route, maxCount);
+        log(
+                FaultEvent.Type.FAULT,
+                "delivers %s of the held messages%s".formatted(count, where(target)),
+                target.all());
+        return Effect.done(() -> count, "no message of its nodes was being held");
     }
 
     Effect reset(Target target, Steps steps) {

@@ -1,8 +1,10 @@
 package hearsay.simulations.nemesis;
 
+import hearsay.client.connection.Reply;
 import hearsay.gossip.migration.MigrationDialect;
 import hearsay.gossip.migration.MigrationMethod;
 import hearsay.gossip.model.SlotSet;
+import hearsay.node.config.ConfigTokenizer;
 import hearsay.node.proxy.OldConnections;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.InvalidFaultException;
@@ -16,7 +18,9 @@ import hearsay.simulations.testbed.Operator;
 import hearsay.simulations.testbed.Target;
 import hearsay.simulations.testbed.Testbed;
 import hearsay.simulations.text.CommandRedactor;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -47,6 +51,18 @@ final class OperatorActions {
 
     /// See [Fault.Order].
     Effect send(List<Integer> ports, String command, Steps steps) {
+        String resolved = expand(command, steps);
+        var replies = new Replies();
+        for (int port : ports) {
+            // A node that accepts SHUTDOWN does not reply.
+            if (SHUTDOWN.matcher(command).lookingAt() && isResponsive(port))
+                replies.accepted.incrementAndGet();
+            order(port, resolved, steps, replies);
+        }
+        return replies.toEffect(ports.size(), "no node accepted the command");
+    }
+
+    private String expand(String command, Steps steps) {
         String withHosts =
                 HOST_PLACEHOLDER
                         .matcher(command)
@@ -59,27 +75,50 @@ final class OperatorActions {
                                     "expected the port of a node after host-of:, but was " + port);
                             return exists ? operator.hostOf(port) : match.group(1);
                         });
-        String resolved =
-                NODE_ID_PLACEHOLDER
-                        .matcher(withHosts)
-                        .replaceAll(match -> {
-                            Optional<String> id =
-                                    testbed.roles().idOf(Integer.parseInt(match.group(1)));
-                            steps.validate(
-                                    id.isPresent(),
-                                    "command",
-                                    "expected the port of a node after id-of:, but was "
-                                            + match.group(1));
-                            return id.orElse(match.group(1));
-                        });
-        var replies = new Replies();
-        for (int port : ports) {
-            // A node that accepts SHUTDOWN does not reply.
-            if (SHUTDOWN.matcher(command).lookingAt() && isResponsive(port))
-                replies.accepted.incrementAndGet();
-            order(port, resolved, steps, replies);
-        }
-        return replies.toEffect(ports.size(), "no node accepted the command");
+        return NODE_ID_PLACEHOLDER
+                .matcher(withHosts)
+                .replaceAll(match -> {
+                    Optional<String> id = testbed.roles().idOf(Integer.parseInt(match.group(1)));
+                    steps.validate(
+                            id.isPresent(),
+                            "command",
+                            "expected the port of a node after id-of:, but was " + match.group(1));
+                    return id.orElse(match.group(1));
+                });
+    }
+
+    /// See [FaultScheduler#call].
+    void call(
+            Operator.Session session,
+            int port,
+            String command,
+            Steps steps,
+            Consumer<Optional<Reply>> onReply) {
+        String line = expand(command, steps);
+        List<byte[]> words =
+                Objects.requireNonNull(ConfigTokenizer.split(line.strip())).stream()
+                        .map(word -> word.getBytes(StandardCharsets.UTF_8))
+                        .toList();
+        session.send(
+                port,
+                words,
+                reply -> {
+                    log(port, line, Operator.Outcome.of(reply));
+                    onReply.accept(Optional.of(reply));
+                },
+                reason -> {
+                    log(port, line, Operator.Outcome.NO_REPLY);
+                    onReply.accept(Optional.empty());
+                });
+    }
+
+    private void log(int port, String line, Operator.Outcome outcome) {
+        testbed.log(
+                FaultEvent.of(
+                                port,
+                                FaultEvent.Type.FAULT,
+                                CommandRedactor.ofLine(line) + ": " + replyText(line, outcome))
+                        .with(CommandFacts.of(line, outcome)));
     }
 
     private void order(int port, String command, Steps steps, Replies replies) {
@@ -108,14 +147,7 @@ final class OperatorActions {
                 outcome -> {
                     if (outcome.equals(Operator.Outcome.NO_REPLY)
                             && SHUTDOWN.matcher(command).lookingAt()) return;
-                    testbed.log(
-                            FaultEvent.of(
-                                            port,
-                                            FaultEvent.Type.FAULT,
-                                            CommandRedactor.ofLine(command)
-                                                    + ": "
-                                                    + replyText(command, outcome))
-                                    .with(CommandFacts.of(command, outcome)));
+                    log(port, command, outcome);
                     then.accept(outcome);
                 });
     }

@@ -129,6 +129,8 @@ public final class FaultFormatter {
             case Fault.DropMessages drop -> "drop";
             case Fault.ResetLinks reset -> "reset-links";
             case Fault.Hold hold -> "hold";
+            case Fault.HoldMessages hold -> "hold";
+            case Fault.ReleaseMessages release -> "release";
             case Fault.Release release -> "release";
             case Fault.LoseWrites loss -> "lose-writes";
             case Fault.Client client -> client.rule().action().keyword();
@@ -217,6 +219,17 @@ public final class FaultFormatter {
             case Fault.PauseWorker pause -> "";
             case Fault.ResetLinks reset -> "";
             case Fault.Hold hold -> "";
+            case Fault.HoldMessages hold ->
+                    hold.type().map(type -> ", type = " + type.keyword()).orElse("")
+                            + (hold.from() && hold.type().isPresent()
+                                    ? ""
+                                    : ", direction = " + (hold.from() ? "from" : "to"))
+                            + (hold.connection() == Fault.HoldMessages.Connection.ANY
+                                    ? ""
+                                    : ", connection = "
+                                            + ScenarioSection.keyword(hold.connection()))
+                            + (hold.count() == 0 ? "" : ", count = " + hold.count());
+            case Fault.ReleaseMessages release -> ", count = " + release.count();
             case Fault.Release release -> "";
             case Fault.LoseWrites loss -> "";
             case Fault.FullDisk full -> "";

@@ -10,10 +10,12 @@ import hearsay.simulations.fault.Fault.Partition.Clients;
 import hearsay.simulations.fault.Fault.Partition.Shape;
 import hearsay.simulations.fault.Fault.RollingRestart;
 import hearsay.simulations.fault.Latency;
+import hearsay.simulations.fault.MessageType;
 import hearsay.simulations.fault.Quantities;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +40,7 @@ import java.util.function.Function;
 /// delay = all, latency = 50ms        loss, duplication (probability), reordering (also late)
 /// bandwidth = all, bytes = 1000000   per second
 /// drop = all, type = auth-ack, probability = 1, count = 0, direction = from      or to
+/// hold = 7002 to 7003, type = auth-ack, connection = outbound      release = all, count = 1
 /// drop-reply = all, command = INCR, times = 1      and the others of [ClientFaultSyntax]
 /// slow-disk = any node, sync = 2s    lose-file = 7000, file = nodes.conf
 /// failed-sync = any master           unreadable-file = 7000, file = dump.rdb
@@ -95,8 +98,13 @@ public final class FaultKeywords {
                 s -> new Fault.Bandwidth(s.required("bytes", 1L, Quantities::parseBytes)));
         parsers.put("drop", FaultKeywords::parseDrop);
         parsers.put("reset-links", s -> new Fault.ResetLinks());
-        parsers.put("hold", s -> new Fault.Hold());
-        parsers.put("release", s -> new Fault.Release());
+        parsers.put("hold", FaultKeywords::parseHold);
+        parsers.put(
+                "release",
+                s ->
+                        s.has("count")
+                                ? new Fault.ReleaseMessages(s.integer("count", 1))
+                                : new Fault.Release());
         for (String keyword : ClientFaultSyntax.keywords())
             parsers.put(keyword, s -> parseClientFault(keyword, s));
         parsers.put(
@@ -240,6 +248,27 @@ public final class FaultKeywords {
         return section.required("probability", 0.0, Quantities::parseFraction);
     }
 
+    private static Fault parseHold(ScenarioSection section) {
+        if (section.texts(List.of("type", "direction", "connection", "count")).isEmpty())
+            return new Fault.Hold();
+        return new Fault.HoldMessages(
+                section.read(
+                        "type",
+                        Optional.empty(),
+                        text ->
+                                MessageType.find(text)
+                                        .or(() ->
+                                                Optional.of(
+                                                        ScenarioSection.parseChoice(
+                                                                text,
+                                                                "message type",
+                                                                MessageType.values(),
+                                                                MessageType::keyword)))),
+                section.enumValue("direction", Direction.FROM) == Direction.FROM,
+                section.enumValue("connection", Fault.HoldMessages.Connection.ANY),
+                section.integer("count", 0));
+    }
+
     private static Fault parseDrop(ScenarioSection section) {
         return new Fault.DropMessages(
                 section.required("type", BusMessage.Type.PING, FaultKeywords::parseMessageType),
@@ -250,8 +279,14 @@ public final class FaultKeywords {
 
     /// Parses a message type, named as in the statistics of CLUSTER INFO.
     private static BusMessage.Type parseMessageType(String text) {
-        return ScenarioSection.parseChoice(
-                text, "message type", BusMessage.Type.values(), FaultKeywords::keyword);
+        return MessageType.find(text)
+                .map(MessageType::toBusType)
+                .orElseGet(() ->
+                        ScenarioSection.parseChoice(
+                                text,
+                                "message type",
+                                BusMessage.Type.values(),
+                                FaultKeywords::keyword));
     }
 
     public static String keyword(BusMessage.Type type) {

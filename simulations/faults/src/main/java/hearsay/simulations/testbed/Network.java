@@ -1,5 +1,7 @@
 package hearsay.simulations.testbed;
 
+import hearsay.simulations.fault.Fault;
+
 /// The network between the nodes of a testbed. Its faults overlap, and end one by one.
 public interface Network {
 
@@ -17,5 +19,15 @@ public interface Network {
     /// Impairs only what the targets send.
     default Effect impairOutbound(Target target, LinkCondition condition) {
         throw new IllegalStateException("this network impairs only both directions");
+    }
+
+    /// Needs [Capability#BUS_MESSAGES].
+    default Effect holdMessages(Target target, Fault.HoldMessages fault) {
+        throw new IllegalStateException("this network does not see single messages");
+    }
+
+    /// Delivers up to `count` held messages on a route, and returns their number.
+    default int releaseMessages(Route route, int count) {
+        throw new IllegalStateException("this network does not see single messages");
     }
 }

@@ -33,6 +33,12 @@ public interface Operator {
 
         /// The node may have executed the command.
         public static final Outcome NO_REPLY = new Outcome(false, "closed without a reply");
+
+        public static Outcome of(Reply reply) {
+            return reply instanceof Reply.Failure error
+                    ? new Outcome(false, error.text())
+                    : new Outcome(true, reply.pretty().lines().findFirst().orElse(""));
+        }
     }
 
     Session open();
@@ -46,16 +52,7 @@ public interface Operator {
             session.send(
                     port,
                     words.stream().map(word -> word.getBytes(StandardCharsets.UTF_8)).toList(),
-                    reply ->
-                            onOutcome.accept(
-                                    new Outcome(
-                                            !(reply instanceof Reply.Failure),
-                                            reply instanceof Reply.Failure error
-                                                    ? error.text()
-                                                    : reply.pretty()
-                                                            .lines()
-                                                            .findFirst()
-                                                            .orElse(""))),
+                    reply -> onOutcome.accept(Outcome.of(reply)),
                     reason -> onOutcome.accept(new Outcome(false, reason)));
         } finally {
             session.close();

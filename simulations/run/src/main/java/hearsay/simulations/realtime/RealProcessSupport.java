@@ -4,6 +4,7 @@ import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioKeys;
+import hearsay.simulations.status.Observer;
 import hearsay.simulations.testbed.RuntimeKind;
 import hearsay.simulations.world.HeartbeatMode;
 import hearsay.simulations.world.WorldPlan;
@@ -29,6 +30,7 @@ public final class RealProcessSupport {
                     "seed",
                     "workloads",
                     "faults",
+                    "steps",
                     "invariants",
                     "world.masters",
                     "world.replicas",
@@ -90,7 +92,7 @@ public final class RealProcessSupport {
     }
 
     private static Stream<Fault> faultsOf(Scenario scenario) {
-        return scenario.faults().stream()
+        return scenario.allFaults()
                 .map(ScheduledFault::fault)
                 .flatMap(fault ->
                         fault instanceof Fault.Random(var choices)
@@ -109,6 +111,7 @@ public final class RealProcessSupport {
             unsupported.add("commands with IP addresses");
         if (!scenario.programs().isEmpty()) unsupported.add("workers that run user code");
         WorldPlan world = scenario.world();
+        unsupported.addAll(scenario.expectations().findUnobservable(world, Observer.REAL_SERVERS));
         boolean hasSentinels = !world.sentinelPlan().isNone();
         if (hasSentinels && (hasPrivateNetwork || kind == WorldKind.MIXED))
             unsupported.add("Sentinels, which run with --on jvms or --on redis-server");

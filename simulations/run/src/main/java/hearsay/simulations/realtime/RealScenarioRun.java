@@ -26,6 +26,8 @@ import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioMetrics;
 import hearsay.simulations.status.Observer;
+import hearsay.simulations.step.StepReport;
+import hearsay.simulations.step.StepRunner;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,6 +39,7 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator.SplittableGenerator;
 import java.util.random.RandomGeneratorFactory;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// One run of a scenario on a launched group of real processes.
 ///
@@ -149,7 +152,11 @@ public final class RealScenarioRun {
             logs.subscribe(this::countPromotion);
             poller.start();
             clients.begin();
-            boolean endedEarly = runFaults(testbed, logs, probe);
+            StepReport steps =
+                    scenario.hasSteps()
+                            ? runSteps(testbed, scheduler, logs, faults)
+                            : StepReport.NONE;
+            boolean endedEarly = scenario.hasSteps() || runFaults(testbed, logs, probe);
             scheduler.heal();
             long healedNanos = elapsedNanos();
             finishProcedures(testbed, healedNanos);
@@ -170,7 +177,7 @@ public final class RealScenarioRun {
                     new RunResult(
                             scenario,
                             seed,
-                            findings.verdicts().stream()
+                            steps.addTo(findings).verdicts().stream()
                                     .map(verdict ->
                                             wasReadBack ? verdict : withoutReadBack(verdict))
                                     .toList(),
@@ -183,9 +190,11 @@ public final class RealScenarioRun {
                             List.of(),
                             BeliefLogConverter.of(polls, eventLog.names()),
                             faultCheck.results(),
-                            coverage.findGaps(),
+                            Stream.concat(coverage.findGaps().stream(), steps.gaps().stream())
+                                    .toList(),
                             coverage.findUnobservedFault(),
-                            List.of());
+                            List.of(),
+                            steps);
             return new RealRunOutcome(result, recovery);
         }
     }
@@ -239,6 +248,21 @@ public final class RealScenarioRun {
     private void countPromotion(EventLogEntry entry) {
         if (entry.is(EventNames.ELECTED) || entry.is(SentinelMilestoneEvent.SEES_PROMOTION))
             promotionCount++;
+    }
+
+    private StepReport runSteps(
+            ScenarioProcesses testbed, FaultScheduler scheduler, ProcessLogs logs, EventLog faults)
+            throws InterruptedException {
+        var runner =
+                new StepRunner(scenario.expectations().steps(), testbed, scheduler, faults.names());
+        logs.subscribe(runner::onLogEntry);
+        runner.begin();
+        while (!runner.isOver()) {
+            bar.update(elapsedNanos());
+            logs.read();
+            testbed.runUntil(elapsedNanos() + STEP_NANOS);
+        }
+        return runner.report();
     }
 
     /// @return true if the stop condition ended the faults early

@@ -147,7 +147,9 @@ public final class ScenarioExperiment {
             throws IOException, InterruptedException {
         var outcomes = new ConcurrentSkipListMap<Integer, RealRunOutcome>();
         var nextRun = new AtomicInteger();
-        boolean isReusable = !RealScenarioRun.changesMembers(scenarios.apply(0));
+        boolean isReusable =
+                !RealScenarioRun.changesMembers(scenarios.apply(0))
+                        && !scenarios.apply(0).hasSteps();
         ParallelTasks.forEach(
                 clusterCount,
                 Collections.nCopies(clusterCount, scenarios.apply(0).world()),

@@ -4,6 +4,7 @@ import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.page.StepsData;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import java.util.List;
@@ -22,8 +23,9 @@ public final class ResultJson {
     private ResultJson() {}
 
     public static JsonObject of(RunResult result) {
-        return describe(result.scenario())
-                .put("seed", result.seed())
+        JsonObject json = describe(result.scenario());
+        if (result.scenario().hasSteps()) json.put("steps", StepsData.results(result.steps()));
+        return json.put("seed", result.seed())
                 .put("hash", result.hashText())
                 .put(HASH_FORMAT, 2)
                 .put("result", Verdict.of(result).toJson())

@@ -55,6 +55,7 @@ final class ScenarioOptions {
     private Scenario applyOverrides(Scenario original) {
         Scenario scenario =
                 servers.applyTo(original.withWorld(heartbeats.applyTo(original.world())));
+        scenario.requireObservableMessages();
         return invariantOverrides.isEmpty()
                 ? scenario
                 : scenario.withInvariants(

@@ -34,7 +34,14 @@ public final class ViolationFormatter {
                 reports.add(format(unknown, result.seed()));
         if (reports.isEmpty()) return "";
         List<String> lines =
-                new ArrayList<>(reports.getFirst().lines().limit(1 + BRIEF_DETAIL_LINES).toList());
+                new ArrayList<>(
+                        reports.getFirst()
+                                .lines()
+                                .limit(
+                                        result.steps().failure().isPresent()
+                                                ? Integer.MAX_VALUE
+                                                : 1 + BRIEF_DETAIL_LINES)
+                                .toList());
         reports.stream()
                 .skip(1)
                 .limit(BRIEF_OTHER_VERDICTS)

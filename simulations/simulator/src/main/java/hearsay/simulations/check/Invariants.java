@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The registry of invariants, by name.
@@ -24,6 +25,10 @@ public final class Invariants {
     public static final Invariant RUNS_ONCE = RunsOnce.INVARIANT;
     public static final Invariant STREAM_DELIVERIES = StreamDeliveries.INVARIANT;
     public static final Invariant WAIT_IS_ACCURATE = WaitIsAccurate.INVARIANT;
+
+    /// The verdict on the steps of a scenario, which cannot be switched off.
+    public static final Invariant STEPS =
+            new Invariant("steps", "Each step of the scenario happens as it is written.");
 
     /// The kind of world to which an invariant applies.
     private enum Scope {
@@ -128,6 +133,18 @@ public final class Invariants {
         return !name.equals(MembersAgree.INVARIANT.name());
     }
 
+    /// Returns whether an invariant is about the state after all faults have been healed.
+    public static boolean needsSettling(String name) {
+        return Stream.of(
+                        Convergence.INVARIANT,
+                        DistinctEpochs.INVARIANT,
+                        HighestEpochWins.INVARIANT,
+                        EqualReplicas.INVARIANT,
+                        MEMBERS_AGREE,
+                        SentinelsAgreeOnMaster.INVARIANT)
+                .anyMatch(invariant -> invariant.name().equals(name));
+    }
+
     /// Returns whether an invariant applies to a world of any kind.
     public static boolean appliesTo(String name, WorldPlan world) {
         if (lookup(name).scope == Scope.SENTINEL) return !world.sentinelPlan().isNone();
@@ -146,6 +163,7 @@ public final class Invariants {
 
     /// Returns what the check of an invariant counts, such as `votes`.
     public static String evidenceOf(String name) {
+        if (name.equals(STEPS.name())) return "expectations";
         return name.equals(NoServerCrash.INVARIANT.name()) ? "nodes" : lookup(name).evidence;
     }
 

@@ -2,6 +2,8 @@ package hearsay.simulations.network;
 
 import hearsay.gossip.bus.BusMessage;
 import hearsay.node.bus.WireSize;
+import hearsay.simulations.protocol.ProtocolMessage;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// An endpoint of a cluster bus link.
@@ -58,12 +60,33 @@ final class BusSocket extends Socket implements LinkTable.Identified {
 
     /// Implements [PacketBus#sendPacket]. A real server has no turns while it is paused.
     void sendPacket(byte[] bytes, @Nullable BusMessage message) {
-        if (message == null) send(new OpaqueSegment(this, bytes));
-        else transmit(new BusSegment(this, message, bytes.length, bytes));
+        var tapped = tappedChannel();
+        if (message != null) transmit(new BusSegment(this, message, bytes.length, bytes));
+        else if (tapped == null) send(new OpaqueSegment(this, bytes));
+        else
+            tapped.send(
+                    ProtocolMessage.ofLightPacket(bytes),
+                    bytes.length,
+                    () -> send(new OpaqueSegment(this, bytes)));
     }
 
     private void transmit(BusSegment packet) {
         unsentBytes += packet.size();
+        var tapped = tappedChannel();
+        if (tapped == null) putOnPath(packet);
+        else
+            tapped.send(
+                    List.of(ProtocolMessage.of(packet.message)),
+                    packet.size(),
+                    () -> putOnPath(packet));
+    }
+
+    @Override
+    boolean isOutbound() {
+        return id >= 0;
+    }
+
+    private void putOnPath(BusSegment packet) {
         if (out.shouldDrop(packet.message)) {
             packet.discard();
             return;

@@ -1,6 +1,8 @@
 package hearsay.simulations.network;
 
+import hearsay.simulations.protocol.Wiretap;
 import hearsay.simulations.runtime.EventQueue;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Delivery counters and the fingerprint of a network, and the [Tap] that observes its cluster bus.
@@ -14,6 +16,8 @@ final class DeliveryTracker {
     private int reachabilityVersion;
     private boolean hasAnyExited;
     private int tapCount;
+    private @Nullable Wiretap wiretap;
+    private Map<String, Integer> tappedPorts = Map.of();
 
     DeliveryTracker(EventQueue eventQueue) {
         this.eventQueue = eventQueue;
@@ -99,5 +103,18 @@ final class DeliveryTracker {
     void tap(@Nullable Tap newTap) {
         tap = newTap;
         tapCount++;
+    }
+
+    void setWiretap(Wiretap newWiretap, Map<String, Integer> portsByIp) {
+        wiretap = newWiretap;
+        tappedPorts = portsByIp;
+    }
+
+    /// Returns null unless a wiretap watches both ends of the path.
+    Wiretap.@Nullable Channel openChannel(Path path, boolean isOutbound) {
+        if (wiretap == null) return null;
+        Integer from = tappedPorts.get(path.from().ip());
+        Integer to = tappedPorts.get(path.to().ip());
+        return from == null || to == null ? null : wiretap.new Channel(from, to, isOutbound);
     }
 }

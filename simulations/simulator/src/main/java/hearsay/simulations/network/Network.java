@@ -3,6 +3,7 @@ package hearsay.simulations.network;
 import hearsay.gossip.bus.BusMessage;
 import hearsay.simulations.fault.Latency;
 import hearsay.simulations.fault.LatencySampler;
+import hearsay.simulations.protocol.Wiretap;
 import hearsay.simulations.runtime.EventQueue;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -122,6 +123,12 @@ public final class Network {
     /// Sets the observer of the cluster bus, or removes it if null.
     public void setTap(@Nullable Tap newTap) {
         deliveries.tap(newTap);
+    }
+
+    /// Passes the traffic between these machines through a wiretap, which knows them by their
+    /// ports.
+    public void setWiretap(Wiretap wiretap, Map<String, Integer> portsByIp) {
+        deliveries.setWiretap(wiretap, portsByIp);
     }
 
     // Latency, loss and bandwidth.

@@ -1,7 +1,9 @@
 package hearsay.simulations.network;
 
+import hearsay.simulations.protocol.Wiretap;
 import hearsay.simulations.runtime.ScheduledTask;
 import java.util.ArrayDeque;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The kernel's state for one end of a connection. Data arrives exactly once and in order, or the
@@ -40,6 +42,7 @@ abstract class Socket {
     private @Nullable ArrayDeque<TcpSegment> retransmitQueue;
     private @Nullable ScheduledTask timeout;
     private boolean halfOpen;
+    private Wiretap.@Nullable Channel channel;
     private @Nullable String error;
 
     Socket(Kernel kernel, Path out) {
@@ -153,6 +156,21 @@ abstract class Socket {
     }
 
     // Sending.
+
+    /// Returns whether this end has opened the connection.
+    abstract boolean isOutbound();
+
+    /// Returns the channel through which the output must pass; nearly always null.
+    final Wiretap.@Nullable Channel tappedChannel() {
+        if (channel == null) channel = kernel.deliveries().openChannel(out, isOutbound());
+        return channel == null || channel.canBeBypassed() ? null : channel;
+    }
+
+    /// Sends a segment that contains no message, behind any that are held.
+    final void sendInOrder(TcpSegment segment) {
+        if (channel == null) send(segment);
+        else channel.send(List.of(), segment.size(), () -> send(segment));
+    }
 
     void send(TcpSegment segment) {
         if (retransmitQueue != null) retransmitQueue.add(segment);
@@ -293,7 +311,7 @@ abstract class Socket {
         } else if (state == State.OPEN) {
             state = State.CLOSED;
             kernel.remove(this);
-            send(new TcpSegment.Fin(this));
+            sendInOrder(new TcpSegment.Fin(this));
         }
     }
 

@@ -1,6 +1,7 @@
 package hearsay.simulations.network;
 
 import hearsay.node.link.LinkListener;
+import hearsay.simulations.protocol.ProtocolMessage;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -97,7 +98,18 @@ final class Stream extends Socket implements TcpLink {
         inFlightBytes += length;
         writeBuffer = EMPTY_BUFFER;
         length = 0;
-        send(segment);
+        var tapped = tappedChannel();
+        if (tapped == null) send(segment);
+        else
+            tapped.send(
+                    ProtocolMessage.findIn(segment.bytes, segment.length, isOutbound()),
+                    segment.length,
+                    () -> send(segment));
+    }
+
+    @Override
+    boolean isOutbound() {
+        return destination != null;
     }
 
     /// Reserves receive buffer space for arriving bytes, and returns false if there is no room.
@@ -126,14 +138,14 @@ final class Stream extends Socket implements TcpLink {
     @Override
     public void closeWithReset() {
         flush();
-        if (isOpen()) send(new TcpSegment.Rst(this));
+        if (isOpen()) sendInOrder(new TcpSegment.Rst(this));
         close(true);
     }
 
     @Override
     public void halfClose() {
         flush();
-        if (isOpen()) send(new TcpSegment.HalfClose(this));
+        if (isOpen()) sendInOrder(new TcpSegment.HalfClose(this));
     }
 
     void onFinished() {

@@ -56,6 +56,8 @@ public final class Page {
                     "live",
                     "spread",
                     "many",
+                    "steps",
+                    "rules",
                     "page");
 
     /// Matches a placeholder in the page template.
@@ -84,7 +86,8 @@ public final class Page {
                         "STYLE",
                                 readResource(uplotPath + "/dist/uPlot.min.css")
                                         + readPageResource("page.css")
-                                        + readPageResource("live.css"),
+                                        + readPageResource("live.css")
+                                        + readPageResource("steps.css"),
                         "CHARTS", readResource(uplotPath + "/dist/uPlot.iife.min.js"),
                         "MODULES", importMap(),
                         // The data contains user text, which must not be able to close the element.

@@ -46,7 +46,8 @@ public final class ReportOption {
             return !arg.startsWith("-")
                     && !arg.endsWith(".conf")
                     && !ScenarioCatalogue.names().contains(arg)
-                    && !ScenarioCatalogue.isKnownBugName(arg);
+                    && !ScenarioCatalogue.isKnownBugName(arg)
+                    && !ScenarioCatalogue.isProtocolName(arg);
         }
     }
 

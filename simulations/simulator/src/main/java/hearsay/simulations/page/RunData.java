@@ -97,6 +97,7 @@ public final class RunData implements PageData {
                         .put("hash", result.hashText());
         if (scenario.world().isCluster())
             json.put("patience", scenario.world().nodeTimeout().toMillis());
+        if (scenario.hasSteps()) json.put("steps", StepsData.of(result));
         RunSummary summary = RunSummary.of(result);
         return json.put("answer", pods.replacePorts(OutcomeReport.of(List.of(summary))))
                 .put("result", summary.verdict().toJson().put("counts", summary.verdict().counts()))

@@ -119,6 +119,7 @@ public final class FaultEffects {
         return switch (attempts.getFirst().injection().fault()) {
             case Fault.ManualFailover failover -> isMissing || isAlwaysRefused;
             case Fault.Reshard reshard -> effective.isEmpty();
+            case Fault.HoldMessages hold -> !isRandom(attempts.getFirst().scheduled());
             // A scenario may show that a command has been switched off.
             case Fault.Order order ->
                     !scenario.world().directives().containsKey("rename-command")

@@ -62,6 +62,16 @@ final class FaultReader {
         ScenarioSection section = entry.withCurrentNames();
         Optional<When> when = readWhen(section);
         boolean hasPreviousTarget = !isFirst || (when.isPresent() && when.get() instanceof When.On);
+        return read(section, when, hasPreviousTarget);
+    }
+
+    /// Reads the fault of a step, which has no time of its own.
+    Optional<ScheduledFault> readUntimed(ScenarioSection section) {
+        return read(section, Optional.of(new When.At(Duration.ZERO)), true);
+    }
+
+    private Optional<ScheduledFault> read(
+            ScenarioSection section, Optional<When> when, boolean hasPreviousTarget) {
         if (section.has(RANDOM)) {
             List<Fault.Random.Choice> choices = new ArrayList<>();
             for (ScenarioSection choice : section.sections(RANDOM))
@@ -141,6 +151,13 @@ final class FaultReader {
                         throw new IllegalArgumentException(
                                 key
                                         + " needs names; expected kubernetes {} or managed { endpoint = dns } in the world");
+                    if (parsed instanceof Fault.HoldMessages hold)
+                        hold.type()
+                                .filter(type -> !type.occursIn(world.topology().kind()))
+                                .ifPresent(type -> {
+                                    throw new IllegalArgumentException(
+                                            "the nodes of this world never send " + type.keyword());
+                                });
                     if (parsed instanceof Fault.OnPods request) checkPods(request);
                     return world.managed()
                             .map(plan -> adaptToManaged(parsed, target, section, plan))
@@ -202,7 +219,7 @@ final class FaultReader {
                                     + RANDOM);
     }
 
-    private TargetSelector target(String text, boolean hasPreviousTarget) {
+    TargetSelector target(String text, boolean hasPreviousTarget) {
         TargetSelector target = TargetSelectorText.parse(text);
         Optional<String> error = TargetSelectorValidator.validate(target, world, hasPreviousTarget);
         if (error.isPresent())

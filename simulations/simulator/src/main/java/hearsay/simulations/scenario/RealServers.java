@@ -3,7 +3,9 @@ package hearsay.simulations.scenario;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.binary.ServerProgram;
+import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.fault.Fault;
+import hearsay.simulations.status.Observer;
 import hearsay.simulations.story.BadStory;
 import hearsay.simulations.testbed.RuntimeKind;
 import hearsay.simulations.world.HeartbeatMode;
@@ -37,7 +39,21 @@ public final class RealServers {
         if (!servers.hasRealServers()) return scenario;
 
         var problems = new ArrayList<>(findProblems(scenario.world()));
-        for (var scheduled : scenario.faults())
+        for (String missing :
+                scenario.expectations()
+                        .findUnobservable(
+                                scenario.world().withServers(servers), Observer.SIMULATED_SERVERS))
+            problems.add(
+                    "only the model reports "
+                            + missing
+                            + "; expected a message or a view in its place");
+        if (scenario.expectations().mentions(EventNames.SUSPECTS)
+                && programs.stream()
+                        .flatMap(Optional::stream)
+                        .anyMatch(program -> program.release().isValkey()))
+            problems.add(
+                    "Valkey's masters do not report the event suspects; expected a view with { flags = pfail } in its place");
+        for (var scheduled : scenario.allFaults().toList())
             RuntimeKind.SIMULATED_BINARIES.refusal(scheduled.fault()).ifPresent(problems::add);
         for (var target : targets)
             if (servers.find(target).isEmpty())
@@ -69,7 +85,7 @@ public final class RealServers {
     }
 
     private static List<ServerVersion> upgradeTargets(Scenario scenario) {
-        return scenario.faults().stream()
+        return scenario.allFaults()
                 .flatMap(scheduled -> upgradeTargets(scheduled.fault()))
                 .distinct()
                 .toList();

@@ -11,6 +11,7 @@ import hearsay.simulations.eventlog.RecordedMessage;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.nemesis.FaultScheduler;
 import hearsay.simulations.simulated.SimulatedTestbed;
+import hearsay.simulations.step.StepReport;
 import hearsay.simulations.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +47,8 @@ public record RunResult(
         List<FaultResult> faultResults,
         List<String> coverageGaps,
         Optional<String> unobservedFault,
-        List<String> caveats) {
+        List<String> caveats,
+        StepReport steps) {
 
     public RunResult {
         verdicts = List.copyOf(verdicts);
@@ -67,7 +69,8 @@ public record RunResult(
             SimulatedTestbed testbed,
             List<String> workerGaps,
             List<RecordedMessage> messages,
-            BeliefLog beliefs) {
+            BeliefLog beliefs,
+            StepReport steps) {
         List<Metric> metrics =
                 new ArrayList<>(
                         ScenarioMetrics.of(world.eventLog().entries(), history, scenario.world()));
@@ -81,6 +84,7 @@ public record RunResult(
         var coverage = new RunCoverageCheck(scenario, history, findings, faults);
         List<String> gaps = new ArrayList<>(coverage.findGaps());
         gaps.addAll(workerGaps);
+        gaps.addAll(steps.gaps());
         RunCoverageCheck.describeRejectedClientFaults(testbed).ifPresent(gaps::add);
         List<String> caveats = new ArrayList<>(world.caveats());
         if (!scenario.uncheckedInvariants().isEmpty())
@@ -92,7 +96,7 @@ public record RunResult(
         return new RunResult(
                 scenario,
                 seed,
-                findings.verdicts(),
+                steps.addTo(findings).verdicts(),
                 metrics,
                 world.eventLog(),
                 history,
@@ -104,7 +108,8 @@ public record RunResult(
                 faults.results(),
                 gaps,
                 coverage.findUnobservedFault(),
-                caveats);
+                caveats,
+                steps);
     }
 
     /// Combines the hashes of the event log, the client history and all network deliveries.

@@ -2,11 +2,15 @@ package hearsay.simulations.scenario;
 
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.fault.ArgumentChecks;
+import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.ScheduledFault;
+import hearsay.simulations.status.Observer;
+import hearsay.simulations.story.BadStory;
 import hearsay.simulations.syntax.SpellingSuggester;
 import hearsay.simulations.workload.Program;
 import hearsay.simulations.workload.Sandbox;
 import hearsay.simulations.workload.Workload;
+import hearsay.simulations.world.HeartbeatMode;
 import hearsay.simulations.world.WorldPlan;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// A scenario: a world, its client workloads, its faults, and the invariants that must hold.
 /// Together with a seed, it determines one history byte for byte.
@@ -47,6 +52,7 @@ public record Scenario(
         OptionalLong seed,
         CommandLogPlan commandLog,
         List<String> requiredInvariants,
+        Expectations expectations,
         Optional<Fix> fix) {
 
     public Scenario {
@@ -78,7 +84,8 @@ public record Scenario(
             Duration settleTime,
             OptionalLong seed,
             CommandLogPlan commandLog,
-            List<String> requiredInvariants) {
+            List<String> requiredInvariants,
+            Expectations expectations) {
         this(
                 name,
                 description,
@@ -93,6 +100,7 @@ public record Scenario(
                 seed,
                 commandLog,
                 requiredInvariants,
+                expectations,
                 Optional.empty());
     }
 
@@ -111,6 +119,7 @@ public record Scenario(
                 seed,
                 commandLog,
                 requiredInvariants,
+                expectations,
                 Optional.of(newFix));
     }
 
@@ -128,7 +137,8 @@ public record Scenario(
                 settleTime,
                 seed,
                 commandLog,
-                requiredInvariants);
+                requiredInvariants,
+                expectations);
     }
 
     public Scenario with(List<String> newInvariants) {
@@ -151,7 +161,8 @@ public record Scenario(
                 settleTime,
                 seed,
                 commandLog,
-                required);
+                required,
+                expectations);
     }
 
     public Scenario withDuration(Duration newDuration) {
@@ -168,7 +179,8 @@ public record Scenario(
                 settleTime,
                 seed,
                 commandLog,
-                requiredInvariants);
+                requiredInvariants,
+                expectations);
     }
 
     /// Returns a copy with additional faults. Existing faults keep their timing and targets.
@@ -194,7 +206,8 @@ public record Scenario(
                 settleTime,
                 seed,
                 commandLog,
-                requiredInvariants);
+                requiredInvariants,
+                expectations.shiftPorts(portOffset, world));
     }
 
     /// Returns a copy with another world.
@@ -212,7 +225,8 @@ public record Scenario(
                 settleTime,
                 seed,
                 commandLog,
-                requiredInvariants);
+                requiredInvariants,
+                expectations);
     }
 
     public Scenario withSeed(long newSeed) {
@@ -229,7 +243,8 @@ public record Scenario(
                 settleTime,
                 OptionalLong.of(newSeed),
                 commandLog,
-                requiredInvariants);
+                requiredInvariants,
+                expectations);
     }
 
     /// Returns a copy whose runs record the command log. This does not change their history.
@@ -247,7 +262,40 @@ public record Scenario(
                 settleTime,
                 seed,
                 commandLog.switchedOn(),
-                requiredInvariants);
+                requiredInvariants,
+                expectations);
+    }
+
+    public boolean hasSteps() {
+        return !expectations.steps().isEmpty();
+    }
+
+    /// Returns the scheduled faults, and those of the steps.
+    public Stream<ScheduledFault> allFaults() {
+        return Stream.concat(faults.stream(), expectations.faults());
+    }
+
+    /// Returns whether the faults are healed at the end, and the nodes get time to agree. Steps
+    /// alone do not need that.
+    public boolean settles() {
+        return !hasSteps()
+                || !workloads.isEmpty()
+                || !programs.isEmpty()
+                || invariants.stream().anyMatch(Invariants::needsSettling);
+    }
+
+    /// @throws BadStory if the scenario reads or holds messages that fast heartbeats do not send
+    public void requireObservableMessages() {
+        if (world.heartbeatMode() == HeartbeatMode.FAST
+                && (!expectations.findUnobservable(world, Observer.MODEL).isEmpty()
+                        || allFaults()
+                                .anyMatch(each -> each.fault() instanceof Fault.HoldMessages)))
+            throw new BadStory(
+                    List.of(
+                            new BadStory.Mistake(
+                                    name,
+                                    0,
+                                    "single messages cannot be read or held with fast heartbeats; expected heartbeats = exact")));
     }
 
     /// Returns the source of a sandbox, if a program needs one. All such programs share it.

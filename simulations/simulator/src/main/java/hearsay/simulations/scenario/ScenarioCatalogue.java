@@ -22,7 +22,38 @@ public final class ScenarioCatalogue {
     private static final String SUFFIX = ".conf";
     private static final String KNOWN_BUG_PREFIX = "museum/";
 
+    /// The tests of the protocol specification have names such as `protocol/election/majority`.
+    public static final String PROTOCOL_PREFIX = "protocol/";
+
+    private static final List<String> PROTOCOL_SECTIONS =
+            List.of(
+                    "gossip",
+                    "failure",
+                    "election",
+                    "epoch",
+                    "manual",
+                    "replica",
+                    "routing",
+                    "migration",
+                    "replication",
+                    "sentinel");
+
     private ScenarioCatalogue() {}
+
+    /// Returns the names of the tests of the protocol specification, section by section.
+    public static List<String> protocolNames() {
+        return PROTOCOL_SECTIONS.stream()
+                .map(section -> PROTOCOL_PREFIX + section + "/")
+                .flatMap(prefix -> names(DIRECTORY + "/" + prefix).stream().map(prefix::concat))
+                .toList();
+    }
+
+    /// Returns whether the argument names tests of the specification rather than a user's files.
+    public static boolean isProtocolName(String nameOrFile) {
+        return nameOrFile.startsWith(PROTOCOL_PREFIX)
+                && nameOrFile.indexOf('.') < 0
+                && !Files.exists(Path.of(nameOrFile));
+    }
 
     /// Returns the scenario names in alphabetical order, excluding the known-bug scenarios.
     public static List<String> names() {
@@ -66,7 +97,10 @@ public final class ScenarioCatalogue {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        List<String> candidates = name.startsWith(KNOWN_BUG_PREFIX) ? knownBugNames() : names();
+        List<String> candidates =
+                name.startsWith(KNOWN_BUG_PREFIX)
+                        ? knownBugNames()
+                        : name.startsWith(PROTOCOL_PREFIX) ? protocolNames() : names();
         String suggestion =
                 knownBugNames().contains(KNOWN_BUG_PREFIX + name)
                         ? "'" + KNOWN_BUG_PREFIX + name + "'"
@@ -91,7 +125,8 @@ public final class ScenarioCatalogue {
     /// @param isForRealServers true if no node is modelled, so that a file may set any directive
     public static Scenario find(
             String nameOrFile, SortedMap<String, String> settings, boolean isForRealServers) {
-        if (isKnownBugName(nameOrFile)) return scenario(nameOrFile, settings);
+        if (isKnownBugName(nameOrFile) || isProtocolName(nameOrFile))
+            return scenario(nameOrFile, settings);
         boolean isFile =
                 nameOrFile.indexOf('/') >= 0
                         || nameOrFile.indexOf('.') >= 0

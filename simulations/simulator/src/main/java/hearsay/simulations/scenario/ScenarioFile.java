@@ -15,6 +15,7 @@ import com.typesafe.config.ConfigValueType;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.fault.ScheduledFault;
+import hearsay.simulations.step.Step;
 import hearsay.simulations.story.BadStory;
 import hearsay.simulations.syntax.KeywordAliases;
 import hearsay.simulations.syntax.ScenarioErrors;
@@ -42,6 +43,7 @@ import org.jspecify.annotations.Nullable;
 /// world { node-timeout = ${timeout} }                    see WorldReader
 /// workloads = [{ kind = counters, rate = 500 }]          see WorkloadReader
 /// faults = [{ at = 10s, crash = master of slot 0 }]      see FaultReader
+/// steps = [{ expect = elected, within = 15s }]           see StepReader
 /// invariants { linearizable = off }                      the others are on
 /// command-log = on                                       see CommandLogReader
 /// fix { about = "a longer timeout", set { timeout = 5s } }    for a second run
@@ -112,8 +114,12 @@ public final class ScenarioFile {
         root.has("exhibit"); // Read by the museum.
         root.has("claim"); // Read by the claims command.
         String description = root.required("about", "", String::strip);
-        Duration duration = root.duration("lasts", Duration.ofSeconds(60));
+
         WorldPlan world = WorldReader.read(root.section("world"), file, clusterReader);
+        List<Step> steps = StepReader.read(root, world);
+        Duration stepsTime =
+                steps.stream().map(Step::timeLimit).reduce(Duration.ZERO, Duration::plus);
+        Duration duration = root.duration("lasts", Duration.ofSeconds(60).plus(stepsTime));
         Duration settleTime = root.duration("settles", defaultSettleTime(world));
 
         OptionalLong seed = root.read("seed", OptionalLong.empty(), ScenarioFile::parseSeed);
@@ -136,6 +142,8 @@ public final class ScenarioFile {
         List<String> required = new ArrayList<>();
         List<String> invariants =
                 readInvariants(invariantSection, required, world, workloads, programs, commandLog);
+        if (!steps.isEmpty())
+            invariants.removeIf(name -> Invariants.needsSettling(name) && !required.contains(name));
         ScenarioSection fix = root.section("fix");
         String fixDescription = root.has("fix") ? fix.required("about", "", String::strip) : "";
         SortedMap<String, String> fixSettings = readFixSettings(root, fix, parameters);
@@ -159,7 +167,8 @@ public final class ScenarioFile {
                                 settleTime,
                                 seed,
                                 commandLog,
-                                required));
+                                required,
+                                new Expectations(steps)));
         errors.throwIfAny();
         if (isFixed || values.entrySet().containsAll(fixSettings.entrySet()))
             return scenario.orElseThrow();

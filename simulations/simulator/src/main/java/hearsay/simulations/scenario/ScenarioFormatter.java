@@ -3,6 +3,7 @@ package hearsay.simulations.scenario;
 import com.typesafe.config.ConfigUtil;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.step.StepFormatter;
 import hearsay.simulations.syntax.FaultFormatter;
 import hearsay.simulations.syntax.ScenarioSection;
 import hearsay.simulations.workload.Workload;
@@ -37,6 +38,9 @@ public final class ScenarioFormatter {
                         scenario.programs().stream()
                                 .map(item -> ProgramReader.format(item, scenario.duration()))));
         text.appendList("faults", scenario.faults().stream().map(FaultFormatter::of));
+        if (scenario.hasSteps())
+            text.appendList(
+                    "steps", scenario.expectations().steps().stream().map(StepFormatter::of));
         if (scenario.commandLog().isOn())
             text.appendLine(CommandLogReader.formatCapacity(scenario.commandLog()));
         text.appendInvariants(scenario);

@@ -17,6 +17,8 @@ import hearsay.simulations.check.RunMonitor;
 import hearsay.simulations.eventlog.RecordedMessage;
 import hearsay.simulations.nemesis.FaultScheduler;
 import hearsay.simulations.simulated.SimulatedTestbed;
+import hearsay.simulations.step.StepReport;
+import hearsay.simulations.step.StepRunner;
 import hearsay.simulations.trace.BusRecorder;
 import hearsay.simulations.workload.Sandbox;
 import hearsay.simulations.workload.WorkerGroup;
@@ -69,6 +71,7 @@ public final class ScenarioRun {
     private @Nullable WorkerGroup workerGroup;
     private @Nullable Sandbox sandbox;
     private boolean isRecording;
+    private @Nullable StepRunner steps;
     private @Nullable LockKeyRecorder lockKeyRecorder;
 
     /// Runs the world until all nodes are serving, then sets up clients, faults and checks.
@@ -280,7 +283,8 @@ public final class ScenarioRun {
                 testbed,
                 workerGaps,
                 messages,
-                beliefs);
+                beliefs,
+                steps == null ? StepReport.NONE : steps.report());
     }
 
     private void startRecording() {
@@ -302,12 +306,27 @@ public final class ScenarioRun {
                     WorkerGroup.begin(
                             scenario.programs(), world, ClientHosts.of(world), history, sandbox);
         nemesis.begin(scenario.faults());
+        if (scenario.hasSteps()) steps = beginSteps();
         if (isRecording
                 // The promises of sandboxed code are not known yet.
                 && (sandbox != null
                         || history.workerRecords().guarantees().stream()
                                 .anyMatch(ScenarioRun::isLockGuarantee)))
             lockKeyRecorder = new LockKeyRecorder(world, history.workerRecords());
+    }
+
+    private StepRunner beginSteps() {
+        scenario.requireObservableMessages();
+        var runner =
+                new StepRunner(
+                        scenario.expectations().steps(),
+                        testbed,
+                        nemesis,
+                        world.eventLog().names());
+        world.eventLog().subscribe(runner::onLogEntry);
+        world.wiretap().subscribe(runner::onOccurrence);
+        runner.begin();
+        return runner;
     }
 
     private static boolean isLockGuarantee(Promise promise) {
@@ -329,7 +348,13 @@ public final class ScenarioRun {
         begin();
         long end = world.nanos() + scenario.duration().toNanos();
         if (checkpointNanos > world.nanos()) hashBeforeCheckpoint = hashBefore(checkpointNanos);
-        world.runUntil(end);
+        if (steps == null) {
+            world.runUntil(end);
+        } else {
+            while (!steps.isOver()) world.runFor(STEP_NANOS);
+            if (!scenario.settles()) return;
+            workloadRunner.stop();
+        }
         nemesis.heal();
         settle();
         if (hasClients()) readBack();

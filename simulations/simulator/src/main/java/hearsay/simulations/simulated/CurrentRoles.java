@@ -174,7 +174,8 @@ final class CurrentRoles implements TargetResolver.Roles<Host>, Roles {
                 .findFirst()
                 .map(Host::status)
                 .map(ServerStatus::cluster)
-                .map(cluster -> cluster.id().hex());
+                .map(cluster -> cluster.id().hex())
+                .or(() -> world.plan().isCluster() ? Roles.super.idOf(port) : Optional.empty());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package hearsay.simulations.simulated;
 
+import hearsay.simulations.fault.Fault;
 import hearsay.simulations.network.ActiveNetworkFault;
 import hearsay.simulations.network.NetworkRoute;
 import hearsay.simulations.network.TrafficCount.Kind;
@@ -8,6 +9,7 @@ import hearsay.simulations.testbed.Effect;
 import hearsay.simulations.testbed.LinkCondition;
 import hearsay.simulations.testbed.Network;
 import hearsay.simulations.testbed.NoHits;
+import hearsay.simulations.testbed.Route;
 import hearsay.simulations.testbed.Target;
 import hearsay.simulations.world.World;
 import java.util.List;
@@ -59,6 +61,16 @@ public record SimulatedNetworkFaults(World world) implements Network {
     public Effect reset(Target target) {
         int count = world.network().reset(route(target));
         return Effect.done(() -> count, "its nodes had no connection");
+    }
+
+    @Override
+    public Effect holdMessages(Target target, Fault.HoldMessages fault) {
+        return world.wiretap().hold(target, fault).toEffect();
+    }
+
+    @Override
+    public int releaseMessages(Route route, int count) {
+        return world.wiretap().release(route, count);
     }
 
     private static Kind kindOfHits(LinkCondition condition) {

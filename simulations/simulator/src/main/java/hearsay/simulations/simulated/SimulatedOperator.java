@@ -227,7 +227,8 @@ final class SimulatedOperator implements Operator {
 
         @Override
         public void close() {
-            connections.values().forEach(Connection::close);
+            // A request that fails removes its connection.
+            List.copyOf(connections.values()).forEach(Connection::close);
         }
     }
 }

@@ -39,6 +39,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A Redis process from start to exit: the real actor on simulated ports. When it exits, all its
@@ -278,14 +279,21 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
     List<String> improvementNotices() {
         if (member == null || parts == null) return List.of();
         var version = parts.server().settings().server().version();
-        return member.appliedImprovements().stream()
-                .filter(version::isImprovedBy)
-                .map(rule ->
-                        IMPROVEMENT_NOTICE.formatted(
-                                rule.id(),
-                                version,
-                                version.withoutImprovements(),
-                                rule.description()))
+        var notices =
+                member.appliedImprovements().stream()
+                        .filter(version::isImprovedBy)
+                        .map(rule ->
+                                IMPROVEMENT_NOTICE.formatted(
+                                        rule.id(),
+                                        version,
+                                        version.withoutImprovements(),
+                                        rule.description()));
+        return Stream.concat(
+                        notices,
+                        member.hasSeenReplicaCycle()
+                                ? Stream.of(
+                                        "Two nodes were replicas of each other. A real server can then loop forever (valkey#651), which the model does not do; check with --server.")
+                                : Stream.empty())
                 .toList();
     }
 

@@ -15,6 +15,7 @@ import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.SentinelMilestoneEvent;
 import hearsay.simulations.network.Dns;
 import hearsay.simulations.network.Network;
+import hearsay.simulations.protocol.Wiretap;
 import hearsay.simulations.runtime.EventQueue;
 import hearsay.simulations.runtime.Simulation;
 import java.io.IOException;
@@ -54,6 +55,7 @@ public final class World implements AutoCloseable {
 
     private final Simulation simulation;
     private final Network network;
+    private @Nullable Wiretap wiretap;
     private final EventLog eventLog;
     private final WorldPlan plan;
     private final ProcessBehavior behavior;
@@ -430,6 +432,17 @@ public final class World implements AutoCloseable {
 
     public Network network() {
         return network;
+    }
+
+    /// Returns the wiretap between all nodes and Sentinels. It is installed on first use.
+    public Wiretap wiretap() {
+        if (wiretap != null) return wiretap;
+        var created = new Wiretap(this, this::nanos, eventQueue()::after);
+        Map<String, Integer> portsByIp = new LinkedHashMap<>();
+        for (var host : processes()) portsByIp.put(host.ip(), host.port());
+        network.setWiretap(created, portsByIp);
+        wiretap = created;
+        return created;
     }
 
     public EventLog eventLog() {

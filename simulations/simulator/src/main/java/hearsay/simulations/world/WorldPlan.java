@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /// The initial state of a world: a formed cluster with all nodes up.
 ///
@@ -440,5 +441,15 @@ public record WorldPlan(
 
     public int lastPort() {
         return firstPort + nodeCount() - 1;
+    }
+
+    /// Returns the ports of the nodes and Sentinels in virtual time.
+    public List<Integer> allPorts() {
+        return IntStream.concat(
+                        IntStream.rangeClosed(firstPort, lastPort()),
+                        IntStream.range(0, sentinelPlan.sentinels())
+                                .map(index -> SentinelPlan.FIRST_PORT + index))
+                .boxed()
+                .toList();
     }
 }

@@ -16,15 +16,17 @@ import { Overview } from "hearsay/overview";
 import { showPair } from "hearsay/pair";
 import { Player } from "hearsay/play";
 import { chartsOfMasters, takeIn } from "hearsay/probe";
+import { Rules } from "hearsay/rules";
 import { Run } from "hearsay/run";
 import { Server } from "hearsay/server";
 import { Shards } from "hearsay/shards";
+import { showSteps } from "hearsay/steps";
 import { begin as beginTheme } from "hearsay/theme";
 import { WhatIf } from "hearsay/whatif";
 import { Workers } from "hearsay/workers";
 
 const FORMAT = 1;
-const KINDS = ["run", "many", "curves", "live"];
+const KINDS = ["run", "many", "curves", "rules", "live"];
 const box = (id) => document.getElementById(id);
 
 function notice(text) {
@@ -77,6 +79,7 @@ function show(data) {
   new Player(run, moment, events, box("transport"));
   showAnswer(run, moment, box("answer"), toggleTheme);
   showFoot(run, box("foot"));
+  if (data.steps) showSteps(data.steps, box("steps"));
   const drawCursor = () => {
     const x = toX(moment.time, moment.from, moment.to, widthOf(box("stack")));
     box("cursor").hidden = moment.time < moment.from || moment.time > moment.to;
@@ -146,6 +149,7 @@ if (data) {
     if (run) show(run);
     else showMany(data);
   } else if (data.kind === "curves") showPlots(new Curves(data, box("seeds")), data);
+  else if (data.kind === "rules") showPlots(new Rules(data, box("seeds")), data);
   else if (data.kind !== "live") show(data);
   else {
     let add = () => {};

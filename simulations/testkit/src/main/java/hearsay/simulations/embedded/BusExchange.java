@@ -6,6 +6,8 @@ import hearsay.node.bus.Bus;
 import hearsay.node.bus.BusListener;
 import hearsay.node.bus.WireSize;
 import hearsay.simulations.group.MessageFault;
+import hearsay.simulations.protocol.ProtocolMessage;
+import hearsay.simulations.protocol.Wiretap;
 import hearsay.simulations.testbed.Route;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -31,6 +33,7 @@ final class BusExchange {
     private final PartitionTable partitions;
     private final Timer timer;
     private final LongSupplier nanoTime;
+    private final Wiretap wiretap;
     private final Map<Integer, Endpoint> endpoints = new LinkedHashMap<>();
     private final List<MessageFault> faults = new CopyOnWriteArrayList<>();
     private final LinkConditions conditions = new LinkConditions();
@@ -40,6 +43,7 @@ final class BusExchange {
         this.partitions = partitions;
         this.timer = timer;
         this.nanoTime = nanoTime;
+        wiretap = new Wiretap(this, nanoTime, timer::schedule);
         partitions.onChange(this::retryPending);
     }
 
@@ -72,19 +76,21 @@ final class BusExchange {
         }
     }
 
-    void begin(MessageFault fault) {
-        faults.add(fault);
+    /// Returns the wiretap, which the group's streams share with its bus.
+    Wiretap wiretap() {
+        return wiretap;
     }
 
-    /// Removes a fault and delivers the messages that it held back.
-    void removeFault(MessageFault fault) {
-        faults.remove(fault);
-        retryPending();
+    /// Returns the action that ends the fault.
+    Runnable begin(MessageFault fault) {
+        if (!fault.isDrop()) return fault.beginDelay(wiretap);
+        faults.add(fault);
+        return () -> faults.remove(fault);
     }
 
     void clearFaults() {
         faults.clear();
-        retryPending();
+        wiretap.endAllHolds();
     }
 
     /// Retries all pending connects and deliveries.
@@ -211,15 +217,14 @@ final class BusExchange {
     private final class LinkEnd {
 
         /// @param message the message, or null to close the link
-        /// @param dueNanos the end of the delay by a [MessageFault]
         /// @param arrivalNanos the end of the network's latency
-        private record QueuedMessage(
-                @Nullable BusMessage message, long dueNanos, long arrivalNanos) {}
+        private record QueuedMessage(@Nullable BusMessage message, long arrivalNanos) {}
 
         private final Endpoint owner;
         private final long id;
         private final ArrayDeque<QueuedMessage> outbox = new ArrayDeque<>();
         private final LinkConditions.Pacer pacer;
+        private final Wiretap.Channel channel;
         private @Nullable LinkEnd peerEnd;
         private boolean isScheduled;
 
@@ -227,20 +232,26 @@ final class BusExchange {
             this.owner = owner;
             this.id = id;
             pacer = conditions.new Pacer(owner.port, peerPort);
+            channel = wiretap.new Channel(owner.port, peerPort, id >= 0);
         }
 
         void send(BusMessage message) {
+            if (channel.canBeBypassed()) transmit(message);
+            else
+                channel.send(
+                        List.of(ProtocolMessage.of(message)),
+                        WireSize.of(message),
+                        () -> transmit(message));
+        }
+
+        private void transmit(BusMessage message) {
             if (peerEnd == null) return;
-            long dueNanos = nanoTime.getAsLong();
-            for (var fault : faults) {
-                if (!fault.tryMatch(owner.port, peerEnd.owner.port, message)) continue;
-                if (fault.isDrop()) return;
-                dueNanos += fault.delayNanos();
-            }
             int peerPort = peerEnd.owner.port;
+            for (var fault : faults)
+                if (fault.tryMatch(owner.port, peerPort, message.type().word())) return;
             if (conditions.isDropped(owner.port, peerPort, message.type())) return;
             var queued =
-                    new QueuedMessage(message, dueNanos, dueNanos + pacer.sampleLatencyNanos());
+                    new QueuedMessage(message, nanoTime.getAsLong() + pacer.sampleLatencyNanos());
             if (conditions.isDuplicated(owner.port, peerPort)) enqueue(queued);
             long lateNanos = conditions.sampleReorderingNanos(owner.port, peerPort);
             if (lateNanos == 0) enqueue(queued);
@@ -262,7 +273,7 @@ final class BusExchange {
         }
 
         long unsentBytes() {
-            long bytes = 0;
+            long bytes = channel.heldBytes();
             for (var queued : outbox) {
                 if (queued.message != null) bytes += WireSize.of(queued.message);
             }
@@ -270,9 +281,12 @@ final class BusExchange {
         }
 
         void close() {
+            channel.send(List.of(), 0, this::transmitClose);
+        }
+
+        private void transmitClose() {
             if (peerEnd == null) return;
-            long nowNanos = nanoTime.getAsLong();
-            outbox.add(new QueuedMessage(null, nowNanos, nowNanos));
+            outbox.add(new QueuedMessage(null, nanoTime.getAsLong()));
             peerEnd.owner.closingEnds.add(this);
             deliver();
         }
@@ -306,7 +320,7 @@ final class BusExchange {
 
         private long waitNanos(QueuedMessage next) {
             long nowNanos = nanoTime.getAsLong();
-            if (next.dueNanos > nowNanos) return next.dueNanos - nowNanos;
+
             long bytes = next.message == null ? 0 : WireSize.of(next.message);
             return pacer.waitNanos(next.arrivalNanos, bytes, nowNanos);
         }

@@ -4,10 +4,12 @@ import hearsay.client.connection.NettyLoop;
 import hearsay.node.fault.ClientFaults;
 import hearsay.node.net.EventLoops;
 import hearsay.node.parts.NodeComponents;
+import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.group.Backend;
 import hearsay.simulations.group.MessageFault;
 import hearsay.simulations.group.OperatorConnections;
 import hearsay.simulations.hosting.ClientKeys;
+import hearsay.simulations.protocol.Wiretap;
 import hearsay.simulations.testbed.Route;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -154,8 +157,17 @@ abstract class EmbeddedBackend implements Backend {
 
     @Override
     public Runnable begin(MessageFault fault) {
-        exchange().begin(fault);
-        return () -> exchange().removeFault(fault);
+        return exchange().begin(fault);
+    }
+
+    @Override
+    public <T> T onWiretap(Function<Wiretap, T> function) {
+        return function.apply(exchange().wiretap());
+    }
+
+    @Override
+    public Runnable subscribe(Consumer<EventLogEntry> listener) {
+        return eventLog.subscribe(listener);
     }
 
     @Override

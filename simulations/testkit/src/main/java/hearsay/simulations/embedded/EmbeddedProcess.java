@@ -18,6 +18,8 @@ import hearsay.node.port.Environment;
 import hearsay.node.port.Log;
 import hearsay.node.remote.Jvm;
 import hearsay.node.server.Server;
+import hearsay.simulations.eventlog.LogLine;
+import hearsay.simulations.eventlog.MemberEvent;
 import hearsay.simulations.group.KitUser;
 import hearsay.simulations.group.ProcessView;
 import hearsay.simulations.testbed.Route;
@@ -80,7 +82,13 @@ abstract class EmbeddedProcess<M> {
         loop = group.next();
         var tls = context.access().tls();
         tcp = tls == null ? new TcpLinks(group) : new TcpLinks(group, tls.outboundTransport());
-        impairedLinks = new ImpairedLinks(tcp, home.port(), context.exchange().conditions(), loop);
+        impairedLinks =
+                new ImpairedLinks(
+                        tcp,
+                        home.port(),
+                        context.exchange().conditions(),
+                        context.exchange().wiretap(),
+                        loop);
         links =
                 new PartitionedLinks(
                         impairedLinks, to -> context.partitions().isCut(home.port(), to), loop);
@@ -344,11 +352,13 @@ abstract class EmbeddedProcess<M> {
         @Override
         public void log(Log.Level level, String text) {
             if (level.compareTo(Log.Level.NOTICE) < 0) return;
+            context.eventLog().publish(home.port(), new LogLine(text));
             context.eventLog().append(home.name(), text);
         }
 
         @Override
         public void logEvent(ClusterLogEvent event) {
+            context.eventLog().publish(home.port(), new MemberEvent(event));
             if (event.level() == hearsay.gossip.eventlog.Level.VERBOSE) return;
             context.eventLog().append(home.name(), event.line());
         }

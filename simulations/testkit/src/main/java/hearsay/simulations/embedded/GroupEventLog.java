@@ -2,6 +2,9 @@ package hearsay.simulations.embedded;
 
 import hearsay.client.connection.Reply;
 import hearsay.node.fault.CommandLog;
+import hearsay.node.port.Log;
+import hearsay.simulations.eventlog.EntryContent;
+import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.group.CommandLines;
 import hearsay.simulations.group.EventSink;
 import hearsay.simulations.hosting.TimedOut;
@@ -10,9 +13,11 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -33,6 +38,7 @@ final class GroupEventLog implements EventSink {
     private final RecentCommands recentCommands;
     private final ArrayDeque<Line> lines = new ArrayDeque<>();
     private final AtomicInteger waiterCount = new AtomicInteger();
+    private final List<Consumer<EventLogEntry>> listeners = new CopyOnWriteArrayList<>();
     private long begin;
     private long eventCount;
     private long lastId;
@@ -72,6 +78,19 @@ final class GroupEventLog implements EventSink {
         boolean isFault = source.equals("fault") || message.startsWith("--- ");
         if (isFault) clock.passCommands();
         add(source, CommandLines.printable(message));
+    }
+
+    Runnable subscribe(Consumer<EventLogEntry> listener) {
+        listeners.add(listener);
+        return () -> listeners.remove(listener);
+    }
+
+    /// Passes a node's event to the subscribers.
+    void publish(int port, EntryContent content) {
+        for (var listener : listeners)
+            listener.accept(
+                    new EventLogEntry(
+                            System.nanoTime(), Integer.toString(port), Log.Level.NOTICE, content));
     }
 
     private synchronized void add(String source, String message) {

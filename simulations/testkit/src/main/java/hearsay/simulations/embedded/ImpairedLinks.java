@@ -3,6 +3,8 @@ package hearsay.simulations.embedded;
 import hearsay.node.link.Link;
 import hearsay.node.link.LinkListener;
 import hearsay.node.link.Links;
+import hearsay.simulations.protocol.ProtocolMessage;
+import hearsay.simulations.protocol.Wiretap;
 import hearsay.simulations.testbed.Route;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /// A process's outbound links, with [LinkConditions] applied in both directions. Everything runs on
@@ -23,14 +26,21 @@ final class ImpairedLinks implements Links {
     private final Links links;
     private final int port;
     private final LinkConditions conditions;
+    private final Wiretap wiretap;
     private final ScheduledExecutorService loop;
     private final List<ImpairedLink> openLinks = new ArrayList<>();
 
     /// @param port the process's own port
-    ImpairedLinks(Links links, int port, LinkConditions conditions, ScheduledExecutorService loop) {
+    ImpairedLinks(
+            Links links,
+            int port,
+            LinkConditions conditions,
+            Wiretap wiretap,
+            ScheduledExecutorService loop) {
         this.links = links;
         this.port = port;
         this.conditions = conditions;
+        this.wiretap = wiretap;
         this.loop = loop;
     }
 
@@ -48,29 +58,47 @@ final class ImpairedLinks implements Links {
         }
     }
 
-    private record Segment(long dueNanos, int bytes, Runnable delivery) {}
+    private record Segment(long dueNanos, int bytes, AtomicBoolean isReleased, Runnable delivery) {}
 
     /// The data in transit in one direction.
     private final class Pipe {
 
         private final LinkConditions.Pacer pacer;
+        private final Wiretap.Channel channel;
         private final ArrayDeque<Segment> segments = new ArrayDeque<>();
         private long bytes;
         private boolean isScheduled;
 
         Pipe(int from, int to) {
             pacer = conditions.new Pacer(from, to);
+            channel = wiretap.new Channel(from, to, from == port);
         }
 
         boolean canBeBypassed() {
-            return segments.isEmpty() && !pacer.isImpaired();
+            return segments.isEmpty() && !pacer.isImpaired() && channel.canBeBypassed();
         }
 
-        void add(int size, Runnable delivery) {
-            segments.add(
-                    new Segment(System.nanoTime() + pacer.sampleLatencyNanos(), size, delivery));
-            bytes += size;
-            schedule(0);
+        void add(byte[] data, Runnable delivery) {
+            var segment =
+                    new Segment(
+                            System.nanoTime() + pacer.sampleLatencyNanos(),
+                            data.length,
+                            new AtomicBoolean(),
+                            delivery);
+            segments.add(segment);
+            bytes += data.length;
+            channel.send(
+                    channel.canBeBypassed()
+                            ? List.of()
+                            : ProtocolMessage.findIn(data, data.length, channel.isOutbound()),
+                    data.length,
+                    () -> release(segment));
+        }
+
+        /// Runs on any thread, possibly after the process has ended.
+        private void release(Segment segment) {
+            segment.isReleased.set(true);
+            if (!loop.isShutdown()) loop.execute(() -> schedule(0));
         }
 
         void clear() {
@@ -87,6 +115,7 @@ final class ImpairedLinks implements Links {
         private void deliver() {
             isScheduled = false;
             for (var next = segments.peek(); next != null; next = segments.peek()) {
+                if (!next.isReleased.get()) return;
                 long waitNanos = pacer.waitNanos(next.dueNanos, next.bytes, System.nanoTime());
                 if (waitNanos > 0) {
                     schedule(waitNanos);
@@ -144,7 +173,7 @@ final class ImpairedLinks implements Links {
             var copy = new byte[bytes.length()];
             bytes.copyTo(copy, 0);
             inbound.add(
-                    copy.length,
+                    copy,
                     () -> {
                         read(isReading);
                         listener.received(this, new DelayedBytes(copy));
@@ -160,7 +189,7 @@ final class ImpairedLinks implements Links {
                 return;
             }
             isClosePending = true;
-            inbound.add(0, this::notifyClosed);
+            inbound.add(new byte[0], this::notifyClosed);
         }
 
         private void notifyClosed() {
@@ -178,7 +207,7 @@ final class ImpairedLinks implements Links {
             }
             var copy = Arrays.copyOfRange(bytes, offset, offset + length);
             outbound.add(
-                    length,
+                    copy,
                     () -> {
                         socket().write(copy, 0, length);
                         socket().flush();
@@ -201,7 +230,7 @@ final class ImpairedLinks implements Links {
             inbound.clear();
             if (isClosePending) notifyClosed();
             else if (immediately || outbound.canBeBypassed()) socket().close(immediately);
-            else outbound.add(0, () -> socket().close(false));
+            else outbound.add(new byte[0], () -> socket().close(false));
         }
 
         @Override

@@ -4,14 +4,17 @@ import hearsay.gossip.version.Difference;
 import hearsay.node.fault.ClientFaults;
 import hearsay.node.parts.NodeComponents;
 import hearsay.node.version.ServerVersion;
+import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.hosting.ClientKeys;
 import hearsay.simulations.hosting.TimedOut;
+import hearsay.simulations.protocol.Wiretap;
 import hearsay.simulations.testbed.Route;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -81,6 +84,9 @@ public interface Backend extends AutoCloseable {
     /// @return an action that ends the fault
     Runnable begin(MessageFault fault);
 
+    /// Applies a function to the wiretap between the nodes, on a thread that may change it.
+    <T> T onWiretap(Function<Wiretap, T> function);
+
     /// Ends all partitions and message faults.
     void heal();
 
@@ -89,6 +95,10 @@ public interface Backend extends AutoCloseable {
     // Events.
 
     EventSink eventLog();
+
+    /// Listens to what the nodes log, with the times of the wiretap, until the returned action
+    /// runs.
+    Runnable subscribe(Consumer<EventLogEntry> listener);
 
     /// Returns the event log, one line per event.
     String eventLogText();

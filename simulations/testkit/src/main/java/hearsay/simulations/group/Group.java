@@ -9,6 +9,7 @@ import hearsay.simulations.hosting.ClientKeys;
 import hearsay.simulations.hosting.CommandRecord;
 import hearsay.simulations.hosting.CountedFaults;
 import hearsay.simulations.hosting.NodeGroup;
+import hearsay.simulations.hosting.ProtocolRecording;
 import hearsay.simulations.junit.WriteLoss;
 import hearsay.simulations.reply.ReplyTree;
 import hearsay.simulations.syntax.FaultRequest;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A group of related processes, and the operations common to all kinds of group. A [Backend] runs
 /// the processes, in real or in virtual time.
-public abstract class Group implements NodeGroup, CountedFaults {
+public abstract class Group implements NodeGroup, CountedFaults, ProtocolRecording.Source {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -58,6 +59,7 @@ public abstract class Group implements NodeGroup, CountedFaults {
 
     private volatile @Nullable GroupNemesis nemesis;
     private @Nullable LiveTestbed testbed;
+    private volatile @Nullable GroupRecording recording;
     private boolean dirty;
 
     Group(Backend backend) {
@@ -119,6 +121,20 @@ public abstract class Group implements NodeGroup, CountedFaults {
     @Override
     public void awaitHits(TextFault fault, long hits) {
         await(() -> fault.hits() >= hits, "'%s' has hit %s times".formatted(fault.text(), hits));
+    }
+
+    @Override
+    public ProtocolRecording recordProtocol() {
+        var current = recording;
+        if (current == null) current = new GroupRecording(this);
+        recording = current;
+        return current;
+    }
+
+    private void closeRecording() {
+        var current = recording;
+        if (current != null) current.close();
+        recording = null;
     }
 
     private void closeNemesis() {
@@ -480,6 +496,7 @@ public abstract class Group implements NodeGroup, CountedFaults {
 
     @Override
     public void renew(@Nullable Object keys) {
+        closeRecording();
         closeNemesis();
         clientFaults.reset();
         if (dirty || !isHealthy()) {
@@ -513,6 +530,7 @@ public abstract class Group implements NodeGroup, CountedFaults {
 
     @Override
     public void close() {
+        closeRecording();
         closeNemesis();
         operator.close();
         backend.close();

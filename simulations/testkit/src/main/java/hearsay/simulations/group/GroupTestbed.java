@@ -2,6 +2,7 @@ package hearsay.simulations.group;
 
 import hearsay.node.fault.ClientFaultRule;
 import hearsay.simulations.fault.ClientFaultSyntax;
+import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.Topology;
 import hearsay.simulations.hosting.ClusterGroup;
 import hearsay.simulations.hosting.ManagedGroup;
@@ -104,6 +105,27 @@ public abstract class GroupTestbed implements LiveTestbed, Network {
     @Override
     public Effect hold(Target target) {
         return cut(target.route());
+    }
+
+    @Override
+    public Effect holdMessages(Target target, Fault.HoldMessages fault) {
+        group.forgetOrderedFailovers();
+        var backend = group.backend();
+        Effect effect = backend.onWiretap(wiretap -> wiretap.hold(target, fault).toEffect());
+        Runnable unsubscribe =
+                backend.onWiretap(
+                        wiretap -> wiretap.subscribe(message -> backend.eventLog().signalChange()));
+        return effect.withUndo(() ->
+                backend.onWiretap(wiretap -> {
+                    unsubscribe.run();
+                    effect.undo().run();
+                    return true;
+                }));
+    }
+
+    @Override
+    public int releaseMessages(Route route, int count) {
+        return group.backend().onWiretap(wiretap -> wiretap.release(route, count));
     }
 
     private Effect cut(Route route) {

@@ -1,6 +1,7 @@
 package hearsay.simulations.group;
 
 import hearsay.gossip.bus.BusMessage;
+import hearsay.simulations.protocol.Wiretap;
 import java.util.Arrays;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -50,14 +51,19 @@ public final class MessageFault {
         return delayNanos < 0;
     }
 
-    public long delayNanos() {
-        return delayNanos;
+    /// Begins a fault that is not a drop, and returns the action that ends it and delivers its
+    /// messages.
+    public Runnable beginDelay(Wiretap wiretap) {
+        return wiretap.delay(
+                        message -> tryMatch(message.node(), message.receiver(), message.name()),
+                        delayNanos)
+                ::end;
     }
 
     /// Returns whether the fault applies to a message. Called once per message at send time, by one
     /// thread at a time.
-    public boolean tryMatch(int sender, int receiver, BusMessage message) {
-        if (message.type() != type || matchCount == maxMatches) return false;
+    public boolean tryMatch(int sender, int receiver, String typeName) {
+        if (!type.word().equals(typeName) || matchCount == maxMatches) return false;
         if (from != null && !from.contains(sender)) return false;
         if (to != null && !to.contains(receiver)) return false;
         matchCount = matchCount + 1;

@@ -64,6 +64,23 @@ public final class BusRoute {
         return begin(type, delay.toNanos());
     }
 
+    /// Like [#drop(BusMessage.Type)], with the name that scenarios use.
+    public BusFault drop(MessageType type) {
+        return drop(toBusType(type));
+    }
+
+    /// Like [#delay(BusMessage.Type, Duration)], with the name that scenarios use.
+    public BusFault delay(MessageType type, Duration delay) {
+        return delay(toBusType(type), delay);
+    }
+
+    private static BusMessage.Type toBusType(MessageType type) {
+        for (var each : BusMessage.Type.values())
+            if (each.word().equals(type.keyword())) return each;
+        throw new IllegalArgumentException(
+                type + " is not sent on the cluster bus; hold it with protocol()");
+    }
+
     private BusFault begin(BusMessage.Type type, long delayNanos) {
         var fault = group.begin(ports(from), ports(to), type.code(), delayNanos, maxMatches);
         String text = "bus().%s(%s)".formatted(delayNanos < 0 ? "drop" : "delay", type);

@@ -110,6 +110,11 @@ abstract class NodeSet<N extends NodeByPort> extends Nodes {
                 expectedFaults().add("loseWrites " + selected, loss::lost, loss::whyNoneLost));
     }
 
+    /// Returns the record of messages and events, which begins with the first call in a test.
+    public ProtocolRecorder protocol() {
+        return new ProtocolRecorder(this);
+    }
+
     private CountedFaults countedFaults() {
         return (CountedFaults) group();
     }

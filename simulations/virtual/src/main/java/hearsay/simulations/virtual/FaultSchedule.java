@@ -6,6 +6,7 @@ import hearsay.simulations.fault.When;
 import hearsay.simulations.hosting.Simulator;
 import hearsay.simulations.nemesis.FaultScheduler;
 import hearsay.simulations.scenario.CommandLogPlan;
+import hearsay.simulations.scenario.Expectations;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
@@ -73,7 +74,8 @@ final class FaultSchedule {
                         Duration.ZERO,
                         OptionalLong.empty(),
                         CommandLogPlan.OFF,
-                        List.of());
+                        List.of(),
+                        Expectations.NONE);
         for (String text : texts)
             scenario = scenario.withExtraFaults(List.of(parse(text, scenario)));
         try {

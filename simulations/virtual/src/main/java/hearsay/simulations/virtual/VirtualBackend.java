@@ -22,6 +22,7 @@ import hearsay.simulations.hosting.TimedOut;
 import hearsay.simulations.jvm.VirtualJvm;
 import hearsay.simulations.network.ActiveNetworkFault;
 import hearsay.simulations.network.NetworkRoute;
+import hearsay.simulations.protocol.Wiretap;
 import hearsay.simulations.testbed.Route;
 import hearsay.simulations.workload.SimulatedEventLoop;
 import hearsay.simulations.world.ManagedService;
@@ -35,6 +36,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -197,9 +199,10 @@ final class VirtualBackend implements ManagedBackend, EventSink {
 
     @Override
     public Runnable begin(MessageFault fault) {
-        if (!fault.isDrop())
-            throw new UnsupportedOperationException(
-                    "virtual time cannot delay one type of bus message. Drop it, or delay all of a node's traffic with @Simulated(faults = \"delay = 7000, latency = 300ms\").");
+        if (!fault.isDrop()) {
+            Runnable end = onWiretap(fault::beginDelay);
+            return () -> jvm.run(end);
+        }
         var rules = new ArrayList<ActiveNetworkFault>();
         jvm.run(() -> {
             for (var from : world.hosts())
@@ -211,7 +214,9 @@ final class VirtualBackend implements ManagedBackend, EventSink {
                                                     List.of(from.ip()), List.of(to.ip())),
                                             message ->
                                                     fault.tryMatch(
-                                                            from.port(), to.port(), message)));
+                                                            from.port(),
+                                                            to.port(),
+                                                            message.type().word())));
         });
         return () -> jvm.run(() -> rules.forEach(ActiveNetworkFault::end));
     }
@@ -222,6 +227,7 @@ final class VirtualBackend implements ManagedBackend, EventSink {
         jvm.run(() -> {
             onHeal.run();
             world.network().heal();
+            world.wiretap().endAllHolds();
         });
     }
 
@@ -249,6 +255,16 @@ final class VirtualBackend implements ManagedBackend, EventSink {
     @Override
     public CompletableFuture<NodeAddress> failover(OldConnections oldConnections) {
         return jvm.call(() -> service().failover(oldConnections, () -> {}));
+    }
+
+    @Override
+    public <T> T onWiretap(Function<Wiretap, T> function) {
+        return jvm.call(() -> function.apply(world.wiretap()));
+    }
+
+    @Override
+    public Runnable subscribe(Consumer<EventLogEntry> listener) {
+        return world.eventLog().subscribe(listener)::stop;
     }
 
     private ManagedService service() {

@@ -1,0 +1,99 @@
+package hearsay.simulations.specification;
+
+import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.ScenarioCatalogue;
+import hearsay.simulations.step.Step;
+import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.SpellingSuggester;
+import java.io.IOException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+
+/// A scenario whose steps state a rule.
+///
+/// @param name the argument with which `sim` runs it
+record ProtocolTest(String name, Scenario scenario) {
+
+    /// Returns the name of its directory.
+    String section() {
+        Path parent = Path.of(name).getParent();
+        return parent == null ? "tests" : String.valueOf(parent.getFileName());
+    }
+
+    /// @param arguments files, directories, and sections or tests of the specification; none for
+    ///   all of that
+    /// @throws BadStory with the errors of all tests
+    static List<ProtocolTest> load(
+            List<String> arguments, SortedMap<String, String> settings, boolean isForRealServers)
+            throws IOException {
+        Set<String> names =
+                new LinkedHashSet<>(
+                        arguments.isEmpty() ? ScenarioCatalogue.protocolNames() : List.of());
+        for (String argument : arguments) names.addAll(expand(argument));
+        List<ProtocolTest> tests = new ArrayList<>();
+        List<BadStory.Mistake> errors = new ArrayList<>();
+        for (String name : names) {
+            try {
+                Scenario scenario = ScenarioCatalogue.find(name, settings, isForRealServers);
+                scenario.requireObservableMessages();
+                if (scenario.expectations().steps().stream()
+                        .flatMap(Step::flatten)
+                        .noneMatch(Step::isCheck))
+                    throw error(
+                            name,
+                            "tests nothing; expected steps with an expect, a never or a reply");
+                tests.add(new ProtocolTest(name, scenario));
+            } catch (BadStory e) {
+                errors.addAll(e.mistakes());
+            }
+        }
+        if (!errors.isEmpty()) throw new BadStory(errors);
+        return tests;
+    }
+
+    private static List<String> expand(String argument) throws IOException {
+        if (Files.isRegularFile(Path.of(argument))) return List.of(argument);
+        if (Files.isDirectory(Path.of(argument))) {
+            try (Stream<Path> files = Files.walk(Path.of(argument), FileVisitOption.FOLLOW_LINKS)) {
+                List<String> names =
+                        files.filter(file ->
+                                        String.valueOf(file.getFileName())
+                                                        .matches("(?i)[^.].*\\.conf")
+                                                && !Files.isDirectory(file))
+                                .map(Path::toString)
+                                .sorted()
+                                .toList();
+                if (names.isEmpty())
+                    throw error(argument, "has no tests; expected files whose names end in .conf");
+                return names;
+            }
+        }
+        List<String> builtIn = ScenarioCatalogue.protocolNames();
+        List<String> names =
+                builtIn.stream()
+                        .filter(name -> ("/" + name + "/").contains("/" + argument + "/"))
+                        .toList();
+        if (names.isEmpty())
+            throw error(
+                    argument,
+                    "is neither a file, a directory nor a part of the specification; expected "
+                            + SpellingSuggester.formatChoices(
+                                    argument,
+                                    builtIn.stream()
+                                            .map(name -> name.split("/", -1)[1])
+                                            .distinct()
+                                            .toList()));
+        return names;
+    }
+
+    private static BadStory error(String where, String text) {
+        return new BadStory(List.of(new BadStory.Mistake(where, 0, text)));
+    }
+}

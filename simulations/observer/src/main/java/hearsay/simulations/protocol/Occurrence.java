@@ -1,0 +1,38 @@
+package hearsay.simulations.protocol;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/// A message at the moment at which it is sent, an event, or a node's view.
+///
+/// @param name a type of message or event, or `view`
+/// @param node the port of the sender, or of the node that has the event or the view
+/// @param receiver the port to which a message goes; otherwise 0
+/// @param fields in the notation of their [FieldType]
+public record Occurrence(
+        long nanos, String name, int node, int receiver, Map<String, String> fields) {
+
+    public boolean isMessage() {
+        return receiver != 0;
+    }
+
+    /// Returns a copy in which the fields that name nodes have ports in place of IDs.
+    public Occurrence withPorts(UnaryOperator<String> replaceIds) {
+        Map<String, String> named = new LinkedHashMap<>(fields);
+        named.replaceAll(
+                (field, value) -> field.equals("replication-id") ? value : replaceIds.apply(value));
+        return new Occurrence(nanos, name, node, receiver, named);
+    }
+
+    /// Returns one line with some of the fields, such as `auth-ack from 7001 to 7003: epoch = 7`.
+    public String describe(Predicate<String> showsField) {
+        var text = new StringJoiner(", ", ": ", "").setEmptyValue("");
+        fields.forEach((field, value) -> {
+            if (showsField.test(field)) text.add(field + " = " + value);
+        });
+        return name + (isMessage() ? " from " + node + " to " + receiver : " on " + node) + text;
+    }
+}

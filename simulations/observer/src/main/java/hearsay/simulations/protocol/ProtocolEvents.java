@@ -1,0 +1,137 @@
+package hearsay.simulations.protocol;
+
+import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.eventlog.LogLine;
+import hearsay.simulations.fault.Topology;
+import hearsay.simulations.serverlog.SentinelLine;
+import hearsay.simulations.status.Observer;
+import hearsay.simulations.testbed.Fact;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/// The events that a protocol test can wait for. An event is listed only for the runtimes that are
+/// known to report it, because it would otherwise seem never to occur.
+public final class ProtocolEvents {
+
+    /// Any other line of a server's log.
+    public static final String LOG = LogLine.TYPE;
+
+    /// @param lastObserver it and all before it see the event
+    /// @param topology empty if it occurs in all
+    /// @param fields for an entry of the event log, the names of its first details
+    private record Definition(
+            Observer lastObserver, Optional<Topology.Kind> topology, List<String> fields) {}
+
+    private static final SortedMap<String, Definition> DEFINITIONS = new TreeMap<>();
+
+    static {
+        var cluster = Optional.of(Topology.Kind.CLUSTER);
+        var sentinel = Optional.of(Topology.Kind.SENTINEL);
+        define(
+                Observer.REAL_SERVERS,
+                cluster,
+                """
+                failed about, hears-fail reporter about, clears-fail about, state-ok, state-fail,
+                plans-election delay rank offset, asks-for-votes epoch, votes candidate epoch,
+                refuses-vote candidate reason, elected, takes-epoch epoch, raises-epoch epoch,
+                follows master, migrates master, manual-failover, forced-failover, takeover,
+                hands-over candidate, hears-offset offset, caught-up, gives-up\
+                """);
+        define(Observer.SIMULATED_SERVERS, cluster, "suspects about, epoch-collision about epoch");
+        define(
+                Observer.MODEL,
+                cluster,
+                "trusts-again about, takes-slots slots epoch, ranks-lower rank delay, is-overtaken epoch, waits reason");
+        define(
+                Observer.REAL_SERVERS,
+                Optional.empty(),
+                "becomes-master, becomes-replica, log text");
+        define(Observer.SIMULATED_SERVERS, Optional.empty(), "ended, gave-up");
+        define(
+                Observer.REAL_SERVERS,
+                sentinel,
+                """
+                +sdown about, -sdown about, +odown about, -odown about, +new-epoch epoch, +tilt, -tilt,
+                +try-failover about, +vote-for-leader leader epoch, +elected-leader about,
+                +selected-slave about, +promoted-slave about, +slave-reconf-sent about,
+                +slave-reconf-done about, +failover-end about, +failover-end-for-timeout about,
+                -failover-abort-not-elected about, -failover-abort-no-good-slave about,
+                -failover-abort-slave-timeout about, +switch-master master, +config-update-from about,
+                +convert-to-slave about, +fix-slave-config about, +reset-master about, +reboot about,
+                +slave about, +sentinel about, sentinel-elected name epoch, sentinel-gives-up name epoch,
+                sentinel-orders-promotion name epoch, sentinel-sees-promotion name epoch,
+                sentinel-switches name\
+                """);
+        define(Observer.MODEL, sentinel, "sentinel-votes name epoch");
+    }
+
+    private ProtocolEvents() {}
+
+    /// @param events separated by commas, each followed by the names of its fields
+    private static void define(
+            Observer lastObserver, Optional<Topology.Kind> topology, String events) {
+        for (String event : events.split(",", -1)) {
+            List<String> words = List.of(event.strip().split(" "));
+            DEFINITIONS.put(
+                    words.getFirst(),
+                    new Definition(lastObserver, topology, words.subList(1, words.size())));
+        }
+    }
+
+    /// Returns the names of the events that can occur in a topology and that an observer sees.
+    public static List<String> names(Topology.Kind topology, Observer observer) {
+        return DEFINITIONS.entrySet().stream()
+                .filter(entry ->
+                        entry.getValue().topology.orElse(topology) == topology
+                                && observer.compareTo(entry.getValue().lastObserver) <= 0)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    public static List<String> fieldsOf(String name) {
+        return Objects.requireNonNull(DEFINITIONS.get(name)).fields;
+    }
+
+    /// Returns the event of a log entry; empty if tests cannot wait for it.
+    public static Optional<Occurrence> of(EventLogEntry entry) {
+        if (!DEFINITIONS.containsKey(entry.type())
+                || entry.is(Fact.Kind.INITIAL_ROLE)
+                || !entry.source().matches("\\d{1,5}")) return Optional.empty();
+        if (!entry.is(LOG))
+            return Optional.of(
+                    create(
+                            entry,
+                            entry.type(),
+                            (field, index) -> entry.details().get(index).value()));
+        return SentinelLine.read(entry.text(), line -> ofSentinel(entry, line))
+                .or(() -> Optional.of(create(entry, LOG, (field, index) -> entry.text())));
+    }
+
+    private static @Nullable Occurrence ofSentinel(EventLogEntry entry, SentinelLine line) {
+        if (!DEFINITIONS.containsKey(line.type())) return null;
+        return create(
+                entry,
+                line.type(),
+                (field, index) ->
+                        switch (field) {
+                            case "epoch" -> line.epoch();
+                            case "leader" -> line.leader();
+                            default -> line.instance().port();
+                        });
+    }
+
+    private static Occurrence create(
+            EventLogEntry entry, String name, BiFunction<String, Integer, Object> valueOf) {
+        Map<String, String> fields = new LinkedHashMap<>();
+        for (String field : fieldsOf(name))
+            fields.put(field, valueOf.apply(field, fields.size()).toString());
+        return new Occurrence(entry.nanos(), name, Integer.parseInt(entry.source()), 0, fields);
+    }
+}

@@ -1,0 +1,83 @@
+package hearsay.simulations.scenario;
+
+import hearsay.simulations.fault.ScheduledFault;
+import hearsay.simulations.fault.When;
+import hearsay.simulations.protocol.ProtocolEvents;
+import hearsay.simulations.status.Observation;
+import hearsay.simulations.status.Observer;
+import hearsay.simulations.step.Step;
+import hearsay.simulations.world.HeartbeatMode;
+import hearsay.simulations.world.WorldPlan;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// What a scenario says should happen, beyond its invariants.
+public record Expectations(List<Step> steps) {
+
+    public static final Expectations NONE = new Expectations(List.of());
+
+    public Expectations {
+        steps = List.copyOf(steps);
+    }
+
+    /// Returns the faults of the steps, and their commands as faults.
+    Stream<ScheduledFault> faults() {
+        return steps.stream()
+                .flatMap(step ->
+                        switch (step.action()) {
+                            case Step.Inject inject -> Stream.of(inject.fault());
+                            case Step.Send send ->
+                                    Stream.of(
+                                            new ScheduledFault(
+                                                    new When.At(Duration.ZERO),
+                                                    send.command(),
+                                                    send.nodes().target(),
+                                                    Optional.empty()));
+                            default -> Stream.empty();
+                        });
+    }
+
+    Expectations shiftPorts(int offset, WorldPlan world) {
+        return new Expectations(
+                steps.stream()
+                        .map(step -> step.shiftPorts(offset, world.allPorts()::contains))
+                        .toList());
+    }
+
+    /// Names what the steps need and an observer cannot see, as in `the message ping in line 7`.
+    public List<String> findUnobservable(WorldPlan world, Observer observer) {
+        boolean seesMessages =
+                observer.observations(1).contains(Observation.BUS_MESSAGES)
+                        && world.heartbeatMode() == HeartbeatMode.EXACT;
+        return steps.stream()
+                .flatMap(Step::flatten)
+                .flatMap(step ->
+                        step
+                                .pattern()
+                                .filter(pattern ->
+                                        !pattern.isView()
+                                                && !(pattern.isMessage()
+                                                        ? seesMessages
+                                                        : ProtocolEvents.names(
+                                                                        world.topology().kind(),
+                                                                        observer)
+                                                                .contains(pattern.name())))
+                                .map(pattern ->
+                                        "the %s %s in line %s"
+                                                .formatted(
+                                                        pattern.isMessage() ? "message" : "event",
+                                                        pattern.name(),
+                                                        step.line()))
+                                .stream())
+                .toList();
+    }
+
+    boolean mentions(String event) {
+        return steps.stream()
+                .flatMap(Step::flatten)
+                .flatMap(step -> step.pattern().stream())
+                .anyMatch(pattern -> pattern.name().equals(event));
+    }
+}

@@ -1,0 +1,114 @@
+package hearsay.simulations.step;
+
+import hearsay.simulations.fault.Fault;
+import hearsay.simulations.fault.ScheduledFault;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// An entry of `steps` in a scenario.
+///
+/// @param line its line in the file
+public record Step(int line, Action action, Optional<KnownFailure> knownFailure) {
+
+    public sealed interface Action {}
+
+    /// @param isOptional whether the fault may have no effect
+    public record Inject(ScheduledFault fault, boolean isOptional) implements Action {}
+
+    /// Sends a command to each selected node.
+    ///
+    /// @param reply a glob pattern; if empty, any reply but an error will do
+    /// @param within for how long the command is repeated until its reply matches
+    public record Send(
+            NodeFilter nodes, Fault.Order command, Optional<String> reply, Duration within)
+            implements Action {}
+
+    /// @param saves the field whose value each name receives
+    public record Expect(
+            OccurrencePattern pattern, Duration within, SortedMap<String, String> saves)
+            implements Action {}
+
+    public record Never(OccurrencePattern pattern, Duration duration) implements Action {}
+
+    public record Wait(Duration duration) implements Action {}
+
+    /// Begins several `expect` and `never` steps at once, and ends with the last.
+    public record AnyOrder(List<Step> steps) implements Action {}
+
+    /// Returns the steps of a group, or else this one.
+    public Stream<Step> flatten() {
+        return action instanceof AnyOrder(var steps) ? steps.stream() : Stream.of(this);
+    }
+
+    public Optional<OccurrencePattern> pattern() {
+        return switch (action) {
+            case Expect expect -> Optional.of(expect.pattern());
+            case Never never -> Optional.of(never.pattern());
+            default -> Optional.empty();
+        };
+    }
+
+    /// Returns whether the step states something about the servers.
+    public boolean isCheck() {
+        return pattern().isPresent() || (action instanceof Send send && send.reply().isPresent());
+    }
+
+    /// Returns the longest time that the step waits.
+    public Duration timeLimit() {
+        return switch (action) {
+            case Inject inject -> Duration.ZERO;
+            case Send send -> send.within();
+            case Expect expect -> expect.within();
+            case Never never -> never.duration();
+            case Wait(var duration) -> duration;
+            case AnyOrder(var steps) ->
+                    steps.stream()
+                            .map(Step::timeLimit)
+                            .max(Comparator.naturalOrder())
+                            .orElseThrow();
+        };
+    }
+
+    /// @param isPort tells the ports of the world from other numbers in a reply
+    public Step shiftPorts(int offset, IntPredicate isPort) {
+        UnaryOperator<String> shift =
+                text ->
+                        Pattern.compile("(?<!MOVED |ASK )\\b\\d{4,5}\\b")
+                                .matcher(text)
+                                .replaceAll(match -> {
+                                    int number = Integer.parseInt(match.group());
+                                    return Integer.toString(
+                                            isPort.test(number) ? number + offset : number);
+                                });
+        return new Step(
+                line,
+                switch (action) {
+                    case Inject(var fault, var isOptional) ->
+                            new Inject(fault.shiftPorts(offset), isOptional);
+                    case Send(var nodes, var command, var reply, var within) ->
+                            new Send(
+                                    nodes.shiftPorts(offset),
+                                    command.shiftPorts(offset),
+                                    reply.map(shift),
+                                    within);
+                    case Expect(var pattern, var within, var saves) ->
+                            new Expect(pattern.shiftPorts(offset, shift), within, saves);
+                    case Never(var pattern, var duration) ->
+                            new Never(pattern.shiftPorts(offset, shift), duration);
+                    case Wait wait -> wait;
+                    case AnyOrder(var steps) ->
+                            new AnyOrder(
+                                    steps.stream()
+                                            .map(step -> step.shiftPorts(offset, isPort))
+                                            .toList());
+                },
+                knownFailure);
+    }
+}

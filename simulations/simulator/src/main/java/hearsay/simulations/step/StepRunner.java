@@ -1,0 +1,254 @@
+package hearsay.simulations.step;
+
+import hearsay.client.connection.Reply;
+import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.eventlog.NodeNames;
+import hearsay.simulations.nemesis.FaultScheduler;
+import hearsay.simulations.nemesis.Injection;
+import hearsay.simulations.protocol.Occurrence;
+import hearsay.simulations.protocol.ProtocolEvents;
+import hearsay.simulations.protocol.ViewQuery;
+import hearsay.simulations.step.StepReport.Result;
+import hearsay.simulations.step.StepReport.Status;
+import hearsay.simulations.testbed.Operator;
+import hearsay.simulations.testbed.ScenarioTestbed;
+import hearsay.simulations.text.CommandRedactor;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/// Runs the steps of a scenario in order, until one fails. It never blocks, so it works in virtual
+/// and in real time.
+public final class StepRunner {
+
+    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /// Longer than any timeout of a connection.
+    private static final Duration GRACE_PERIOD = Duration.ofMinutes(1);
+
+    private static final String NO_REPLY = "(no reply)";
+
+    private record Injected(Step step, Injection injection) {}
+
+    private final List<Step> steps;
+    private final ScenarioTestbed testbed;
+    private final FaultScheduler scheduler;
+    private final StepContext context;
+
+    /// Stays open, so that commands such as ASKING and MULTI affect later ones.
+    private final Operator.Session session;
+
+    private final Map<Step, Result> results = new IdentityHashMap<>(); // never iterated
+    private final List<Injected> injected = new ArrayList<>();
+    private List<Watch> watches = List.of();
+    private int current = -1;
+    private int pendingCount;
+    private boolean isScanScheduled;
+    private boolean isOver;
+
+    /// @param names learns the IDs of the nodes
+    public StepRunner(
+            List<Step> steps, ScenarioTestbed testbed, FaultScheduler scheduler, NodeNames names) {
+        this.steps = steps;
+        this.testbed = testbed;
+        this.scheduler = scheduler;
+        context = new StepContext(testbed, names);
+        session = testbed.operator().open();
+    }
+
+    public void begin() {
+        pendingCount = testbed.ports().size();
+        for (int port : testbed.ports())
+            ViewQuery.learnId(
+                    session, port, context.isSentinel(port), context.names, this::onPartDone);
+    }
+
+    public boolean isOver() {
+        return isOver;
+    }
+
+    public void onLogEntry(EventLogEntry entry) {
+        if (!isOver) ProtocolEvents.of(entry).ifPresent(this::onOccurrence);
+    }
+
+    /// Is called in the middle of a node's turn, so the steps go on only after it.
+    public void onOccurrence(Occurrence occurrence) {
+        if (isOver) return;
+        context.add(occurrence);
+        if (isScanScheduled || watches.isEmpty()) return;
+        isScanScheduled = true;
+        context.after(
+                0,
+                () -> {
+                    isScanScheduled = false;
+                    watches.forEach(Watch::scan);
+                });
+    }
+
+    private void beginNext() {
+        watches.forEach(watch -> context.advanceTo(watch.unmetUntilNanos()));
+        watches = List.of();
+        if (++current == steps.size()) {
+            finish();
+            return;
+        }
+        Step step = steps.get(current);
+        pendingCount = 1;
+        int index = current;
+        context.after(
+                step.timeLimit().plus(GRACE_PERIOD).toNanos(),
+                () -> {
+                    if (current == index) giveUp("A node did not answer.");
+                });
+        switch (step.action()) {
+            case Step.Inject inject -> inject(step, inject);
+            case Step.Send send -> {
+                List<Integer> ports = context.resolve(send.nodes());
+                context.forgetPast();
+                pendingCount = ports.size();
+                if (ports.isEmpty()) end(step, Status.UNDECIDED, "It selects no node.");
+                for (int port : ports) send(step, send, port, testbed.nanos());
+            }
+            case Step.Wait(var duration) ->
+                    context.after(
+                            duration.toNanos(),
+                            () -> {
+                                context.forgetPast();
+                                end(step, Status.PASSED, "");
+                            });
+            default -> {
+                // A `never` looks first, so that an `expect` cannot hide an occurrence from it.
+                watches =
+                        step.flatten()
+                                .sorted(
+                                        Comparator.comparing(
+                                                each -> each.action() instanceof Step.Expect))
+                                .map(each -> new Watch(context, each, this::end))
+                                .toList();
+                pendingCount = watches.size();
+                watches.forEach(Watch::begin);
+            }
+        }
+    }
+
+    private void inject(Step step, Step.Inject inject) {
+        context.forgetPast();
+        long startNanos = testbed.nanos();
+        var cause =
+                Optional.of(context.it())
+                        .filter(ports -> ports.size() == 1)
+                        .map(ports ->
+                                new ScenarioTestbed.Trigger(
+                                        startNanos, ports.getFirst().toString(), Optional.empty()));
+        Optional<Injection> injection = scheduler.injectNow(inject.fault(), cause);
+        injection.ifPresent(each -> {
+            context.setIt(each.target().ports());
+            if (!inject.isOptional()) injected.add(new Injected(step, each));
+        });
+        if (injection.isEmpty() && !inject.isOptional())
+            end(step, Status.UNDECIDED, "It selects no node.");
+        else end(new Result(step, Status.PASSED, startNanos, ""));
+    }
+
+    private void send(Step step, Step.Send send, int port, long startNanos) {
+        if (isOver) return;
+        String command = send.command().command();
+        scheduler.call(
+                session,
+                port,
+                command,
+                reply -> {
+                    String text = reply.map(StepRunner::textOf).orElse(NO_REPLY);
+                    boolean isAccepted =
+                            reply.map(each -> !(each instanceof Reply.Failure))
+                                    .orElse(command.strip().matches("(?i)shutdown.*"));
+                    boolean isMet =
+                            send.reply()
+                                    .map(pattern ->
+                                            reply.isEmpty()
+                                                    ? pattern.equals(NO_REPLY)
+                                                    : FieldCondition.matchesGlob(
+                                                            pattern,
+                                                            context.names.replaceIds(text)))
+                                    .orElse(isAccepted);
+                    // An error may quote a password.
+                    String detail =
+                            port
+                                    + " answered: "
+                                    + (isAccepted || CommandRedactor.ofLine(command).equals(command)
+                                            ? context.names.replaceIds(text)
+                                            : text.split(" ", 2)[0]);
+                    if (isMet) end(new Result(step, Status.PASSED, startNanos, detail));
+                    else if (testbed.nanos() - startNanos < send.within().toNanos())
+                        context.after(RETRY_NANOS, () -> send(step, send, port, startNanos));
+                    else end(step, Status.FAILED, detail);
+                });
+    }
+
+    private static String textOf(Reply reply) {
+        return switch (reply) {
+            case Reply.Array(var items) ->
+                    items.stream().map(StepRunner::textOf).collect(Collectors.joining(" "));
+            case Reply.Bulk bulk -> bulk.text();
+            case Reply.Failure(var text) -> text;
+            case Reply.Int number -> number.text();
+            default -> reply.pretty();
+        };
+    }
+
+    private void end(Step step, Status status, String detail) {
+        end(new Result(step, status, testbed.nanos(), detail));
+    }
+
+    private void end(Result result) {
+        if (isOver) return;
+        results.put(result.step(), result);
+        if (result.status() == Status.PASSED) onPartDone();
+        else finish();
+    }
+
+    private void onPartDone() {
+        if (--pendingCount == 0) context.after(0, this::beginNext);
+    }
+
+    private void finish() {
+        isOver = true;
+        watches.forEach(Watch::cancel);
+        session.close();
+    }
+
+    private void giveUp(String reason) {
+        if (!isOver)
+            end(
+                    steps.get(Math.max(0, current)).flatten().findFirst().orElseThrow(),
+                    Status.UNDECIDED,
+                    reason);
+    }
+
+    public StepReport report() {
+        giveUp("The run ended during this step.");
+        List<String> gaps =
+                injected.stream()
+                        .filter(each -> current == steps.size() && each.injection.hits() == 0)
+                        .map(each ->
+                                "The fault in line %s had no effect, because %s. If that is expected, add optional = yes."
+                                        .formatted(each.step.line(), each.injection.whyNoHits()))
+                        .toList();
+        return new StepReport(
+                steps.stream()
+                        .flatMap(Step::flatten)
+                        .map(step ->
+                                results.getOrDefault(
+                                        step, new Result(step, Status.NOT_REACHED, 0, "")))
+                        .toList(),
+                context.trace(occurrence ->
+                        watches.stream().anyMatch(watch -> watch.isAbout(occurrence))),
+                gaps);
+    }
+}

@@ -1,0 +1,61 @@
+// The steps of a run as a sequence diagram: one row for each step, message and event.
+
+import { make } from "hearsay/dom";
+
+/** @typedef {{ line: number, text: string, status: string, isAction: boolean, t: number, detail: string }} StepResult */
+/** @typedef {{ t: number, name: string, from: number, to: number, fields: Record<string, string> }} Occurrence */
+/** @typedef {{ nodes: number[], results: StepResult[], trace: Occurrence[] }} Steps */
+
+/** @type {Record<string, string>} */
+const MARKS = { passed: "✓", failed: "✗", undecided: "?", "not-reached": "·" };
+
+/**
+ * @param {Steps} steps
+ * @param {HTMLElement} box
+ */
+export function showSteps({ nodes, results, trace }, box) {
+  const rows = [];
+  const remaining = [...trace];
+  const reached = results.filter((result) => result.status !== "not-reached").sort((a, b) => a.t - b.t);
+  for (const result of reached) {
+    // An action comes before what it causes, and an expectation after what meets it.
+    const isLater = (/** @type {Occurrence} */ each) => (result.isAction ? each.t >= result.t : each.t > result.t);
+    const count = remaining.some(isLater) ? remaining.findIndex(isLater) : remaining.length;
+    rows.push(...remaining.splice(0, count).map((each) => occurrenceRow(each, nodes)), stepRow(result));
+  }
+  rows.push(...remaining.map((each) => occurrenceRow(each, nodes)));
+  rows.push(...results.filter((result) => result.status === "not-reached").map(stepRow));
+  const heads = make("div", { className: "lifelines heads" }, ...nodes.map((node) => make("b", {}, String(node))));
+  const diagram = make("div", { className: "sequence" }, heads, ...rows);
+  diagram.style.setProperty("--nodes", String(Math.max(1, nodes.length)));
+  const hint = "Click a message or an event to see its fields. Dashed messages were held. Routine heartbeats are left out.";
+  box.hidden = false;
+  box.replaceChildren(make("h2", {}, "Steps"), make("p", { className: "hint" }, hint), diagram);
+  const failed = diagram.querySelector(".failed, .undecided");
+  if (failed instanceof HTMLElement) diagram.scrollTop = failed.offsetTop + failed.offsetHeight - diagram.clientHeight;
+}
+
+/** @param {StepResult} result */
+function stepRow({ line, text, status, detail }) {
+  const row = make("div", { className: `step ${status}`, title: detail }, `${MARKS[status]} line ${line}: `, make("code", {}, text));
+  if (status !== "passed" && detail) row.append(make("pre", {}, detail));
+  return row;
+}
+
+/**
+ * @param {Occurrence} occurrence
+ * @param {number[]} nodes
+ */
+function occurrenceRow({ t, name, from, to, fields }, nodes) {
+  const start = nodes.indexOf(from);
+  const end = to ? nodes.indexOf(to) : start;
+  const direction = end > start ? "rightward" : "leftward";
+  const shape = to ? `message ${direction} ${fields["held"] === "yes" ? "held" : ""}` : "happening";
+  const label = make("span", { className: shape }, name);
+  // Each node has two columns, with its lifeline between them.
+  label.style.gridColumn = to ? `${2 * Math.min(start, end) + 2} / ${2 * Math.max(start, end) + 2}` : `${2 * start + 1} / span 2`;
+  const heading = to ? `${name} from ${from} to ${to}` : `${name} on ${from}`;
+  const lines = Object.entries(fields).map(([field, value]) => `${field} = ${value}`);
+  const summary = make("summary", { className: "lifelines", title: heading }, make("time", {}, `${(t / 1000).toFixed(3)} s`), label);
+  return make("details", {}, summary, make("pre", {}, [heading, ...lines].join("\n")));
+}

@@ -1,0 +1,166 @@
+package hearsay.simulations.group;
+
+import hearsay.client.demonstration.Entry;
+import hearsay.simulations.eventlog.NodeNames;
+import hearsay.simulations.fault.MessageType;
+import hearsay.simulations.hosting.ProtocolRecording;
+import hearsay.simulations.protocol.Occurrence;
+import hearsay.simulations.protocol.ProtocolEvents;
+import hearsay.simulations.protocol.ViewQuery;
+import hearsay.simulations.status.Observer;
+import hearsay.simulations.syntax.SpellingSuggester;
+import hearsay.simulations.testbed.LiveTestbed;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Records the protocol of a group with the wiretap, the events and the views that the steps of
+/// scenarios use. Thread-safe.
+final class GroupRecording implements ProtocolRecording {
+
+    private static final int MAX_ENTRIES = 200_000;
+
+    /// The events that not every runtime of a test reports.
+    private static final Pattern UNRELIABLE_EVENTS =
+            Pattern.compile("becomes-.*|sentinel-.*|ended|gave-up|log|suspects");
+
+    private final Group group;
+    private final LiveTestbed testbed;
+    private final NodeNames names = new NodeNames();
+    private final List<Runnable> subscriptions;
+    private final List<Occurrence> occurrences = new ArrayList<>();
+    private final BitSet taken = new BitSet();
+    private volatile boolean isClosed;
+
+    GroupRecording(Group group) {
+        this.group = group;
+        testbed = group.testbed();
+        var session = testbed.operator().open();
+        for (int port : testbed.ports())
+            ViewQuery.learnId(session, port, testbed.roles().isSentinel(port), names, () -> {});
+        session.close();
+        for (var node : group.nodes())
+            if (!node.isResponsive()) names.put(node.id(), Integer.toString(node.port()));
+        subscriptions =
+                List.of(
+                        group.backend().onWiretap(wiretap -> wiretap.subscribe(this::add)),
+                        group.backend()
+                                .subscribe(entry -> ProtocolEvents.of(entry).ifPresent(this::add)));
+    }
+
+    private void add(Occurrence occurrence) {
+        synchronized (this) {
+            if (occurrences.size() < MAX_ENTRIES) occurrences.add(occurrence);
+        }
+        group.backend().eventLog().signalChange();
+    }
+
+    void close() {
+        isClosed = true;
+        subscriptions.forEach(Runnable::run);
+    }
+
+    @Override
+    public void requireObservable(String name, boolean isMessage) {
+        var topology = testbed.topology();
+        List<String> known =
+                isMessage
+                        ? Stream.of(MessageType.values())
+                                .filter(type -> type.occursIn(topology))
+                                .map(MessageType::keyword)
+                                .toList()
+                        : ProtocolEvents.names(topology, Observer.SIMULATED_SERVERS).stream()
+                                .filter(UNRELIABLE_EVENTS.asMatchPredicate().negate())
+                                .toList();
+        if (!known.contains(name))
+            throw new IllegalArgumentException(
+                    "'%s' cannot be observed on these nodes; expected %s"
+                            .formatted(name, SpellingSuggester.formatChoices(name, known)));
+    }
+
+    @Override
+    public synchronized List<Entry> remaining(String name) {
+        if (isClosed)
+            throw new IllegalStateException(
+                    "this recording has ended with its test; call protocol() in each test");
+        if (occurrences.size() == MAX_ENTRIES)
+            throw new IllegalStateException(
+                    "the recording is full at %s messages and events; call protocol() later in the test"
+                            .formatted(MAX_ENTRIES));
+        return IntStream.range(0, occurrences.size())
+                .filter(index -> !taken.get(index) && occurrences.get(index).name().equals(name))
+                .mapToObj(index -> {
+                    Occurrence each = occurrences.get(index).withPorts(names::replaceIds);
+                    return new Entry(index, name, each.node(), each.receiver(), each.fields());
+                })
+                .toList();
+    }
+
+    @Override
+    public synchronized void take(Entry entry) {
+        taken.set(entry.index());
+    }
+
+    @Override
+    public synchronized void takeAll() {
+        taken.set(0, occurrences.size());
+    }
+
+    private synchronized Occurrence occurrenceOf(Entry entry) {
+        return occurrences.get(entry.index());
+    }
+
+    @Override
+    public boolean deliver(Entry message) {
+        Occurrence occurrence = occurrenceOf(message);
+        group.log("bus", "--- delivers " + occurrence.describe(field -> false));
+        return group.backend().onWiretap(wiretap -> wiretap.release(occurrence));
+    }
+
+    @Override
+    public Map<String, String> view(int port, int subject) {
+        boolean isSentinel = testbed.roles().isSentinel(port);
+        List<String> fields = ViewQuery.fieldsOf(testbed.topology(), isSentinel, port == subject);
+        if (fields.isEmpty())
+            throw new IllegalArgumentException(
+                    "only cluster nodes and Sentinels have a view of others");
+        Map<String, String> view = new LinkedHashMap<>();
+        var session = testbed.operator().open();
+        try {
+            new ViewQuery(testbed, names, port, subject, fields)
+                    .ask(
+                            session,
+                            isSentinel,
+                            view::putAll,
+                            reason -> {
+                                throw new IllegalStateException(
+                                        port + " did not give its view: " + reason);
+                            });
+        } finally {
+            session.close();
+        }
+        return view;
+    }
+
+    @Override
+    public void await(BooleanSupplier condition, Duration timeout, String description) {
+        group.backend().await(condition, timeout, description, group::describeState);
+    }
+
+    @Override
+    public void sleep(Duration duration) {
+        try {
+            testbed.sleep(duration.toNanos());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while watching the protocol", e);
+        }
+    }
+}

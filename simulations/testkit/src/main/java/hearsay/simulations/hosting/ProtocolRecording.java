@@ -1,0 +1,42 @@
+package hearsay.simulations.hosting;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+
+/// The messages and events of a [NodeGroup], from some moment until the group is renewed.
+public interface ProtocolRecording {
+
+    /// Every group implements this.
+    interface Source {
+        /// Begins to record, unless that has begun.
+        ProtocolRecording recordProtocol();
+    }
+
+    /// A message or an event.
+    ///
+    /// @param receiver 0 for an event
+    record Entry(int index, String name, int node, int receiver, Map<String, String> fields) {}
+
+    /// @throws IllegalArgumentException if these nodes never have such a message or event
+    void requireObservable(String name, boolean isMessage);
+
+    /// Returns the entries of one name that have not been taken, oldest first.
+    List<Entry> remaining(String name);
+
+    void take(Entry entry);
+
+    void takeAll();
+
+    /// Delivers a message, and returns false if it is not being held.
+    boolean deliver(Entry message);
+
+    /// Returns the fields of a node's view of a subject.
+    Map<String, String> view(int port, int subject);
+
+    /// @throws TimedOut if the condition does not hold in time
+    void await(BooleanSupplier condition, Duration timeout, String description);
+
+    void sleep(Duration duration);
+}
