@@ -33,7 +33,7 @@ public record ElectionInputs(
 
     /// Returns whether no other replica, of this shard or another, is entitled to go first or could
     /// still report more data.
-    boolean isBestRanked() {
+    public boolean isBestRanked() {
         return siblingsSawFailure && rank == 0 && offset != 0 && priorityDelayMillis == 0;
     }
 

@@ -209,7 +209,11 @@ final class FailoverCoordinator {
         state.view.currentEpoch = epoch;
         state.out.saveSync();
         state.out.defer(DeferredTask.UPDATE_STATE);
-        int flags = state.manualFailover.isInProgress() ? Header.FORCEACK : 0;
+        // A replica that does not wait may be faster than the news of its master's failure.
+        boolean isImmediate =
+                state.has(Difference.BEST_REPLICA_DOES_NOT_WAIT)
+                        && electionInputs(state.self()).isBestRanked();
+        int flags = isImmediate || state.manualFailover.isInProgress() ? Header.FORCEACK : 0;
         heartbeats.broadcast(new VoteRequest(heartbeats.header(flags)));
     }
 

@@ -232,7 +232,7 @@ public final class MasterLink {
     /// are on disk.
     void scheduleAck() {
         var protocol = protocol();
-        if (protocol != null) protocol.scheduleAck();
+        if (protocol != null) protocol.scheduleRequestedAck();
     }
 
     /// Sends the scheduled acknowledgement, if any.

@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 /// ([IncomingSnapshot]), and finally the command stream ([MasterStream]).
 final class ReplicaProtocol {
 
+    private static final int GETACK_BYTES =
+            Handshake.encodeCommand("REPLCONF", "GETACK", "*").length;
+
     /// Receives the protocol's progress events.
     interface Listener {
 
@@ -62,6 +65,7 @@ final class ReplicaProtocol {
     private final LineReader lines = new LineReader();
     private Phase phase;
     private boolean ackPending;
+    private int unacknowledgedBytes;
 
     ReplicaProtocol(
             Server server,
@@ -370,6 +374,14 @@ final class ReplicaProtocol {
     /// Schedules an acknowledgement for the end of the turn.
     void scheduleAck() {
         ackPending = true;
+        unacknowledgedBytes = 0;
+    }
+
+    /// Like [#scheduleAck], for REPLCONF GETACK. As in Redis, the answer does not cover the request
+    /// itself, so a master that shuts down waits for the next periodic one.
+    void scheduleRequestedAck() {
+        if (!ackPending) unacknowledgedBytes = GETACK_BYTES;
+        ackPending = true;
     }
 
     /// Sends the scheduled acknowledgement, if any.
@@ -380,7 +392,7 @@ final class ReplicaProtocol {
         if (!ackPending) return;
         ackPending = false;
         if (phase instanceof Phase.Streaming(MasterStream streaming)) {
-            streaming.sendAck(offset, aofOffset);
+            streaming.sendAck(Math.max(0, offset - unacknowledgedBytes), aofOffset);
         }
     }
 

@@ -307,7 +307,8 @@ abstract class Socket {
     final void shutdown() {
         if (state == State.CONNECTING) {
             abortConnect();
-            if (peer != null) peer.abortConnect();
+            if (peer != null && isOutbound()) peer.abortConnect();
+            else if (peer != null) send(new TcpSegment.Rst(this));
         } else if (state == State.OPEN) {
             state = State.CLOSED;
             kernel.remove(this);

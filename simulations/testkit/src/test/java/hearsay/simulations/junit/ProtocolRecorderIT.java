@@ -1,0 +1,75 @@
+package hearsay.simulations.junit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.Arrays;
+import org.junit.jupiter.api.Test;
+
+@HearsayCluster(replicas = 1, nodeTimeoutMillis = 10_000)
+class ProtocolRecorderIT {
+    @Test
+    void master_votes_once_per_epoch(Cluster cluster) {
+        var protocol = cluster.protocol();
+        var voter = cluster.master(16383);
+        var candidates = cluster.nodes("replica of slot 0, replica of slot 8000");
+        for (var each : candidates) cluster.inject("hold = " + each.port() + ", direction = from");
+        for (var each : candidates) each.call("CLUSTER", "FAILOVER", "FORCE");
+        var requests = protocol.messages(MessageType.AUTH_REQ).to(voter);
+        var votes = protocol.messages(MessageType.AUTH_ACK).from(voter);
+        var first = requests.next().deliver();
+        assertThat(votes.next().to()).isEqualTo(first.from());
+
+        var second = requests.next().deliver();
+
+        assertThat(second.epoch()).isEqualTo(first.epoch());
+        assertThat(protocol.events("refuses-vote").from(voter).next().ports("candidate"))
+                .containsExactly(second.from());
+        votes.never(Duration.ofMillis(50));
+        assertThat(protocol.view(voter, voter).epoch()).isEqualTo(first.epoch());
+        assertThat(protocol.view(voter, cluster.master(0)).slots().get(0)).isTrue();
+        assertThatThrownBy(second::deliver).hasMessageContaining("is not being held");
+    }
+
+    @Test
+    void heal_delivers_a_delayed_message(Cluster cluster) {
+        var sender = cluster.master(0);
+        var pongs =
+                cluster.protocol()
+                        .messages(MessageType.PONG)
+                        .to(sender)
+                        .where(pong -> pong.text("connection").equals("inbound"));
+        cluster.bus().from(sender).delay(MessageType.PING, Duration.ofHours(1)).awaitCaught(1);
+        int receiver =
+                cluster.protocol()
+                        .messages(MessageType.PING)
+                        .where(ping -> ping.is("held"))
+                        .next()
+                        .to();
+        cluster.protocol().clear();
+
+        cluster.heal();
+
+        assertThat(pongs.where(pong -> pong.from() == receiver).next().is("held")).isFalse();
+    }
+
+    @Test
+    void never_fails_on_a_message_and_refuses_a_misspelt_event(Cluster cluster) {
+        var protocol = cluster.protocol();
+        cluster.master(0).call("PUBLISH", "news", "text");
+        assertThat(protocol.messages(MessageType.PUBLISH).next().text("message")).isEqualTo("text");
+
+        assertThatThrownBy(
+                        () -> protocol.messages(MessageType.PUBLISH).never(Duration.ofMillis(500)))
+                .isInstanceOf(AssertionError.class);
+        assertThatThrownBy(() -> protocol.events("electd"))
+                .hasMessageContaining("expected 'elected'");
+    }
+
+    @Test
+    void message_types_have_the_names_of_scenarios() {
+        assertThat(Arrays.toString(MessageType.values()))
+                .isEqualTo(Arrays.toString(hearsay.simulations.fault.MessageType.values()));
+    }
+}

@@ -1,0 +1,26 @@
+package hearsay.simulations.junit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+@HearsaySentinel
+class SentinelProtocolIT {
+    @Test
+    void replica_is_promoted_only_when_its_order_arrives(Sentinels sentinels) {
+        var protocol = sentinels.protocol();
+        var orders = protocol.messages(MessageType.REPLICAOF);
+        var hold = orders.hold();
+        sentinels.kill("master");
+        var order = orders.next();
+        var replica = sentinels.nodes("" + order.to()).get(0);
+        assertThat(order.master()).isEmpty();
+        assertThat(protocol.view(replica, replica).isMaster()).isFalse();
+        assertThat(protocol.messages(MessageType.LEADER_ACK).list())
+                .anyMatch(vote -> vote.ports("leader").contains(order.from()));
+
+        hold.end();
+
+        assertThat(protocol.events("+switch-master").next().master()).isPresent();
+    }
+}
