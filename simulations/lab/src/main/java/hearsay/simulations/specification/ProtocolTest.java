@@ -71,7 +71,9 @@ record ProtocolTest(String name, Scenario scenario) {
                                 .sorted()
                                 .toList();
                 if (names.isEmpty())
-                    throw error(argument, "has no tests; expected files whose names end in .conf");
+                    throw error(
+                            argument,
+                            "has no tests; expected files whose names end in .conf, or protocol/NAME for a section of the specification");
                 return names;
             }
         }

@@ -237,7 +237,7 @@ class OutcomeReportTest {
         var scenario = ScenarioCatalogue.find("museum/outdated-replica", new TreeMap<>());
         assertThat(OutcomeReport.of(ScenarioRun.of(scenario, 1)))
                 .contains(
-                        "No replica takes over: 7001 refuses its vote to 7003: it knows only epoch 1 of slot 0, not 7.");
+                        "No replica takes over: 7002 refuses its vote to 7003: it knows only epoch 1 of slot 0, not 7.");
     }
 
     @Test

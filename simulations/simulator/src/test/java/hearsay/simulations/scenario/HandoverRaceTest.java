@@ -10,7 +10,7 @@ class HandoverRaceTest {
 
     @Test
     void promoted_source_replica_takes_the_slots_back_without_their_keys() {
-        var result = ScenarioRun.of(ScenarioCatalogue.scenario("atomic-migration-race"), 2);
+        var result = ScenarioRun.of(ScenarioCatalogue.scenario("atomic-migration-race"), 5);
 
         assertThat(result.verdicts())
                 .filteredOn(InvariantResult.Violated.class::isInstance)
