@@ -4,6 +4,7 @@ import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.claim.metric.MetricQuery;
 import hearsay.simulations.claim.metric.RunMetrics;
 import hearsay.simulations.console.CommandFailedException;
+import hearsay.simulations.limit.Bound;
 import hearsay.simulations.pattern.SessionLine;
 import java.util.List;
 import java.util.Map;

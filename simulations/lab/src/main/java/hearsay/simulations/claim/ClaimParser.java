@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigValue;
 import hearsay.simulations.claim.metric.MetricCollector;
+import hearsay.simulations.limit.Bound;
 import hearsay.simulations.measure.Measurements;
 import hearsay.simulations.story.BadStory;
 import java.util.ArrayList;
@@ -174,9 +175,7 @@ final class ClaimParser {
                         : new Trial.Simulated(
                                 optionalText(config, "scenario"), parseSettings(config));
         return new Trial(
-                optionalText(config, "name"),
-                subject,
-                Bound.parse(requiredText(config, "decides")));
+                optionalText(config, "name"), subject, parseBound(requiredText(config, "decides")));
     }
 
     private static Trial.Measured parseMeasurement(String name) {
@@ -210,5 +209,13 @@ final class ClaimParser {
 
     private static String optionalText(Config section, String key) {
         return section.hasPath(key) ? requiredText(section, key) : "";
+    }
+
+    private static Bound parseBound(String text) {
+        try {
+            return Bound.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("decides: " + e.getMessage(), e);
+        }
     }
 }

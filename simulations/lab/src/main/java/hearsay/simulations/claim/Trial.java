@@ -1,5 +1,6 @@
 package hearsay.simulations.claim;
 
+import hearsay.simulations.limit.Bound;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;

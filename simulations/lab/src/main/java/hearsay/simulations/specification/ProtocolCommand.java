@@ -3,6 +3,7 @@ package hearsay.simulations.specification;
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.campaign.WorldPool;
+import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.OutputPath;
 import hearsay.simulations.console.ShellQuoting;
@@ -74,7 +75,7 @@ public final class ProtocolCommand implements Callable<Integer> {
 
     @Option(
             names = "--server",
-            paramLabel = "SERVER",
+            paramLabel = "PROGRAM",
             description =
                     "A real redis-server or valkey-server (Linux), or a version of the model such as valkey-9.1.0. Each gets a column (default: the model of redis-7.2.11, or of the version in a test).")
     private List<String> serverNames = new ArrayList<>();
@@ -105,6 +106,8 @@ public final class ProtocolCommand implements Callable<Integer> {
             paramLabel = "FILE.xml",
             description = "Writes the results as JUnit XML.")
     private @Nullable Path junitFile;
+
+    @Mixin JsonOption jsonOption = new JsonOption();
 
     @Mixin private ReportOption report = new ReportOption();
 

@@ -49,6 +49,8 @@ record ProtocolTest(String name, Scenario scenario) {
                     throw error(
                             name,
                             "tests nothing; expected steps with an expect, a never or a reply");
+                if (!scenario.expectations().limits().isEmpty())
+                    throw error(name, "has limits, which only sim and run check; remove them");
                 tests.add(new ProtocolTest(name, scenario));
             } catch (BadStory e) {
                 errors.addAll(e.mistakes());

@@ -31,6 +31,7 @@ public final class RealProcessSupport {
                     "workloads",
                     "faults",
                     "steps",
+                    "limits",
                     "invariants",
                     "world.masters",
                     "world.replicas",

@@ -10,12 +10,20 @@ import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.campaign.OutputDirectory;
 import hearsay.simulations.campaign.ResultJson;
+import hearsay.simulations.campaign.SeedProgressBar;
+import hearsay.simulations.campaign.SeedRange;
+import hearsay.simulations.campaign.SeedResult;
+import hearsay.simulations.campaign.SeedRunner;
 import hearsay.simulations.campaign.ServerOption;
 import hearsay.simulations.campaign.SimCommand;
+import hearsay.simulations.campaign.Sweep;
+import hearsay.simulations.campaign.SweepOptions;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.CommandOptions;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.OutputPath;
+import hearsay.simulations.console.ProgramName;
+import hearsay.simulations.console.ShellQuoting;
 import hearsay.simulations.deployment.ReportedVersion;
 import hearsay.simulations.launch.CommandLines;
 import hearsay.simulations.page.ReportOption;
@@ -28,6 +36,7 @@ import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.story.BadStory;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,8 +45,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -104,6 +116,8 @@ public class RunCommand implements Callable<Integer> {
                     .withOption(TIMEOUT, 60);
 
     @Mixin private VersionsOption versions = new VersionsOption();
+
+    @Mixin private SweepOptions sweep = new SweepOptions();
 
     @Mixin private ServerOption servers = new ServerOption();
 
@@ -176,9 +190,14 @@ public class RunCommand implements Callable<Integer> {
         if (versions.isPresent()) CommandOptions.refuse(spec, "--version", "--parallel");
         Scenario loaded = find(name, Map.of());
         loaded.seed().ifPresent(options::setDefaultSeed);
+        if ((!sweep.limitsOf(loaded).isEmpty() || sweep.isSweep())
+                && (versions.isPresent() || worlds.size() > 1))
+            throw options.usageError(
+                    "Sweeps and limits take one world at a time. To compare versions, use --sweep version=A,B.");
         if (versions.isPresent()) return runVersions(loaded, isVirtualOnly);
         if (isVirtualOnly) return runVirtual(name);
         try {
+            if (sweep.isSweep()) return runSweep(loaded, worlds.getFirst());
             return worlds.size() > 1 ? runWorlds(loaded) : runReal(loaded, worlds.getFirst());
         } catch (CommandFailedException e) {
             // A run that could not finish has not violated an invariant, so the result is unknown.
@@ -251,7 +270,88 @@ public class RunCommand implements Callable<Integer> {
         ExperimentPage page = newPage(loaded);
         page.add(world, results);
         page.write(out);
-        return ScenarioExperiment.exitCode(results);
+        return sweep.check(loaded, results.stream().map(SeedResult::of).toList(), out);
+    }
+
+    private int runSweep(Scenario loaded, WorldKind world)
+            throws IOException, InterruptedException {
+        CommandOptions.refuse(spec, "--sweep", "--all");
+        return new Sweep(
+                        sweep,
+                        new RealSweep(world, newPortAllocator(loaded)),
+                        new SeedRange(options.seed(), options.seed() + options.get(RUNS) - 1),
+                        spec)
+                .run(Optional.ofNullable(outputDir), report);
+    }
+
+    private final class RealSweep implements Sweep.Subject {
+        private final WorldKind world;
+        private final PortRangeAllocator ports;
+
+        RealSweep(WorldKind world, PortRangeAllocator ports) {
+            this.world = world;
+            this.ports = ports;
+        }
+
+        @Override
+        public String runtime() {
+            return Stream.concat(
+                            Stream.of(
+                                    "--on",
+                                    world.toString(),
+                                    tls ? "--tls" : "",
+                                    login ? "--login" : "",
+                                    endsAtFailover ? "--until-failover" : ""),
+                            servers.toArguments().stream())
+                    .filter(word -> !word.isEmpty())
+                    .map(ShellQuoting::quote)
+                    .collect(Collectors.joining(" "));
+        }
+
+        @Override
+        public boolean hasRealServers() {
+            return world.usesRedisServer();
+        }
+
+        @Override
+        public Set<String> fixedNames() {
+            return settings.keySet();
+        }
+
+        @Override
+        public Scenario load(Map<String, String> point) {
+            Scenario scenario = find(scenarioName.orElseThrow(), point);
+            newExperiment(scenario, world, ports).checkPrerequisites();
+            return scenario;
+        }
+
+        @Override
+        public SeedRunner runnerFor(Scenario scenario, SeedProgressBar bar) {
+            return (seeds, onComplete) ->
+                    newExperiment(scenario, world, ports)
+                            .runQuietly(
+                                    seeds.count(),
+                                    seeds.from(),
+                                    options.get(AT_ONCE),
+                                    (run, outcome) ->
+                                            onComplete.accept(SeedResult.of(outcome.result())));
+        }
+
+        @Override
+        public String commandOf(Map<String, String> point, long seed) {
+            String sets =
+                    Stream.of(settings, point)
+                            .flatMap(each -> each.entrySet().stream())
+                            .map(entry -> " --set " + ShellQuoting.quote(entry))
+                            .collect(Collectors.joining());
+            return "%s run %s %s%s --seed %s --report"
+                    .formatted(
+                            ProgramName.NAME,
+                            ShellQuoting.quote(scenarioName.orElseThrow()),
+                            runtime(),
+                            sets,
+                            seed);
+        }
     }
 
     private boolean hasOnlyRealServers(WorldKind world) {
@@ -353,6 +453,7 @@ public class RunCommand implements Callable<Integer> {
             arguments.add("--parallel=" + options.get(AT_ONCE));
         if (showAll) arguments.add("--all");
         arguments.addAll(servers.toArguments());
+        arguments.addAll(sweep.toArguments());
         arguments.addAll(report.toArgs());
         var commandLine = CommandLines.of(new SimCommand());
         commandLine.setOut(spec.commandLine().getOut()).setErr(spec.commandLine().getErr());

@@ -5,7 +5,7 @@ import hearsay.simulations.console.Table;
 import hearsay.simulations.realtime.Recovery;
 import hearsay.simulations.realtime.WorldKind;
 import hearsay.simulations.run.sample.KolmogorovSmirnov;
-import hearsay.simulations.run.sample.MedianConfidenceInterval;
+import hearsay.simulations.statistics.MedianConfidenceInterval;
 import hearsay.simulations.statistics.Sample;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

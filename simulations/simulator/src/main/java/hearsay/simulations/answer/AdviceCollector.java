@@ -6,6 +6,7 @@ import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.text.Durations;
 import hearsay.simulations.world.WorldPlan;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 
 /// Collects settings and operator actions that would have improved a run, as sentence fragments.
@@ -77,6 +78,18 @@ final class AdviceCollector {
                 suggestions.remove(missedFailoverRemedy);
         }
         suggestions.addAll(0, remedies);
+    }
+
+    /// Returns a sentence, with a leading space, for each suggestion that has a price.
+    static String describeCosts(Collection<String> suggestions) {
+        String costs = "";
+        if (suggestions.stream().anyMatch(text -> text.startsWith(SHORTER_TIMEOUT)))
+            costs +=
+                    " A shorter timeout costs needless failovers; see sim choose-node-timeout --sweep timeout=1s,5s,15s.";
+        if (suggestions.stream().anyMatch(text -> text.startsWith("min-replicas-to-write")))
+            costs +=
+                    " Requiring a replica costs refused writes; see sim choose-min-replicas --sweep min-replicas-to-write=0,1.";
+        return costs;
     }
 
     List<String> suggestions() {

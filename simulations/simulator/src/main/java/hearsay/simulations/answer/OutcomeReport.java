@@ -404,7 +404,12 @@ public final class OutcomeReport {
     private void reportAdvice() {
         var all = new LinkedHashSet<String>();
         for (RunSummary run : runs) all.addAll(run.remedies());
-        if (!all.isEmpty()) addSentence("What helps: " + String.join(", or ", all) + ".");
+        if (!all.isEmpty())
+            addSentence(
+                    "What helps: "
+                            + String.join(", or ", all)
+                            + "."
+                            + AdviceCollector.describeCosts(all));
     }
 
     private void reportInvariants(

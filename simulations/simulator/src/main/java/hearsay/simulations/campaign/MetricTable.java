@@ -2,6 +2,7 @@ package hearsay.simulations.campaign;
 
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.StandardMetrics;
 import hearsay.simulations.console.Table;
 import hearsay.simulations.statistics.Distribution;
 import hearsay.simulations.statistics.Sample;
@@ -9,6 +10,10 @@ import hearsay.simulations.text.Durations;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /// A table of metrics over many seeds: median, tail percentiles, and the seed with the worst value.
 final class MetricTable {
@@ -16,8 +21,16 @@ final class MetricTable {
     private final Map<MetricId, Distribution> distributions = new LinkedHashMap<>();
     private final int runCount;
 
+    /// The seeds that ended in an outage.
+    private final SortedSet<Long> unrecovered;
+
     MetricTable(List<SeedResult> summaries) {
         runCount = summaries.size();
+        unrecovered =
+                summaries.stream()
+                        .filter(each -> each.verdict().endsInOutage())
+                        .map(SeedResult::seed)
+                        .collect(Collectors.toCollection(TreeSet::new));
         for (SeedResult summary : summaries)
             for (Metric metric : summary.metrics())
                 distributions
@@ -48,19 +61,35 @@ final class MetricTable {
                         .toList();
         var selection = MetricSelection.of(ids, isBrief);
         var table = new Table("metric", "median", "p90", "p99", "worst", "seed", "runs");
-        distributions.forEach((id, distribution) -> {
+        distributions.forEach((id, measured) -> {
             if (!selection.shown().contains(id)) return;
+            Distribution distribution = withUnrecovered(id, measured);
+            boolean isLowWorse = id.equals(MetricId.AVAILABILITY);
+            var worst = isLowWorse ? distribution.sorted().getFirst() : distribution.max();
             Sample sample = distribution.sample();
             table.addRow(
                     id.title(),
                     formatNumber(sample.median()),
-                    formatNumber(sample.p90()),
-                    formatNumber(sample.percentile(99)),
-                    formatNumber(sample.max()),
-                    distribution.isConstant() ? "any" : Long.toString(distribution.max().seed()),
+                    formatNumber(sample.percentile(isLowWorse ? 10 : 90)),
+                    formatNumber(sample.percentile(isLowWorse ? 1 : 99)),
+                    formatNumber(worst.value()),
+                    distribution.isConstant() ? "any" : Long.toString(worst.seed()),
                     sample.size() == runCount ? "all" : Integer.toString(sample.size()));
         });
         return table + selection.footer();
+    }
+
+    /// A run that never recovers is worse than any other.
+    private Distribution withUnrecovered(MetricId id, Distribution measured) {
+        boolean isOutage = id.equals(MetricId.OUTAGE);
+        if (!isOutage && !StandardMetrics.isTimeToRecovery(id)) return measured;
+        var values = new TreeMap<Long, Double>();
+        measured.sorted().forEach(point -> values.put(point.seed(), point.value()));
+        for (long seed : unrecovered)
+            if (isOutage || !values.containsKey(seed)) values.put(seed, Double.POSITIVE_INFINITY);
+        var all = new Distribution();
+        values.forEach((seed, value) -> all.add(value, seed));
+        return all;
     }
 
     private static boolean isAlwaysZero(Distribution distribution) {
@@ -68,6 +97,7 @@ final class MetricTable {
     }
 
     static String formatNumber(double number) {
+        if (Double.isInfinite(number)) return "never";
         if (number == Math.rint(number) && Math.abs(number) < 1e15)
             return Long.toString((long) number);
         return Durations.formatDecimal(number, Math.abs(number) < 10 ? 3 : 1);

@@ -111,7 +111,7 @@ public final class MultiSeedRun {
         long from = System.nanoTime();
         List<SeedResult> summaries;
         try (var bar = new SeedProgressBar(scenario.name(), range.count(), errors)) {
-            var campaign = new Campaign(createRunner(bar), range);
+            var campaign = new Campaign(createRunner(scenario, threadCount, remote, bar), range);
             try (var hook =
                     InterruptHook.open(() -> reportPartial(campaign, bar, from, onInterrupt))) {
                 summaries = campaign.run(bar::onComplete);
@@ -127,7 +127,12 @@ public final class MultiSeedRun {
         return new CampaignResults(summaries);
     }
 
-    private SeedRunner createRunner(SeedProgressBar bar) throws IOException {
+    static SeedRunner createRunner(
+            Scenario scenario,
+            int threadCount,
+            Optional<RemoteCampaignOptions> remote,
+            SeedProgressBar bar)
+            throws IOException {
         if (remote.isPresent())
             return remote.get()
                     .machines()

@@ -49,7 +49,7 @@ public final class OutputDirectory {
                     "trace.json",
                     "history.txt");
     private static final List<String> CAMPAIGN_FILES =
-            List.of(SCENARIO_FILE, METRICS_FILE, "figures.txt");
+            List.of(SCENARIO_FILE, METRICS_FILE, "figures.txt", RunsCsv.FILE);
 
     private final Path directory;
 
@@ -68,9 +68,12 @@ public final class OutputDirectory {
         return new OwnedFiles(
                 directory,
                 name ->
-                        OwnedFiles.hasNearStart(
-                                directory.resolve(METRICS_FILE),
-                                name.matches("[0-9]+\\.log") ? "\"servers\"" : "\"story\""));
+                        !name.equals(RunsCsv.FILE)
+                                && OwnedFiles.hasNearStart(
+                                        directory.resolve(METRICS_FILE),
+                                        name.matches("[0-9]+\\.log")
+                                                ? "\"servers\""
+                                                : "\"story\""));
     }
 
     OutputDirectory forSeed(long seed) throws IOException {
@@ -116,6 +119,13 @@ public final class OutputDirectory {
             throws IOException {
         write(scenario);
         Files.writeString(directory.resolve("figures.txt"), table.format(true));
+        RunsCsv.write(
+                List.of(
+                        new SweepPoint(
+                                scenario.parameters(),
+                                List.of(),
+                                summaries.stream().map(RunRow::of).toList())),
+                directory);
         ResultJson.of(scenario, summaries).writeTo(directory.resolve(METRICS_FILE));
         for (var metric : table.varyingMetrics().entrySet())
             DistributionPlot.write(

@@ -83,4 +83,8 @@ final class PageOptions {
             Thread.currentThread().interrupt();
         }
     }
+
+    ReportOption report() {
+        return report;
+    }
 }

@@ -43,7 +43,7 @@ public record SeedResult(
         return result.verdicts().stream().filter(InvariantResult::isFailure).toList();
     }
 
-    static SeedResult of(RunResult result) {
+    public static SeedResult of(RunResult result) {
         return new SeedResult(
                 result.seed(),
                 failedVerdictsOf(result),

@@ -1,7 +1,6 @@
 package hearsay.simulations.campaign;
 
 import hearsay.simulations.answer.Outcome;
-import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.branch.Branch;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.console.CommandOptions;
@@ -30,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.TreeMap;
@@ -59,8 +59,8 @@ import picocli.CommandLine.Spec;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:no invariant was violated; the output says how many were checked",
-            "1:an invariant was violated",
-            "2:an invariant could not be decided; the output gives the reason",
+            "1:an invariant was violated, or a limit exceeded",
+            "2:an invariant or a limit could not be decided; the output gives the reason",
             "4:inconclusive: what the scenario set out to try did not happen",
             "64:the scenario or the command line is invalid",
             "70:a bug in this program",
@@ -78,12 +78,15 @@ import picocli.CommandLine.Spec;
 public final class SimCommand implements Callable<Integer> {
 
     private static final int MAX_SHOWN_VIOLATIONS = 3;
+    private static final String DEFAULT_SWEEP_SEEDS = "30";
     private static final String KNOWN_BUGS_ARGUMENT = "museum";
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
     @Mixin JsonOption jsonOption = new JsonOption();
     @Mixin private ScenarioOptions options = new ScenarioOptions();
+    @Mixin private SweepOptions sweep = new SweepOptions();
+
     @Mixin private PageOptions pageOptions = new PageOptions();
 
     @Parameters(
@@ -185,14 +188,42 @@ public final class SimCommand implements Callable<Integer> {
         if (!error.isEmpty()) throw usageError(error);
         if (scenarioName.equals(KNOWN_BUGS_ARGUMENT) && !Files.exists(Path.of(scenarioName)))
             return listKnownBugs();
+        if (sweep.isSweep()) return runSweep();
         if (isKnownBugComparison())
             return runKnownBug(new KnownBugRunner(scenarioName, options, writer()));
         Scenario scenario = options.loadScenario(scenarioName);
+        var unused = sweep.limitsOf(scenario); // Fails before the runs.
+
         if (seeds != null) return runSeeds(scenario, parseRange(seeds));
         long seedValue = seed == null ? scenario.seed().orElse(1) : parseSeed(seed);
         return at == null
                 ? runSeed(scenario, seedValue)
                 : runBranch(scenario, seedValue, parseTime(at));
+    }
+
+    private int runSweep() throws IOException, InterruptedException {
+        CommandOptions.refuse(
+                spec, "--sweep", "--seed", "--at", "--save", "--shrink", "--watch", "--all");
+        if (resume && outputDirectory == null)
+            throw usageError("A sweep resumes from its --out directory; name that.");
+        if (options.hasUserClasses()
+                && outputDirectory != null
+                && !resume
+                && Files.exists(outputDirectory.resolve(SweepJournal.FILE)))
+            throw usageError(
+                    "Your classes may have changed since the runs in --out. Add --resume if they have not, or name another directory.");
+        var subject =
+                new SimulatedSweep(
+                        options,
+                        scenarioName,
+                        threadCount.orElse(runOn.isPresent() ? Integer.MAX_VALUE : WorldPool.CORES),
+                        runOn.map(hosts -> new RemoteCampaignOptions(loadMachines(), false)));
+        return new Sweep(
+                        sweep,
+                        subject,
+                        parseRange(Objects.requireNonNullElse(seeds, DEFAULT_SWEEP_SEEDS)),
+                        spec)
+                .run(Optional.ofNullable(outputDirectory), pageOptions.report());
     }
 
     private int listKnownBugs() {
@@ -214,6 +245,7 @@ public final class SimCommand implements Callable<Integer> {
     }
 
     private int runKnownBug(KnownBugRunner run) throws Exception {
+        CommandOptions.refuse(spec, "a museum scenario", "--limit");
         if (seeds != null)
             CommandOptions.refuse(
                     spec,
@@ -270,7 +302,8 @@ public final class SimCommand implements Callable<Integer> {
     }
 
     private void checkRunOn() {
-        if (resume && runOn.isEmpty()) throw usageError("--resume requires --on hosts.");
+        if (resume && runOn.isEmpty() && !sweep.isSweep())
+            throw usageError("--resume requires --on hosts.");
         if (runOn.isEmpty()) return;
         if (!runOn.get().equals("hosts"))
             throw usageError("--on: '" + runOn.get() + "' is unknown; expected hosts");
@@ -416,7 +449,7 @@ public final class SimCommand implements Callable<Integer> {
             JsonReport.putAll(writer(), ResultJson.of(result).members());
         writer().flush();
         if (shrink) shrink(scenario, result);
-        return Verdict.of(result).exitCode();
+        return sweep.check(scenario, List.of(SeedResult.of(result)), writer());
     }
 
     private String formatViolations(RunResult result, String replayCommand) {
@@ -442,9 +475,10 @@ public final class SimCommand implements Callable<Integer> {
                                 completed -> putJson(scenario, completed));
         putJson(scenario, results.summaries());
         showViolations(scenario, results.summaries());
+        int exitCode = sweep.check(scenario, results.summaries(), writer());
         CommandLineBuilder command = options.commandLineBuilder(scenarioName);
         pageOptions.show(scenario, results.summaries(), range.toString(), command, writer());
-        return results.exitCode();
+        return exitCode;
     }
 
     private void putJson(Scenario scenario, List<SeedResult> summaries) {

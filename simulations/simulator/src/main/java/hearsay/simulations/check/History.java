@@ -36,6 +36,8 @@ public final class History {
     private final OperationColumns operations = new OperationColumns();
     private final Set<ClientCall> issuedCalls = EnumSet.noneOf(ClientCall.class);
     private Consumer<Operation> listener = operation -> {};
+    private long[] latenciesNanos = {};
+    private long unsentCount;
     private long hash = 0x9E3779B97F4A7C15L;
 
     /// Key indices in order of first appearance, covering the first `indexedCount` operations.
@@ -50,6 +52,32 @@ public final class History {
     private Optional<RecordedCommands> commands = Optional.empty();
 
     public void add(Operation operation) {
+        add(
+                operation,
+                operation.completedNanos() == Operation.NEVER
+                        ? 0
+                        : operation.completedNanos() - operation.invokedNanos());
+    }
+
+    /// Returns the time from when an operation was due until it ended, with or without success.
+    public long latencyNanos(int i) {
+        return latenciesNanos[i];
+    }
+
+    /// Counts operations that were due but never sent, because their client was too far behind.
+    public void addUnsent(long count) {
+        unsentCount += count;
+    }
+
+    public long unsentCount() {
+        return unsentCount;
+    }
+
+    /// @param latencyNanos see [#latencyNanos]
+    public void add(Operation operation, long latencyNanos) {
+        if (size() == latenciesNanos.length)
+            latenciesNanos = Arrays.copyOf(latenciesNanos, 2 * size() + 1);
+        latenciesNanos[size()] = latencyNanos;
         operations.add(operation);
         issuedCalls.add(operation.call());
         mix(operation);

@@ -21,6 +21,7 @@ public record MetricId(String name, String unit) {
     public static final MetricId LONGEST_FAILOVER      = register(millis("longest failover"));
     public static final MetricId TIME_TO_FIRST_WRITE   = register(millis("time to first write"));
     public static final MetricId FAILOVERS             = register(count("failovers"));
+    public static final MetricId NEEDLESS_FAILOVERS    = register(count("needless failovers"));
     public static final MetricId ELECTIONS             = register(count("elections"));
     public static final MetricId REFUSED_VOTES         = register(count("refused votes"));
 
@@ -29,6 +30,7 @@ public record MetricId(String name, String unit) {
     public static final MetricId REFUSED_OPERATIONS    = register(count("refused operations"));
     public static final MetricId UNANSWERED_OPERATIONS = register(count("operations without answer"));
     public static final MetricId OUTAGE                = register(millis("outage"));
+    public static final MetricId AVAILABILITY          = register(percent("availability"));
     public static final MetricId MEDIAN_LATENCY        = register(millis("latency median"));
     public static final MetricId P99_LATENCY           = register(millis("latency p99"));
     public static final MetricId MAX_LATENCY           = register(millis("latency longest"));

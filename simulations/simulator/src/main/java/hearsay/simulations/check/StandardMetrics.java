@@ -18,6 +18,16 @@ public final class StandardMetrics {
         return all.stream().filter(id -> id.name().equals(name)).findFirst();
     }
 
+    public static List<String> names() {
+        return MetricId.constants().stream().map(MetricId::name).toList();
+    }
+
+    /// Returns whether a metric is the time until something that a run may never reach. Such a run
+    /// counts as infinitely slow.
+    public static boolean isTimeToRecovery(MetricId id) {
+        return id.equals(MetricId.FAILOVER) || id.equals(MetricId.TIME_TO_FIRST_WRITE);
+    }
+
     /// Returns the counts that accompany [MetricId#LOST_WRITES] only if they are not zero.
     public static List<MetricId> lossDetails() {
         return Stream.concat(

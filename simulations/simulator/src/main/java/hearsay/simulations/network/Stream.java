@@ -145,7 +145,7 @@ final class Stream extends Socket implements TcpLink {
     @Override
     public void halfClose() {
         flush();
-        if (isOpen()) sendInOrder(new TcpSegment.HalfClose(this));
+        if (isOpen()) sendInOrder(new HalfClose(this));
     }
 
     void onFinished() {
@@ -251,6 +251,23 @@ final class Stream extends Socket implements TcpLink {
         @Override
         public void copyTo(byte[] target, int offset) {
             System.arraycopy(bytes, 0, target, offset, length);
+        }
+    }
+
+    /// The FIN of a stream that still receives.
+    private static final class HalfClose extends TcpSegment {
+        HalfClose(Stream from) {
+            super(from);
+        }
+
+        @Override
+        int kind() {
+            return 6;
+        }
+
+        @Override
+        void deliver(Socket to) {
+            ((Stream) to).onFinished();
         }
     }
 }

@@ -109,23 +109,6 @@ abstract class TcpSegment extends QueuedEvent {
         }
     }
 
-    /// The FIN of a stream that still receives.
-    static final class HalfClose extends TcpSegment {
-        HalfClose(Stream from) {
-            super(from);
-        }
-
-        @Override
-        int kind() {
-            return 6;
-        }
-
-        @Override
-        void deliver(Socket to) {
-            ((Stream) to).onFinished();
-        }
-    }
-
     /// The RST of a socket that was closed with unread input.
     static final class Rst extends TcpSegment {
         Rst(Socket from) {

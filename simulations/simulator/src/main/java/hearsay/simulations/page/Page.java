@@ -58,6 +58,7 @@ public final class Page {
                     "many",
                     "steps",
                     "rules",
+                    "sweep",
                     "page");
 
     /// Matches a placeholder in the page template.

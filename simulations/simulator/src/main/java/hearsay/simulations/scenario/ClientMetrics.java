@@ -32,31 +32,30 @@ final class ClientMetrics {
     /// that never ended counts up to the end of the history, unless it is very short.
     static List<Metric> of(History history, Function<String, @Nullable Object> shardOf) {
         var metrics = new ClientMetrics(history.size());
-        for (int i = 0; i < history.size(); i++) metrics.add(history.get(i));
-        return metrics.metrics(Outages.longestNanos(history, shardOf));
+        for (int i = 0; i < history.size(); i++)
+            metrics.add(history.get(i), history.latencyNanos(i));
+        return metrics.metrics(Outages.longestNanos(history, shardOf), history.unsentCount());
     }
 
-    private void add(Operation operation) {
+    private void add(Operation operation, long latencyNanos) {
         boolean isRequest =
                 operation.client() != Operation.READ_BACK && operation.call() != ClientCall.MESSAGE;
         if (!isRequest) return;
-        operationCount++;
-        if (operation.isOk()) recordLatency(operation);
+        latenciesNanos[operationCount++] = latencyNanos;
+        if (operation.isOk()) successCount++;
         else if (operation.outcome() instanceof OperationOutcome.Refused) refusedCount++;
         else unknown++;
     }
 
-    private void recordLatency(Operation operation) {
-        latenciesNanos[successCount++] = operation.completedNanos() - operation.invokedNanos();
-    }
-
-    private List<Metric> metrics(long outageNanos) {
+    private List<Metric> metrics(long outageNanos, long unsentCount) {
         List<Metric> metrics = new ArrayList<>();
         if (operationCount == 0) return metrics;
         metrics.add(MetricId.OPERATIONS.of(operationCount));
         metrics.add(MetricId.REFUSED_OPERATIONS.of(refusedCount));
         metrics.add(MetricId.UNANSWERED_OPERATIONS.of(unknown));
         metrics.add(MetricId.OUTAGE.of(outageNanos / NANOS_PER_MILLI));
+        metrics.add(
+                MetricId.AVAILABILITY.of(100.0 * successCount / (operationCount + unsentCount)));
         if (successCount == 0) return metrics;
         metrics.add(latency(MetricId.MEDIAN_LATENCY, 50));
         metrics.add(latency(MetricId.P99_LATENCY, 99));
@@ -68,8 +67,8 @@ final class ClientMetrics {
         double nanos =
                 Sample.percentile(
                         percent,
-                        successCount,
-                        index -> QuickSelect.select((int) index, latenciesNanos, successCount));
+                        operationCount,
+                        index -> QuickSelect.select((int) index, latenciesNanos, operationCount));
         return id.of(nanos / NANOS_PER_MILLI);
     }
 }

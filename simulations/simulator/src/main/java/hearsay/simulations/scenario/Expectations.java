@@ -2,6 +2,7 @@ package hearsay.simulations.scenario;
 
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.fault.When;
+import hearsay.simulations.limit.Limit;
 import hearsay.simulations.protocol.ProtocolEvents;
 import hearsay.simulations.status.Observation;
 import hearsay.simulations.status.Observer;
@@ -14,12 +15,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// What a scenario says should happen, beyond its invariants.
-public record Expectations(List<Step> steps) {
+public record Expectations(List<Step> steps, List<Limit> limits) {
 
-    public static final Expectations NONE = new Expectations(List.of());
+    public static final Expectations NONE = new Expectations(List.of(), List.of());
 
     public Expectations {
         steps = List.copyOf(steps);
+        limits = List.copyOf(limits);
     }
 
     /// Returns the faults of the steps, and their commands as faults.
@@ -43,7 +45,8 @@ public record Expectations(List<Step> steps) {
         return new Expectations(
                 steps.stream()
                         .map(step -> step.shiftPorts(offset, world.allPorts()::contains))
-                        .toList());
+                        .toList(),
+                limits);
     }
 
     /// Names what the steps need and an observer cannot see, as in `the message ping in line 7`.

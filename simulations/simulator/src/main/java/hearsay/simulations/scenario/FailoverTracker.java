@@ -35,6 +35,14 @@ final class FailoverTracker {
     private final List<Failover> completed = new ArrayList<>();
     private int promotionCount;
     private int electionCount;
+    private int needlessCount;
+
+    /// The masters that were paused or cut off, and have neither ended nor been replaced since.
+    private final Set<String> stalledMasters = new LinkedHashSet<>();
+
+    /// Whether a master has ended, or a failover was ordered, since the last promotion.
+    private boolean hasReason;
+
     private int refusedVoteCount;
 
     private FailoverTracker(List<EventLogEntry> entries) {
@@ -71,7 +79,30 @@ final class FailoverTracker {
                 .toList();
     }
 
+    private void trackReasons(EventLogEntry entry) {
+        switch (entry.type()) {
+            case WorldEvent.PAUSE -> stalledMasters.add(entry.source());
+            case WorldEvent.PARTITION -> stalledMasters.addAll(affectedNodes(entry));
+            case WorldEvent.CRASH,
+                    WorldEvent.POWER_CUT,
+                    WorldEvent.EXITED,
+                    WorldEvent.FATAL_ERROR,
+                    EventNames.HANDS_OVER -> {
+                stalledMasters.remove(entry.source());
+                hasReason |= masters.contains(entry.source());
+            }
+            case "forced-failover", WorldEvent.SERVICE -> hasReason = true;
+            default ->
+                    hasReason |=
+                            entry.content()
+                                            instanceof
+                                            SentinelMilestoneEvent(Milestone.Elected elected)
+                                    && elected.forced();
+        }
+    }
+
     private void onEntry(EventLogEntry entry) {
+        trackReasons(entry);
         switch (entry.type()) {
             case WorldEvent.BECOMES_MASTER -> masters.add(entry.source());
             case WorldEvent.BECOMES_REPLICA -> masters.remove(entry.source());
@@ -111,6 +142,10 @@ final class FailoverTracker {
 
     private void onElected(String node, long nanos) {
         promotionCount++;
+        if (downSinceNanos.isEmpty()
+                ? !hasReason
+                : stalledMasters.remove(downSinceNanos.keySet().iterator().next())) needlessCount++;
+        hasReason = false;
         if (downSinceNanos.isEmpty()) return;
         var earliest = downSinceNanos.entrySet().iterator().next();
         completed.add(new Failover(earliest.getKey(), node, earliest.getValue(), nanos));
@@ -154,6 +189,7 @@ final class FailoverTracker {
         if (durationsMillis.size() > 1)
             metrics.add(MetricId.LONGEST_FAILOVER.of(Collections.max(durationsMillis)));
         metrics.add(MetricId.FAILOVERS.of(promotionCount));
+        metrics.add(MetricId.NEEDLESS_FAILOVERS.of(needlessCount));
         metrics.add(MetricId.ELECTIONS.of(electionCount));
         metrics.add(MetricId.REFUSED_VOTES.of(refusedVoteCount));
         return metrics;

@@ -15,6 +15,7 @@ import com.typesafe.config.ConfigValueType;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.fault.ScheduledFault;
+import hearsay.simulations.limit.Limit;
 import hearsay.simulations.step.Step;
 import hearsay.simulations.story.BadStory;
 import hearsay.simulations.syntax.KeywordAliases;
@@ -109,7 +110,12 @@ public final class ScenarioFile {
         Config parameters = readParameters(parsed.root().get("parameters"), settings);
         var root =
                 new ScenarioSection(
-                        KeywordAliases.resolve(resolve(parsed, parameters).root(), errors), errors);
+                        KeywordAliases.resolve(
+                                WorldSettings.apply(
+                                                resolve(parsed, parameters), settings, parameters)
+                                        .root(),
+                                errors),
+                        errors);
         root.has("parameters");
         root.has("exhibit"); // Read by the museum.
         root.has("claim"); // Read by the claims command.
@@ -144,6 +150,7 @@ public final class ScenarioFile {
                 readInvariants(invariantSection, required, world, workloads, programs, commandLog);
         if (!steps.isEmpty())
             invariants.removeIf(name -> Invariants.needsSettling(name) && !required.contains(name));
+        List<Limit> limits = readLimits(root);
         ScenarioSection fix = root.section("fix");
         String fixDescription = root.has("fix") ? fix.required("about", "", String::strip) : "";
         SortedMap<String, String> fixSettings = readFixSettings(root, fix, parameters);
@@ -168,7 +175,7 @@ public final class ScenarioFile {
                                 seed,
                                 commandLog,
                                 required,
-                                new Expectations(steps)));
+                                new Expectations(steps, limits)));
         errors.throwIfAny();
         if (isFixed || values.entrySet().containsAll(fixSettings.entrySet()))
             return scenario.orElseThrow();
@@ -178,6 +185,18 @@ public final class ScenarioFile {
         isFixed = true;
         Scenario fixed = read(text, combined);
         return scenario.orElseThrow().withFix(new Fix(fixDescription, fixSettings, fixed));
+    }
+
+    private List<Limit> readLimits(ScenarioSection root) {
+        List<Limit> limits = new ArrayList<>();
+        for (String text : root.lines("limits")) {
+            try {
+                limits.add(Limit.parse(text));
+            } catch (IllegalArgumentException e) {
+                errors.add(root.originOf("limits"), "limits: " + e.getMessage());
+            }
+        }
+        return limits;
     }
 
     private static Duration defaultSettleTime(WorldPlan world) {
@@ -283,6 +302,7 @@ public final class ScenarioFile {
         for (var entry : parameters.root().entrySet())
             checkScalar(entry.getKey(), entry.getValue());
         for (var setting : settings.entrySet()) {
+            if (WorldSettings.pathOf(setting.getKey(), parameters).isPresent()) continue;
             ConfigOrigin origin = ConfigOriginFactory.newSimple("--set " + setting.getKey());
             if (parameters.root().containsKey(setting.getKey())) {
                 ConfigValue value =

@@ -41,6 +41,10 @@ public final class ScenarioFormatter {
         if (scenario.hasSteps())
             text.appendList(
                     "steps", scenario.expectations().steps().stream().map(StepFormatter::of));
+        if (!scenario.expectations().limits().isEmpty())
+            text.appendList(
+                    "limits",
+                    scenario.expectations().limits().stream().map(limit -> quote(limit.text())));
         if (scenario.commandLog().isOn())
             text.appendLine(CommandLogReader.formatCapacity(scenario.commandLog()));
         text.appendInvariants(scenario);
@@ -214,6 +218,8 @@ public final class ScenarioFormatter {
                         .append(Quantities.of(workload.timeout()))
                         .append(", value-size = ")
                         .append(workload.valueSize());
+        if (workload.hasIndependentArrivals())
+            text.append(", arrivals = independent, queue = ").append(workload.queue());
         if (!workload.start().isZero())
             text.append(", from = ").append(Quantities.of(workload.start()));
         if (!workload.end().equals(scenarioDuration))

@@ -7,7 +7,7 @@ import java.util.List;
 public enum ScenarioSubject {
     // spotless:off
     FAILOVER("Cluster failover",
-            "calm|kill-.*|pause.*|(manual|repeated)-failover|failover-time|drop-votes|mass-failure|migration-barrier"
+            "calm|choose-.*|kill-.*|pause.*|(manual|repeated)-failover|failover-time|drop-votes|mass-failure|migration-barrier"
                     + "|orphaned-master|replica-rank|second-loss|two-masters-die|random-.*|clock-jump"),
     NETWORK("Partitions and the network",
             "bridge|ring|nat|lossy-bus|one-way-partition|partition-.*|reset-links|slow-network|lost-reply|zone-outage"),

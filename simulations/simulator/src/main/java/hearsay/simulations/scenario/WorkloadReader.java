@@ -22,6 +22,9 @@ import java.util.Optional;
 /// ```
 final class WorkloadReader {
 
+    private static final int DEFAULT_QUEUE = 10_000;
+    private static final int MAX_QUEUE = 1_000_000;
+
     private WorkloadReader() {}
 
     static Optional<Workload> read(
@@ -55,6 +58,7 @@ final class WorkloadReader {
                         text -> Math.clamp(Quantities.parseBytes(text), 0, Integer.MAX_VALUE));
         var start = section.duration("from", Duration.ZERO);
         var end = readEnd(section, scenarioDuration);
+        int queue = readQueue(section);
         var connection = ConnectionReader.read(section, world, false);
         section.close();
         return section.build(() ->
@@ -72,7 +76,24 @@ final class WorkloadReader {
                         valueSize,
                         start,
                         end,
-                        connection));
+                        connection,
+                        queue));
+    }
+
+    private enum Arrivals {
+        AFTER_REPLY,
+        INDEPENDENT
+    }
+
+    private static int readQueue(ScenarioSection section) {
+        if (section.enumValue("arrivals", Arrivals.AFTER_REPLY) == Arrivals.AFTER_REPLY) return 0;
+        int queue = section.integer("queue", DEFAULT_QUEUE);
+        if (queue < 1 || queue > MAX_QUEUE)
+            section.errors()
+                    .add(
+                            section.originOf("queue"),
+                            "queue must be from 1 to %s, but was %s".formatted(MAX_QUEUE, queue));
+        return queue;
     }
 
     static Duration readEnd(ScenarioSection section, Duration scenarioDuration) {

@@ -199,7 +199,24 @@ abstract class AbstractClient implements OperationExecutor {
 
     @Override
     public final void write(Operation operation) {
-        history.add(operation);
+        history.add(
+                operation,
+                Math.min(nanos(), operation.completedNanos())
+                        - operation.invokedNanos()
+                        + lagNanos());
+    }
+
+    /// Returns for how long the pending operations were due before they were sent.
+    long lagNanos() {
+        return 0;
+    }
+
+    final int pendingCount() {
+        return inFlight.size();
+    }
+
+    final void countUnsent(long count) {
+        history.addUnsent(count);
     }
 
     @Override

@@ -24,6 +24,8 @@ import java.util.Objects;
 /// @param end the end time, relative to the start of the scenario; operations in flight are
 ///   completed
 /// @param connection the behaviour of the client library
+/// @param queue with independent arrivals, how many operations may be pending in all clients
+///   together; otherwise 0
 public record Workload(
         Kind kind,
         int clients,
@@ -38,7 +40,8 @@ public record Workload(
         int valueSize,
         Duration start,
         Duration end,
-        ConnectionOptions connection) {
+        ConnectionOptions connection,
+        int queue) {
 
     /// The default operation timeout, typical of most clients.
     public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(2);
@@ -72,6 +75,8 @@ public record Workload(
         if (keys < 1) throw new IllegalArgumentException("a workload needs at least one key");
         if (pipeline < 1) throw new IllegalArgumentException("a pipeline depth must be at least 1");
         ArgumentChecks.requireProbability(reads);
+        if (queue > 0 && rate == 0)
+            throw new IllegalArgumentException("independent arrivals need a rate");
         if (waitReplicas < 0)
             throw new IllegalArgumentException("WAIT's replicas cannot be negative");
         ArgumentChecks.requireNonNegative("WAIT's timeout", waitTimeout);
@@ -115,7 +120,14 @@ public record Workload(
                 valueSize,
                 start,
                 end,
-                ConnectionOptions.DEFAULT);
+                ConnectionOptions.DEFAULT,
+                0);
+    }
+
+    /// Returns whether operations are sent when they are due, even if earlier ones have no reply
+    /// yet.
+    public boolean hasIndependentArrivals() {
+        return queue > 0;
     }
 
     /// Returns a copy with other start and end times.
@@ -134,7 +146,8 @@ public record Workload(
                 valueSize,
                 newStart,
                 newEnd,
-                connection);
+                connection,
+                queue);
     }
 
     /// Returns a copy with another client count, rate and key count.
@@ -153,7 +166,8 @@ public record Workload(
                 valueSize,
                 start,
                 end,
-                connection);
+                connection,
+                queue);
     }
 
     /// Returns a copy without pipelining and with another key distribution.
@@ -172,6 +186,7 @@ public record Workload(
                 valueSize,
                 start,
                 end,
-                connection);
+                connection,
+                queue);
     }
 }

@@ -9,7 +9,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// A workload client. Sends one pipeline of operations, then the next once all have completed and
-/// it is due. A client that falls behind catches up.
+/// it is due. A client that falls behind catches up. With independent arrivals, it does not wait
+/// for replies.
 ///
 /// The interval between pipelines is jittered by ±50% around the target rate, so that clients do
 /// not run in lockstep.
@@ -27,6 +28,7 @@ final class WorkloadClient extends AbstractClient {
     private long dueNanos;
     private @Nullable Runnable onSetupDone;
     private long lastSendNanos;
+    private long lagNanos;
     private int setupIndex;
 
     /// @param onSetupDone called when this client has finished the workload's setup; null if
@@ -95,7 +97,11 @@ final class WorkloadClient extends AbstractClient {
             runSetup(onSetupDone);
             return;
         }
-        dueNanos += (long) (intervalNanos * (0.5 + rng().nextDouble()));
+        if (workload.hasIndependentArrivals()) {
+            if (dueNanos >= endNanos) close();
+            return;
+        }
+        advanceDueTime();
         if (nanos() == lastSendNanos) dueNanos = Math.max(dueNanos, nanos() + MIN_INTERVAL_NANOS);
         scheduleNext();
     }
@@ -121,9 +127,21 @@ final class WorkloadClient extends AbstractClient {
         return waitCommand;
     }
 
+    @Override
+    long lagNanos() {
+        return lagNanos;
+    }
+
+    private void advanceDueTime() {
+        dueNanos += (long) (intervalNanos * (0.5 + rng().nextDouble()));
+    }
+
     private void scheduleNext() {
         if (Math.max(dueNanos, nanos()) >= endNanos) {
-            close();
+            if (intervalNanos > 0 && dueNanos < endNanos)
+                countUnsent((long) ((endNanos - dueNanos) / intervalNanos) * workload.pipeline());
+            dueNanos = endNanos;
+            if (isIdle()) close();
             return;
         }
         var unused = schedule(dueNanos - nanos(), sendTask);
@@ -132,6 +150,18 @@ final class WorkloadClient extends AbstractClient {
     private void sendPipeline() {
         if (isClosed()) return;
         lastSendNanos = nanos();
+        if (!workload.hasIndependentArrivals()) {
+            lagNanos = intervalNanos == 0 ? 0 : Math.max(0, nanos() - dueNanos);
+            runPipeline();
+            return;
+        }
+        if ((long) pendingCount() * workload.clients() < workload.queue()) runPipeline();
+        else countUnsent(workload.pipeline());
+        advanceDueTime();
+        scheduleNext();
+    }
+
+    private void runPipeline() {
         if (workload.pipeline() == 1) {
             run(generator.next(this, rng()));
             return;

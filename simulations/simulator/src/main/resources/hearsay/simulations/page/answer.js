@@ -72,7 +72,7 @@ export function details(run, moment) {
 export function showFoot(run, box) {
   const command = make("code", {}, run.command ?? "");
   const copy = make("button", { type: "button", onclick: () => navigator.clipboard?.writeText(run.command).then(() => (copy.textContent = "Copied")) }, "Copy");
-  const keys = ["many", "curves", "rules"].includes(run.kind) ? "" : "Keys: space plays, ← → go from event to event, + − zoom, 0 shows all, Esc leaves a node's view.";
+  const keys = ["many", "curves", "rules", "sweep"].includes(run.kind) ? "" : "Keys: space plays, ← → go from event to event, + − zoom, 0 shows all, Esc leaves a node's view.";
   box.replaceChildren(
     make("p", {}, "To reproduce: ", command, " ", copy, run.hash ? ` (hash ${run.hash})` : ""),
     make("p", { className: "hint" }, `${run.made ?? ""}. ${keys}`),

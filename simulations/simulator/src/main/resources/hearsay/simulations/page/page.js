@@ -21,12 +21,13 @@ import { Run } from "hearsay/run";
 import { Server } from "hearsay/server";
 import { Shards } from "hearsay/shards";
 import { showSteps } from "hearsay/steps";
+import { Sweep } from "hearsay/sweep";
 import { begin as beginTheme } from "hearsay/theme";
 import { WhatIf } from "hearsay/whatif";
 import { Workers } from "hearsay/workers";
 
 const FORMAT = 1;
-const KINDS = ["run", "many", "curves", "rules", "live"];
+const KINDS = ["run", "many", "curves", "rules", "sweep", "live"];
 const box = (id) => document.getElementById(id);
 
 function notice(text) {
@@ -150,6 +151,7 @@ if (data) {
     else showMany(data);
   } else if (data.kind === "curves") showPlots(new Curves(data, box("seeds")), data);
   else if (data.kind === "rules") showPlots(new Rules(data, box("seeds")), data);
+  else if (data.kind === "sweep") showPlots(new Sweep(data, box("seeds")), data);
   else if (data.kind !== "live") show(data);
   else {
     let add = () => {};

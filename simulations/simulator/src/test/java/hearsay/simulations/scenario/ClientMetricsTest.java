@@ -33,7 +33,8 @@ class ClientMetricsTest {
                 refused operations: 4
                 operations without answer: 0
                 outage: 33 ms
-                latency median: 2 ms
+                availability: 42.857 %
+                latency median: 1 ms
                 latency p99: 3 ms
                 latency longest: 3 ms\
                 """,
@@ -71,6 +72,7 @@ class ClientMetricsTest {
                 refused operations: 0
                 operations without answer: 1
                 outage: 11 ms
+                availability: 66.667 %
                 latency median: 1 ms
                 latency p99: 1 ms
                 latency longest: 1 ms\

@@ -1,6 +1,8 @@
 package hearsay.simulations.claim.metric;
 
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.StandardMetrics;
+import hearsay.simulations.limit.Aggregate;
 import hearsay.simulations.statistics.Sample;
 import hearsay.simulations.text.Durations;
 import java.util.List;
@@ -13,36 +15,17 @@ import java.util.OptionalDouble;
 /// @param isTally whether the metric is 0 in a run that lacks it; see [RunMetrics]
 public record MetricQuery(Aggregate aggregate, MetricId id, boolean isTally) {
 
-    /// The statistic computed over a metric's per-run values. A prefix of the metric's name selects
-    /// it: "most" for the maximum, "least" for the minimum, "all" for the sum, and "share" for the
-    /// mean (for a 0-or-1 metric, the share of runs with 1). No prefix selects the median.
-    public enum Aggregate {
-        MEDIAN(""),
-        MAX("most "),
-        MIN("least "),
-        SUM("all "),
-        MEAN("share ");
-
-        final String prefix;
-
-        Aggregate(String prefix) {
-            this.prefix = prefix;
-        }
-    }
-
-    /// Returns the aggregate of the runs that have the metric, or empty if none has it.
+    /// Returns the aggregate, or empty if too few runs have the metric.
     public OptionalDouble evaluate(List<RunMetrics> runs) {
         double[] values = values(runs);
-        if (values.length == 0) return OptionalDouble.empty();
-        Sample sample = Sample.of(values);
+        if (values.length < aggregate.minRunCount()) return OptionalDouble.empty();
+        boolean countsMissing = StandardMetrics.isTimeToRecovery(id);
         return OptionalDouble.of(
-                switch (aggregate) {
-                    case MEDIAN -> sample.median();
-                    case MAX -> sample.max();
-                    case MIN -> sample.min();
-                    case SUM -> sample.sum();
-                    case MEAN -> sample.mean();
-                });
+                aggregate.of(
+                        countsMissing
+                                ? Sample.of(
+                                        runs, run -> run.find(id).orElse(Double.POSITIVE_INFINITY))
+                                : Sample.of(values)));
     }
 
     /// Returns one value for each run that has the metric.
@@ -56,6 +39,7 @@ public record MetricQuery(Aggregate aggregate, MetricId id, boolean isTally) {
 
     /// Formats a number in the metric's unit, such as `4.2 s`.
     public String format(double number) {
+        if (Double.isInfinite(number)) return "never";
         if (id.unit().equals("ms")) return Durations.formatMillis(number);
         return (formatNumber(number) + " " + id.unit()).strip();
     }

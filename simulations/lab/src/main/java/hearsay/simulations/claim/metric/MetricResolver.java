@@ -2,7 +2,7 @@ package hearsay.simulations.claim.metric;
 
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.StandardMetrics;
-import hearsay.simulations.claim.metric.MetricQuery.Aggregate;
+import hearsay.simulations.limit.Aggregate;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,9 +41,9 @@ public final class MetricResolver {
     /// Resolves a name with an optional prefix. A metric whose own name starts like a prefix, such
     /// as `most keys of a slot`, takes precedence.
     public Optional<MetricQuery> resolve(String text) {
-        for (Aggregate aggregate : Aggregate.values()) {
-            if (!text.startsWith(aggregate.prefix)) continue;
-            String name = text.substring(aggregate.prefix.length());
+        for (Aggregate aggregate : Aggregate.candidatesFor(text)) {
+
+            String name = text.substring(aggregate.prefix().length());
             if (idsByName.containsKey(name))
                 return Optional.of(
                         new MetricQuery(aggregate, idsByName.get(name), tallyNames.contains(name)));

@@ -1,4 +1,4 @@
-package hearsay.simulations.run.sample;
+package hearsay.simulations.statistics;
 
 import java.util.List;
 import java.util.Optional;

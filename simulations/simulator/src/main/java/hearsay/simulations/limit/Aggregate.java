@@ -1,0 +1,47 @@
+package hearsay.simulations.limit;
+
+import hearsay.simulations.statistics.Sample;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Combines the values of a metric in several runs. The word before the metric's name selects it:
+/// `most`, `least`, `all` for the sum, `mean` or `share`, `median`, or a percentile such as `p99`.
+///
+/// @param prefix that word and a space; "" for the median
+public record Aggregate(String prefix) {
+
+    private static final Pattern PREFIX =
+            Pattern.compile("^(most|least|all|share|mean|median|p[1-9][0-9]?(\\.[0-9]{1,3})?) ");
+
+    /// Returns the ways to read a text. The one without a prefix is first, because a metric's own
+    /// name may start like one.
+    public static List<Aggregate> candidatesFor(String text) {
+        return Stream.concat(Stream.of(""), PREFIX.matcher(text).results().map(MatchResult::group))
+                .map(Aggregate::new)
+                .toList();
+    }
+
+    public double of(Sample sample) {
+        return switch (prefix.strip()) {
+            case "most" -> sample.max();
+            case "least" -> sample.min();
+            case "all" -> sample.sum();
+            case "share", "mean" -> sample.mean();
+            case "", "median" -> sample.median();
+            default -> sample.percentile(percent());
+        };
+    }
+
+    /// Returns the number of runs among which one is expected beyond the percentile.
+    public int minRunCount() {
+        return prefix.startsWith("p")
+                ? (int) Math.ceil((float) (100 / Math.min(percent(), 100 - percent())))
+                : 1;
+    }
+
+    private double percent() {
+        return Double.parseDouble(prefix.substring(1));
+    }
+}

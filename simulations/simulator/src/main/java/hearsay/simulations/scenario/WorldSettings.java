@@ -1,0 +1,46 @@
+package hearsay.simulations.scenario;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValueFactory;
+import hearsay.node.config.Directives;
+import java.util.Map;
+import java.util.Optional;
+
+/// Lets `--set` and `--sweep` change the world of a scenario that has no parameter for it.
+final class WorldSettings {
+    private WorldSettings() {}
+
+    /// Returns the key that a name stands for; empty for a parameter and for an unknown name.
+    static Optional<String> pathOf(String name, Config parameters) {
+        if (parameters.root().containsKey(name)) return Optional.empty();
+        if (name.matches("world(\\.[\\w-]+)+")) return Optional.of(name);
+        return switch (name) {
+            case "version", "like", "places", "node-timeout" -> Optional.of("world." + name);
+            case "cluster-node-timeout" -> Optional.of("world.node-timeout");
+            // Many scenarios have a parameter of this name, which is not the directive.
+            case "timeout" -> Optional.empty();
+            default ->
+                    Directives.find(name) == null
+                            ? Optional.empty()
+                            : Optional.of("world.redis-conf." + name);
+        };
+    }
+
+    static Config apply(Config scenario, Map<String, String> settings, Config parameters) {
+        Config changed = scenario;
+        for (var setting : settings.entrySet()) {
+            Optional<String> path = pathOf(setting.getKey(), parameters);
+            boolean isMillis =
+                    setting.getKey().equals("cluster-node-timeout")
+                            && setting.getValue().matches("\\d+");
+            if (path.isPresent())
+                changed =
+                        changed.withValue(
+                                path.get(),
+                                ConfigValueFactory.fromAnyRef(
+                                        setting.getValue() + (isMillis ? "ms" : ""),
+                                        "--set " + setting.getKey()));
+        }
+        return changed;
+    }
+}
