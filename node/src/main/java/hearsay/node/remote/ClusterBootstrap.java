@@ -41,8 +41,7 @@ final class ClusterBootstrap extends AbstractBehavior<Object> {
     private static final int TICKS_PER_JOIN = 10;
 
     /// A peer that is paused or cut off delays the nodes of this JVM by 3 s after the last answer
-    // of
-    /// another peer, or by 10 s if none answers.
+    /// of another peer, or by 10 s if none answers.
     private static final int TICKS_AFTER_ANSWER = 15, TICKS_WITHOUT_ANSWER = 50;
 
     private enum Tick {

@@ -17,6 +17,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -169,7 +170,9 @@ public record ViewQuery(
         found.ifPresent(entry -> {
             if ((entry.flags() & (NodeFlags.MASTER | NodeFlags.REPLICA)) != 0)
                 view.put("role", (entry.flags() & NodeFlags.MASTER) != 0 ? "master" : "replica");
-            view.put("master", FieldType.format(Stream.ofNullable(entry.master()).map(names::of)));
+            view.put(
+                    "master",
+                    FieldType.format(Optional.ofNullable(entry.master()).map(names::of).stream()));
             view.put("flags", flags(NodeFlags.describe(entry.flags()).replace("fail?", "pfail")));
             view.put("config-epoch", Long.toString(entry.configEpoch()));
             view.put("slots", FieldType.format(entry.slots()));

@@ -3,7 +3,7 @@
 import { make } from "hearsay/dom";
 import { showSteps } from "hearsay/steps";
 
-/** @typedef {{ status: string, detail: string, command: string, steps?: import("hearsay/steps").Steps }} Cell */
+/** @typedef {{ status: string, detail: string, command: string, steps?: object }} Cell */
 /** @typedef {{ name: string, section: string, rule: string, results: Cell[] }} Rule */
 
 export class Rules {

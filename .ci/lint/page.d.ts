@@ -1,0 +1,15 @@
+// The modules that the page's typed scripts import. The browser finds them through an import map.
+
+declare module "hearsay/dom" {
+  type Child = Node | string;
+  export function make<Name extends keyof HTMLElementTagNameMap>(name: Name, properties?: object, ...children: Child[]): HTMLElementTagNameMap[Name];
+  export function svg(name: string, attributes?: object, ...children: Child[]): SVGElement;
+}
+
+declare module "hearsay/theme" {
+  export function lineOf(index: number): { colour: string; dash: number[] };
+}
+
+declare module "hearsay/steps" {
+  export function showSteps(steps: object, box: HTMLElement): void;
+}
