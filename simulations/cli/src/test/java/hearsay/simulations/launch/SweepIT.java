@@ -60,15 +60,16 @@ class SweepIT {
             delimiter = '|',
             textBlock =
                     """
-                    0  | most outage < 5s      | seed = 1
-                    1  | most outage < 500ms   | seed = 1
-                    1  | most outage < 5s      | limits = ["least availability = 100%"]
-                    2  | p99 outage < 5s       | seed = 1
-                    2  | most outage < 5s      | workloads = []
+                                    0  | most outage < 5s      | seed = 1
+                                    1  | most outage < 500ms   | seed = 1
+                                    1  | most outage < 5s      | limits = ["least availability = 100%"]
+                                    2  | p99 outage < 5s       | seed = 1
+                                    2  | most outage < 5s      | workloads = []
+                                    2  | most lost acknowledged writes = 0 | workloads = []
                     1  | most outage < 1h      | world.replicas = 0
-                    1  | most failover < 1h    | world.replicas = 0
-                    64 | most outag < 5s       | seed = 1
-                    64 | most failovers < 5s   | seed = 1
+                                    1  | most failover < 1h    | world.replicas = 0
+                                    64 | most outag < 5s       | seed = 1
+                                    64 | most failovers < 5s   | seed = 1
                     """)
     void limit_decides_the_exit_code(int exitCode, String limit, String extraText)
             throws IOException {

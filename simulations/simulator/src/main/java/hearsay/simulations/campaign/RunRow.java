@@ -32,6 +32,9 @@ record RunRow(long seed, Outcome outcome, Map<String, Double> values) {
         // The writes to a key that could not be read back may be lost.
         if (metric.equals(MetricId.LOST_WRITES)
                 && values.getOrDefault(MetricId.UNREADABLE_KEYS.name(), 0.0) > 0) return Double.NaN;
+        if (metric.name().startsWith("lost ")
+                && values.getOrDefault(MetricId.ACKNOWLEDGED_WRITES.name(), 0.0) == 0)
+            return Double.NaN;
         Double value = values.get(metric.name());
         if (value != null) return value;
         if (metric.equals(MetricId.LONGEST_FAILOVER)) return valueOf(MetricId.FAILOVER);

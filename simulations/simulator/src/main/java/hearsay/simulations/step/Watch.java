@@ -152,24 +152,27 @@ final class Watch {
         List<Occurrence> similar = recent(pattern.name()::equals);
         if (similar.stream().anyMatch(this::isAbout))
             similar = similar.stream().filter(this::isAbout).toList();
-        end(
-                Status.FAILED,
-                text
-                        + (similar.isEmpty()
-                                ? list(
-                                        "Since the previous step:",
-                                        recent(name -> !StepContext.isRoutine(name)))
-                                : list("These came instead:", similar)));
+        String evidence =
+                similar.isEmpty()
+                        ? list(
+                                "Since the previous step:",
+                                recent(name -> !StepContext.isRoutine(name)))
+                        : list("These came instead:", similar);
+        if (evidence.isEmpty() && !pattern.isView())
+            evidence =
+                    list(
+                            "Nothing came since the previous step. Before it:",
+                            context.trace(each -> false).stream()
+                                    .filter(this::involvesNodes)
+                                    .toList());
+        end(Status.FAILED, text + evidence);
     }
 
     private List<Occurrence> recent(Predicate<String> hasName) {
         return IntStream.range(context.firstVisible(), context.size())
                 .boxed()
                 .flatMap(index -> context.get(index, hasName).stream())
-                .filter(each ->
-                        each.name().equals(pattern.name())
-                                || nodes.contains(each.node())
-                                || nodes.contains(each.receiver()))
+                .filter(each -> each.name().equals(pattern.name()) || involvesNodes(each))
                 .toList();
     }
 
@@ -183,6 +186,10 @@ final class Watch {
                         .skip(omitted)
                         .map(each -> "\n" + format(each))
                         .collect(Collectors.joining());
+    }
+
+    private boolean involvesNodes(Occurrence occurrence) {
+        return nodes.contains(occurrence.node()) || nodes.contains(occurrence.receiver());
     }
 
     private String describeSaved() {
