@@ -28,9 +28,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// output still has the files and JSON fields of those releases.
 class ReleasedInterfaceIT {
 
-    /// Scenarios that violate an invariant on purpose.
+    /// Scenarios that violate an invariant on purpose. In the released `outdated-replica`, nobody
+    /// hears of the master's last epoch, which a real server also shows in some seeds.
     private static final Set<String> VIOLATING_SCENARIOS =
-            Set.of("museum/disputed-slot.conf", "museum/stolen-slots.conf", "naive-stock.conf");
+            Set.of(
+                    "museum/disputed-slot.conf",
+                    "museum/outdated-replica.conf",
+                    "museum/stolen-slots.conf",
+                    "naive-stock.conf");
 
     @ParameterizedTest
     @ValueSource(strings = {"sentinel-failover.conf", "museum/stolen-slots.conf"})
@@ -73,7 +78,7 @@ class ReleasedInterfaceIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"one-seed, --seed=7", "many-seeds, --seeds=2"})
+    @CsvSource({"one-seed, --seed=7", "many-seeds, --seeds=4"})
     void sim_writes_the_released_files_and_json_fields(
             String sample, String seedOption, @TempDir Path outputDir) throws IOException {
         CliResult.run("sim", "kill-master", seedOption, "--out", outputDir.toString())

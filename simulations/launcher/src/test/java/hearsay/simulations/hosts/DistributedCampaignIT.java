@@ -189,7 +189,8 @@ class DistributedCampaignIT {
                 .contains("has 3 readable seeds", " of 3 seeds have the same hash");
     }
 
-    /// Commit f9cae336 wrote the database, with seeds 1, 2 and 4, and was killed.
+    /// Commit f9cae336 wrote the database, with seeds 1, 2 and 4, and was killed. Its model had
+    /// other timing.
     @Test
     void database_of_another_commit_is_read_whole_compared_and_kept() throws Exception {
         group.found();
@@ -207,7 +208,7 @@ class DistributedCampaignIT {
                 .contains(
                         file + " is from another version",
                         "has 3 readable seeds",
-                        "3 of 3 seeds have the same hash",
+                        "0 of 3 seeds have the same hash",
                         damaged + " is damaged");
         assertThat(file).hasBinaryContent(contents);
         assertThat(damaged).hasContent("junk");

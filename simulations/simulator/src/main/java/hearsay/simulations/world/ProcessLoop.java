@@ -62,10 +62,11 @@ final class ProcessLoop<M> implements ProcessDisk.Caller {
     /// Sends `tick` at the times of Redis' cron, which drifts, and starts a new period after a
     /// stall.
     ///
-    /// @param rng null for the mean drift of a busy process, which is faster to simulate
+    /// @param rng null for the mean drift of a busy process, which is faster to simulate. The first
+    ///   tick then waits until all nodes have started, so that their links need no packets
     void startCron(M tick, @Nullable RandomGenerator rng) {
         eventQueue.schedule(
-                eventQueue.nanos() + FIRST_CRON_NANOS,
+                eventQueue.nanos() + (rng == null ? CRON_NANOS : FIRST_CRON_NANOS),
                 new QueuedEvent() {
                     @Override
                     public void run() {

@@ -31,7 +31,7 @@ class BranchIT {
     /// The moments are: before the kill, while the master is suspected, during the election, after
     /// it, and after the old master has returned.
     @ParameterizedTest
-    @ValueSource(strings = {"6s", "16s", "19500ms", "27500ms", "60s"})
+    @ValueSource(strings = {"7s", "16s", "19500ms", "27500ms", "60s"})
     void histories_are_identical_before_branch_point(String moment) throws Exception {
         Duration at = hearsay.simulations.fault.Quantities.parseDuration(moment);
 
@@ -86,14 +86,14 @@ class BranchIT {
         assertThat(ScenarioRun.of(repeated, 3).hashText()).isEqualTo(branch.changed().hashText());
     }
 
-    /// The scenario's only election is over by 20 s; a second one would require 7003 to fail too.
+    /// The scenario's only election is over by 22 s; a second one would require 7003 to fail too.
     @Test
     void triggers_ignore_events_before_branch_point() throws Exception {
         Branch branch =
                 Branch.of(
                         KILL_MASTER,
                         7,
-                        Duration.ofSeconds(20),
+                        Duration.ofSeconds(22),
                         List.of("on = votes, pause = the winner"));
 
         assertThat(branch.changed().hash()).isEqualTo(branch.original().hash());
@@ -120,7 +120,7 @@ class BranchIT {
                         Branch.of(KILL_MASTER, 1, Duration.ofSeconds(200), List.of("crash = 7000")))
                 .isInstanceOf(BadStory.class)
                 .hasMessageMatching(
-                        "--at: 200 s is not within the scenario; with seed 1 it runs from 5\\.\\d+ s to 95\\.\\d+ s of the event log");
+                        "--at: 200 s is not within the scenario; with seed 1 it runs from 6\\.\\d+ s to 96\\.\\d+ s of the event log");
     }
 
     static List<FaultChoice> offers() {
