@@ -78,7 +78,7 @@ class ReleasedInterfaceIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"one-seed, --seed=7", "many-seeds, --seeds=4"})
+    @CsvSource({"one-seed, --seed=7", "many-seeds, --seeds=5..6"})
     void sim_writes_the_released_files_and_json_fields(
             String sample, String seedOption, @TempDir Path outputDir) throws IOException {
         CliResult.run("sim", "kill-master", seedOption, "--out", outputDir.toString())

@@ -57,6 +57,7 @@ class EveryKeyIT {
                     "lasts",
                     "settles",
                     "faults",
+                    "steps",
                     "invariants",
                     "workload",
                     "world.machines",

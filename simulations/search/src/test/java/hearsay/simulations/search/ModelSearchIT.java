@@ -221,7 +221,7 @@ class ModelSearchIT {
         assertThat(outcome.exitCode()).isEqualTo(1);
         assertThat(outcome.output())
                 .contains("10 runs", "N lists the masters N and N in one shard")
-                .containsPattern("\\d+ s +RESET +\\S+288f/1")
+                .containsPattern("\\d+ s +RESET( \\+ delay)? +\\S+288f/1")
                 .doesNotContain("could not be judged");
         Path finding = directory.resolve("lists-the-masters-and-in-one-shard-288f/1");
         assertThat(finding.resolve("finding.txt"))
