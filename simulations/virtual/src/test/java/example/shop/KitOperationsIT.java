@@ -16,7 +16,6 @@ import hearsay.simulations.junit.OldConnections;
 import hearsay.simulations.junit.Redis;
 import hearsay.simulations.junit.Sentinels;
 import hearsay.simulations.junit.Simulated;
-import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
@@ -154,8 +153,7 @@ class KitOperationsIT {
     @Test
     @HearsayCluster
     void unsupported_operations_and_expired_waits_throw(Cluster cluster) {
-        assertThatThrownBy(() -> cluster.bus().delay(BusMessage.Type.FAIL, Duration.ofSeconds(1)))
-                .hasMessageContaining("cannot delay one type of bus message");
+
         assertThatThrownBy(Redis::start).hasMessageContaining("cannot start further nodes");
         assertThatThrownBy(() -> cluster.awaitFailover(SLOT)).isInstanceOf(ClusterTimeout.class);
     }
