@@ -70,7 +70,7 @@ class ClaimsReportIT {
             browser.executeScript("document.querySelector('#C10 .transport button').focus()");
             browser.press(Keys.SPACE);
             browser.awaitText("#C10 .transport", "Pause");
-            browser.awaitText("#C10 .picture .now", "7003 is a master");
+            browser.awaitText("#C10 .picture .now", "serves clients: cluster_state:ok");
             assertThat(browser.executeScript(LOW_CONTRAST_SCRIPT)).isEmpty();
         }
     }
