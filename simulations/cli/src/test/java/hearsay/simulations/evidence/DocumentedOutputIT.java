@@ -123,7 +123,7 @@ class DocumentedOutputIT {
         var documented =
                 find(
                         "docs/results/simulations.md",
-                        "30 clients lose (\\d+) writes [^.]*, and 600 clients (\\d+)");
+                        "30 clients lose (\\d+) writes [^.]*, and 600 clients ([0-9.]+)");
 
         for (int i = 1; i <= 2; i++) {
             var clients = i == 1 ? "30" : "600";

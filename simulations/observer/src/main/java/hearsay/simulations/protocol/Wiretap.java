@@ -195,20 +195,31 @@ public final class Wiretap {
             synchronized (lock) {
                 var packet = new Packet(this, bytes, transmission);
                 for (var message : messages) {
-                    var fields = new LinkedHashMap<>(message.fields());
-                    fields.put("connection", isOutbound ? "outbound" : "inbound");
-                    var sent =
-                            new Occurrence(
-                                    nanos.getAsLong(), message.type().keyword(), from, to, fields);
+                    Occurrence sent = occurrenceOf(message);
                     packet.messages.add(sent);
                     holds.forEach(hold -> hold.examine(sent, packet));
-                    fields.put(HELD, FieldType.format(isBlocked || !packet.holders.isEmpty()));
+                    sent.fields()
+                            .put(HELD, FieldType.format(isBlocked || !packet.holders.isEmpty()));
                     listeners.forEach(listener -> listener.accept(sent));
                 }
                 if (!packet.holders.isEmpty()) caught.add(packet);
                 queue.add(packet);
                 flush();
             }
+        }
+
+        /// Reports a message that a fault has dropped. No hold catches it.
+        public void reportDropped(ProtocolMessage message) {
+            synchronized (lock) {
+                listeners.forEach(listener -> listener.accept(occurrenceOf(message)));
+            }
+        }
+
+        private Occurrence occurrenceOf(ProtocolMessage message) {
+            var fields = new LinkedHashMap<>(message.fields());
+            fields.put("connection", isOutbound ? "outbound" : "inbound");
+            fields.put(HELD, FieldType.format(false));
+            return new Occurrence(nanos.getAsLong(), message.type().keyword(), from, to, fields);
         }
 
         public long heldBytes() {

@@ -73,6 +73,11 @@ final class BusSocket extends Socket implements LinkTable.Identified {
     private void transmit(BusSegment packet) {
         unsentBytes += packet.size();
         var tapped = tappedChannel();
+        if (out.shouldDrop(packet.message)) {
+            if (tapped != null) tapped.reportDropped(ProtocolMessage.of(packet.message));
+            packet.discard();
+            return;
+        }
         if (tapped == null) putOnPath(packet);
         else
             tapped.send(
@@ -87,10 +92,7 @@ final class BusSocket extends Socket implements LinkTable.Identified {
     }
 
     private void putOnPath(BusSegment packet) {
-        if (out.shouldDrop(packet.message)) {
-            packet.discard();
-            return;
-        }
+
         if (out.conditions().isReliable()) send(packet);
         else sendWithFaults(packet);
     }

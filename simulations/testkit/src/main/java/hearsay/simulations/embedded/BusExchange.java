@@ -236,6 +236,13 @@ final class BusExchange {
         }
 
         void send(BusMessage message) {
+            if (peerEnd == null) return;
+            for (var fault : faults) {
+                if (!fault.tryMatch(owner.port, peerEnd.owner.port, message.type().word()))
+                    continue;
+                channel.reportDropped(ProtocolMessage.of(message));
+                return;
+            }
             if (channel.canBeBypassed()) transmit(message);
             else
                 channel.send(
@@ -247,8 +254,7 @@ final class BusExchange {
         private void transmit(BusMessage message) {
             if (peerEnd == null) return;
             int peerPort = peerEnd.owner.port;
-            for (var fault : faults)
-                if (fault.tryMatch(owner.port, peerPort, message.type().word())) return;
+
             if (conditions.isDropped(owner.port, peerPort, message.type())) return;
             var queued =
                     new QueuedMessage(message, nanoTime.getAsLong() + pacer.sampleLatencyNanos());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 @HearsayCluster(replicas = 1, nodeTimeoutMillis = 10_000)
@@ -71,5 +72,21 @@ class ProtocolRecorderIT {
     void message_types_have_the_names_of_scenarios() {
         assertThat(Arrays.toString(MessageType.values()))
                 .isEqualTo(Arrays.toString(hearsay.simulations.fault.MessageType.values()));
+    }
+
+    @Test
+    void dropped_message_is_recorded_but_not_also_delayed(Cluster cluster) {
+        var sender = cluster.master(0);
+        var receiver = cluster.master(16383);
+        var sent = cluster.protocol().messages(MessageType.PUBLISH).to(receiver);
+        var drop = cluster.bus().to(receiver).times(1).drop(MessageType.PUBLISH);
+        var delay = cluster.bus().to(receiver).delay(MessageType.PUBLISH, Duration.ofMillis(10));
+
+        sender.call("PUBLISH", "news", "dropped");
+        sender.call("PUBLISH", "news", "delayed");
+
+        assertThat(List.of(sent.next().is("held"), sent.next().is("held")))
+                .containsExactly(false, true);
+        assertThat(List.of(drop.caught(), delay.caught())).containsExactly(1, 1);
     }
 }
