@@ -71,6 +71,10 @@ record Setting(
                         .toList());
     }
 
+    Setting withClients() {
+        return new Setting(masters, replicas, hasSpare, timeoutMillis, hasPods, true, directives);
+    }
+
     boolean isCluster() {
         return masters > 0;
     }

@@ -102,6 +102,17 @@ enum StepKind {
                 || this == RESTORE;
     }
 
+    /// Returns whether an operator changes the members, their roles or their slots.
+    boolean changesTopology() {
+        return promotes() || movesSlots() || wipesNode() || this == REPLICATE || this == OPEN_SLOT;
+    }
+
+    /// Returns whether a lost write can be the operator's own doing. A node refuses REPLICATE while
+    /// it has keys of its own, and an open slot moves no key.
+    boolean mayDiscardData(Setting setting) {
+        return overridesProtocol(setting) && this != REPLICATE && this != OPEN_SLOT;
+    }
+
     boolean promotes() {
         return this == FAILOVER || this == FORCED_FAILOVER || this == TAKEOVER;
     }

@@ -95,13 +95,16 @@ record Trial(Setting setting, List<Step> steps, long seed) {
                                         .collect(Collectors.joining("\n")));
         Scenario scenario = ScenarioFile.read(text, name + ".conf", new TreeMap<>());
         var promised = new ArrayList<>(ALWAYS);
-        if (steps.stream().noneMatch(step -> step.kind().overridesProtocol(setting))) {
-            long moveCount = steps.stream().filter(step -> step.kind().movesSlots()).count();
-            // The target of a migration takes a new epoch without a vote.
-            if (moveCount == 0) promised.addAll(EPOCHS);
-            // Operators who move a slot at the same time undo each other's SETSLOT.
-            if (moveCount <= 1) promised.addAll(DATA);
-        }
+        long moveCount = steps.stream().filter(step -> step.kind().movesSlots()).count();
+        long openCount = steps.stream().filter(step -> step.kind() == StepKind.OPEN_SLOT).count();
+        // The target of a migration takes a new epoch without a vote.
+        if (moveCount == 0
+                && steps.stream().noneMatch(step -> step.kind().overridesProtocol(setting)))
+            promised.addAll(EPOCHS);
+        // Operators who move a slot at the same time undo each other's SETSLOT.
+        if (moveCount + openCount <= 1
+                && steps.stream().noneMatch(step -> step.kind().mayDiscardData(setting)))
+            promised.addAll(DATA);
         // Old files have forgotten the votes.
         if (steps.stream().noneMatch(step -> step.kind() == StepKind.RESTORE))
             promised.add("one-vote-per-epoch");

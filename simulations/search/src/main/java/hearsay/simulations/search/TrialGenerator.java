@@ -47,7 +47,11 @@ final class TrialGenerator {
         var steps = new ArrayList<Step>();
         for (int count = random.nextInt(2, 9); count > 0; count--)
             steps.add(drawStep(pick(kinds), setting, steps));
-        return finish(setting, steps, random.nextInt(1, 1_000_000));
+        int seed = random.nextInt(1, 1_000_000);
+        // Only a workload shows that a change of the topology loses data.
+        boolean needsClients =
+                steps.stream().anyMatch(step -> step.kind().changesTopology()) && seed % 2 == 0;
+        return finish(needsClients ? setting.withClients() : setting, steps, seed);
     }
 
     /// Draws a trial of up to three steps on plain machines with clients. A third of the steps are
