@@ -64,12 +64,16 @@ final class ClusterRoles {
         return result;
     }
 
-    /// Returns whether all running nodes that can reach a replica know its master.
+    /// Returns whether all running nodes that can reach a replica know its master, and have links
+    /// with it.
     boolean isKnownToFollow(GroupNode replica, GroupNode master) {
         for (var node : nodes) {
             if (!node.isResponsive() || backend.isCut(node.port(), replica.port())) continue;
             var view = node.memberView();
             if (view == null || !master.id().equals(view.masters().get(replica.id()))) return false;
+            var own = replica.memberView();
+            if (lacksLink(node, view, replica) || (own != null && lacksLink(replica, own, node)))
+                return false;
         }
         return true;
     }
@@ -87,12 +91,20 @@ final class ClusterRoles {
         for (var node : responsive) {
             var view = node.memberView();
             if (view == null || !view.isOk() || suspectsRunningNode(view)) return false;
+            if (responsive.stream().anyMatch(peer -> lacksLink(node, view, peer))) return false;
             if (!view.isMaster() && !(view.isInSync() && isRunningMaster(view.master())))
                 return false;
             if (owners != null && !owners.equals(view.owners())) return false;
             owners = view.owners();
         }
         return owners != null;
+    }
+
+    /// Tests for a link that the node's next cron will open.
+    private boolean lacksLink(GroupNode node, MemberView view, GroupNode peer) {
+        return view.unlinked().contains(peer.id())
+                && !backend.isCut(node.port(), peer.port())
+                && !backend.isCut(peer.port(), node.port());
     }
 
     /// Returns whether a view suspects a running node.

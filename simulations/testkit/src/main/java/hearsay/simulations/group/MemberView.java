@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param slots its own slots
 /// @param owners the slots of each master, as it sees them
 /// @param suspected the nodes that it flags as PFAIL or FAIL
+/// @param unlinked the nodes to which it has no link, so that its messages to them are lost
 /// @param masters the master of each node that it considers a replica
 /// @param isInSync whether it is a replica that has synchronized and is still connected to its
 ///   master
@@ -30,6 +31,7 @@ public record MemberView(
         long configEpoch,
         SortedMap<NodeId, SlotSet> owners,
         SortedSet<NodeId> suspected,
+        SortedSet<NodeId> unlinked,
         SortedMap<NodeId, NodeId> masters,
         boolean isInSync,
         long offset,
@@ -39,10 +41,12 @@ public record MemberView(
     /// Takes a snapshot. Must be called on the node's own thread.
     public static MemberView of(NodeComponents components, Member member) {
         var suspected = new TreeSet<NodeId>();
+        var unlinked = new TreeSet<NodeId>();
         var masters = new TreeMap<NodeId, NodeId>();
         for (var entry : member.conf().nodes()) {
             if (entry.master() != null) masters.put(entry.id(), entry.master());
             if ((entry.flags() & NodeFlags.FAILING) != 0) suspected.add(entry.id());
+            if (!entry.connected()) unlinked.add(entry.id());
         }
         var link = components.replication().master();
         return new MemberView(
@@ -53,6 +57,7 @@ public record MemberView(
                 member.myConfigEpoch(),
                 member.owners(),
                 suspected,
+                unlinked,
                 masters,
                 link != null && link.isUp(),
                 components.replication().offset(),
@@ -77,6 +82,7 @@ public record MemberView(
         return (isOk ? "ok" : "fail")
                 + (master == null ? ", master of " + slots.ranges() : ", replica of " + master)
                 + (master != null && !isInSync ? ", not in sync" : "")
-                + (suspected.isEmpty() ? "" : ", suspects " + suspected);
+                + (suspected.isEmpty() ? "" : ", suspects " + suspected)
+                + (unlinked.isEmpty() ? "" : ", has no link to " + unlinked);
     }
 }

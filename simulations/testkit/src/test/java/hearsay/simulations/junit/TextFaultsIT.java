@@ -69,6 +69,16 @@ final class TextFaultsIT {
     }
 
     @Test
+    void renewed_cluster_has_all_its_links(Cluster cluster) {
+        for (int round = 0; round < 50; round++) {
+            cluster.master(0).kill();
+            cluster.group().renew(null);
+            for (var node : cluster.nodes())
+                assertThat(node.call("CLUSTER", "NODES").text()).doesNotContain("disconnected");
+        }
+    }
+
+    @Test
     void fault_without_effect_fails_the_test(Cluster cluster) {
         cluster.inject("full-disk = all");
 

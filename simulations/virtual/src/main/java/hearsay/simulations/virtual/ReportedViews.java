@@ -43,11 +43,13 @@ final class ReportedViews {
     private static MemberView ofMember(ReportedStatus status, ClusterStatus cluster) {
         var owners = new TreeMap<NodeId, SlotSet>();
         var suspected = new TreeSet<NodeId>();
+        var unlinked = new TreeSet<NodeId>();
         var masters = new TreeMap<NodeId, NodeId>();
         for (var node : cluster.conf().nodes()) {
             if (!node.slots().isEmpty()) owners.put(node.id(), node.slots());
             if (node.master() != null) masters.put(node.id(), node.master());
             if ((node.flags() & NodeFlags.FAILING) != 0) suspected.add(node.id());
+            if (!node.connected()) unlinked.add(node.id());
         }
         return new MemberView(
                 cluster.id(),
@@ -57,6 +59,7 @@ final class ReportedViews {
                 cluster.configEpoch(),
                 owners,
                 suspected,
+                unlinked,
                 masters,
                 status.isLinkUp(),
                 status.offset(),
