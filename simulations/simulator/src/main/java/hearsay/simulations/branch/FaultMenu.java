@@ -1,6 +1,8 @@
 package hearsay.simulations.branch;
 
 import hearsay.simulations.branch.FaultChoice.Parameter;
+import hearsay.simulations.world.WorldPlan;
+import java.util.ArrayList;
 import java.util.List;
 
 /// The menu of faults offered to the user: the most commonly requested faults of the scenario
@@ -143,6 +145,19 @@ public final class FaultMenu {
                                     "normal",
                                     List.of("normal", "force", "takeover"))),
                     new FaultChoice(
+                            "setting",
+                            "Change a setting",
+                            "The nodes get a CONFIG SET, which lasts until they restart.",
+                            "send",
+                            "all",
+                            false,
+                            List.of(
+                                    new Parameter(
+                                            "command",
+                                            "The command, with the directive and its value.",
+                                            "CONFIG SET cluster-node-timeout 5000",
+                                            List.of()))),
+                    new FaultChoice(
                             "heal",
                             "Heal everything",
                             "All faults are reverted: nodes restart and reach each other.",
@@ -163,7 +178,30 @@ public final class FaultMenu {
 
     private FaultMenu() {}
 
-    /// Returns the faults in display order.
+    /// Returns the faults for a world, in display order.
+    public static List<FaultChoice> of(WorldPlan world) {
+        if (world.sentinelPlan().isNone()) return ALL;
+        String command =
+                "SENTINEL SET %s down-after-milliseconds 5000".formatted(world.masterName(0));
+        var choices = new ArrayList<>(ALL);
+        choices.add(
+                new FaultChoice(
+                        "sentinel-setting",
+                        "Change a Sentinel setting",
+                        "The Sentinels get a SENTINEL SET.",
+                        "send",
+                        "all sentinels",
+                        false,
+                        List.of(
+                                new Parameter(
+                                        "command",
+                                        "The command, with the option and its value.",
+                                        command,
+                                        List.of()))));
+        return choices;
+    }
+
+    /// Returns the faults that every world has, in display order.
     public static List<FaultChoice> all() {
         return ALL;
     }

@@ -38,13 +38,14 @@ final class ScenarioSite implements AutoCloseable {
 
     private final PageServer server;
     private final CommandLineBuilder command;
-    private final String faultMenuJson = BranchData.paletteJson();
+    private final String faultMenuJson;
     private final List<RenderedRun> pages = new ArrayList<>();
     private volatile boolean branchRequested;
 
     ScenarioSite(RunData run, CommandLineBuilder command, Optional<Integer> port)
             throws IOException {
         this.command = command;
+        faultMenuJson = BranchData.paletteJson(run.result().scenario().world());
         server = new PageServer(port);
         addPage(run);
         server.get("/", this::handlePage).post("/branch", this::handleBranch);
@@ -118,10 +119,10 @@ final class ScenarioSite implements AutoCloseable {
     }
 
     /// Converts the form to a fault in scenario syntax: `pause = 7003, for = 5s`.
-    private static String parseFault(FormData form) {
+    private String parseFault(FormData form) {
         String id = form.required("fault");
         FaultChoice choice =
-                FaultMenu.all().stream()
+                FaultMenu.of(run(0).scenario().world()).stream()
                         .filter(candidate -> candidate.id().equals(id))
                         .findFirst()
                         .orElseThrow(() -> new IllegalArgumentException("no such fault: " + id));

@@ -1,5 +1,6 @@
 package hearsay.simulations.check;
 
+import hearsay.simulations.fault.Fault;
 import hearsay.simulations.status.Durability;
 import hearsay.simulations.status.InspectedNode;
 import hearsay.simulations.world.Host;
@@ -7,9 +8,12 @@ import hearsay.simulations.world.SentinelPlan;
 import hearsay.simulations.world.World;
 import hearsay.simulations.world.WorldPlan;
 import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /// The view of a world that invariants are checked against.
 ///
@@ -55,10 +59,24 @@ public record InvariantContext(
     }
 
     public static InvariantContext of(World world, long convergenceTimeoutNanos) {
+        return of(world, convergenceTimeoutNanos, List.of());
+    }
+
+    /// @param faults may change settings with CONFIG SET; the checks then allow the longest times
+    public static InvariantContext of(
+            World world, long convergenceTimeoutNanos, List<Fault> faults) {
         var plan = world.plan();
-        long validityFactor = directive(world, "cluster-replica-validity-factor", 10);
-        long pingPeriodSeconds = directive(world, "repl-ping-replica-period", 10);
-        long timeout = plan.nodeTimeout().toNanos();
+        var factors = valuesOf(world, faults, "cluster-replica-validity-factor", 10);
+        long validityFactor = factors.getMin() == 0 ? 0 : factors.getMax();
+        long pingPeriodSeconds = valuesOf(world, faults, "repl-ping-replica-period", 10).getMax();
+        long timeout =
+                TimeUnit.MILLISECONDS.toNanos(
+                        valuesOf(
+                                        world,
+                                        faults,
+                                        "cluster-node-timeout",
+                                        plan.nodeTimeout().toMillis())
+                                .getMax());
         return new InvariantContext(
                 world::nanos,
                 world.hosts().stream().map(host -> viewOf(host, plan)).toList(),
@@ -78,9 +96,18 @@ public record InvariantContext(
                 : new SimulatedNodeView(host, durability);
     }
 
-    private static long directive(World world, String name, long defaultValue) {
-        var value = world.plan().directives().get(name);
-        return value == null ? defaultValue : Long.parseLong(value);
+    private static LongSummaryStatistics valuesOf(
+            World world, List<Fault> faults, String name, long defaultValue) {
+        var values = new LongSummaryStatistics();
+        var initial = world.plan().directives().get(name);
+        values.accept(initial == null ? defaultValue : Long.parseLong(initial));
+        var change = Pattern.compile("(?i)CONFIG\\s+SET\\s.*" + name + "\\s+(\\d{1,9})");
+        for (Fault fault : faults)
+            if (fault instanceof Fault.Order(String command))
+                change.matcher(command)
+                        .results()
+                        .forEach(match -> values.accept(Long.parseLong(match.group(1))));
+        return values;
     }
 
     /// Returns the durability of the node with this name; none if there is no such node.

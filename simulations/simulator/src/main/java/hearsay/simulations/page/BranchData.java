@@ -7,6 +7,7 @@ import hearsay.simulations.branch.FaultChoice;
 import hearsay.simulations.branch.FaultMenu;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.scenario.ScenarioFormatter;
+import hearsay.simulations.world.WorldPlan;
 import java.util.List;
 
 /// Page data for two runs that branch from one seed, and for the faults that a reader can inject
@@ -32,8 +33,8 @@ public final class BranchData {
     }
 
     /// Returns all selectable faults as JSON.
-    public static String paletteJson() {
-        return JsonObject.format(FaultMenu.all().stream().map(BranchData::toJson).toList());
+    public static String paletteJson(WorldPlan world) {
+        return JsonObject.format(FaultMenu.of(world).stream().map(BranchData::toJson).toList());
     }
 
     private static JsonObject toJson(FaultChoice choice) {

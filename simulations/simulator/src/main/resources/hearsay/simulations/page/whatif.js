@@ -82,7 +82,7 @@ export class WhatIf {
   }
 
   #parameter({ name, sentence, usual, choices }) {
-    const field = choices.length ? make("select", {}, ...choices.map((choice) => make("option", { value: choice }, choice))) : make("input", { size: 7 });
+    const field = choices.length ? make("select", {}, ...choices.map((choice) => make("option", { value: choice }, choice))) : make("input", { size: Math.max(7, usual.length) });
     field.value = usual;
     field.name = name;
     field.title = sentence;

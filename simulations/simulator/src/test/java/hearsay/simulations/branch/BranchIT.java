@@ -3,6 +3,8 @@ package hearsay.simulations.branch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.simulations.check.InvariantResult;
+import hearsay.simulations.check.MetricId;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
@@ -96,7 +98,24 @@ class BranchIT {
                         Duration.ofSeconds(22),
                         List.of("on = votes, pause = the winner"));
 
-        assertThat(branch.changed().hash()).isEqualTo(branch.original().hash());
+        assertThat(branch.changed().injectedFaults()).isEqualTo(branch.original().injectedFaults());
+    }
+
+    @Test
+    void longer_timeout_delays_the_failover_and_violates_nothing() throws Exception {
+        Branch branch =
+                Branch.of(
+                        KILL_MASTER,
+                        7,
+                        Duration.ofSeconds(10),
+                        List.of(
+                                "send = all, command = CONFIG SET cluster-node-timeout 9000",
+                                "at = 25s, isolate = 7001, for = 8s"));
+
+        assertThat(MetricId.FAILOVER.require(branch.original().metrics())).isLessThan(9000);
+        assertThat(MetricId.FAILOVER.require(branch.changed().metrics())).isGreaterThan(9000);
+        assertThat(branch.changed().verdicts())
+                .noneMatch(InvariantResult.Violated.class::isInstance);
     }
 
     @Test
