@@ -20,7 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 import org.jspecify.annotations.Nullable;
@@ -65,9 +67,20 @@ public final class FaultScheduler {
     ///
     /// @throws InvalidFaultException if the runtime cannot apply one of them
     public void begin(List<ScheduledFault> faults) {
+        begin(faults, this::randomFor);
+    }
+
+    /// Schedules faults whose random choices depend only on the run's seed and on their order.
+    public void beginPaired(List<ScheduledFault> faults, long runSeed) {
+        var source = new SplittableRandom(runSeed);
+        begin(faults, scheduled -> source.split());
+    }
+
+    private void begin(
+            List<ScheduledFault> faults, Function<ScheduledFault, RandomGenerator> randoms) {
         for (var scheduled : faults) testbed.runtime().check(scheduled.fault());
         for (var scheduled : faults) {
-            var rng = randomFor(scheduled);
+            var rng = randoms.apply(scheduled);
             triggers.add(scheduled.when(), cause -> inject(scheduled, cause, rng), rng);
         }
     }
@@ -149,6 +162,23 @@ public final class FaultScheduler {
 
     public List<Attempt> attempts() {
         return List.copyOf(attempts);
+    }
+
+    /// Returns whether no fault is active or still to come. A procedure, such as a migration or a
+    /// rolling restart, does not report its end, so it is never over.
+    public boolean isOver() {
+        return !triggers.hasPending()
+                && !nemesis.hasActiveFaults()
+                && injected.stream()
+                        .map(ScheduledFault::fault)
+                        .noneMatch(FaultScheduler::isProcedure);
+    }
+
+    private static boolean isProcedure(Fault fault) {
+        return !(fault.isRevertible()
+                || fault instanceof Fault.Restart
+                || fault instanceof Fault.ResetLinks
+                || fault instanceof Fault.Heal);
     }
 
     public boolean hasNoActiveFaults() {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 import java.util.random.RandomGenerator;
@@ -18,6 +19,7 @@ final class Triggers {
     private final long startNanos;
     private final List<Runnable> subscriptions = new ArrayList<>();
     private boolean isCancelled;
+    private final AtomicLong pendingCount = new AtomicLong();
 
     /// Times are relative to this call.
     Triggers(ScenarioTestbed testbed) {
@@ -52,6 +54,11 @@ final class Triggers {
         subscriptions.forEach(Runnable::run);
     }
 
+    /// Returns whether an action still waits for its time or its event.
+    boolean hasPending() {
+        return pendingCount.get() > 0;
+    }
+
     boolean isCancelled() {
         return isCancelled;
     }
@@ -61,10 +68,12 @@ final class Triggers {
     }
 
     private void at(long nanos, Runnable task) {
+        pendingCount.incrementAndGet();
         testbed.at(
                 startNanos + nanos,
                 () -> {
                     if (!isCancelled) task.run();
+                    pendingCount.decrementAndGet();
                 });
     }
 
@@ -80,16 +89,18 @@ final class Triggers {
 
     private void onEvent(When.On on, Consumer<Optional<ScenarioTestbed.Trigger>> action) {
         var occurrences = new AtomicInteger();
+        pendingCount.addAndGet(on.times());
         subscriptions.add(
                 testbed.subscribe(
                         on.event(),
                         event -> {
                             if (event.nanos() < startNanos + on.from().toNanos()) return;
                             int number = occurrences.incrementAndGet();
-                            if (number >= on.nth() && number < on.nth() + on.times())
-                                at(
-                                        elapsed().plus(on.delay()).toNanos(),
-                                        () -> action.accept(Optional.of(event)));
+                            if (number < on.nth() || number - on.nth() >= on.times()) return;
+                            at(
+                                    elapsed().plus(on.delay()).toNanos(),
+                                    () -> action.accept(Optional.of(event)));
+                            pendingCount.decrementAndGet();
                         }));
     }
 }

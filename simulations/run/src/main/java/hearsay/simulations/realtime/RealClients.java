@@ -112,6 +112,11 @@ final class RealClients implements AutoCloseable {
         stop();
     }
 
+    /// See [WorkloadRunner#takeIsServed].
+    boolean takeIsServed() throws InterruptedException {
+        return callOnLoop(workloadRunner::takeIsServed);
+    }
+
     /// Stops the clients now. Operations in flight are recorded as unanswered.
     void stop() throws InterruptedException {
         if (hasNoWorkloads) return;

@@ -4,6 +4,7 @@ import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioKeys;
+import hearsay.simulations.scenario.Schedule;
 import hearsay.simulations.status.Observer;
 import hearsay.simulations.testbed.RuntimeKind;
 import hearsay.simulations.world.HeartbeatMode;
@@ -27,6 +28,8 @@ public final class RealProcessSupport {
                     "about",
                     "lasts",
                     "settles",
+                    Schedule.ENDS_WHEN_HEALTHY,
+                    Schedule.PAIRED_FAULTS,
                     "seed",
                     "workloads",
                     "faults",

@@ -20,6 +20,7 @@ import hearsay.simulations.process.ClusterOverview.Row;
 import hearsay.simulations.process.ClusterStatus;
 import hearsay.simulations.process.NodeStatus;
 import hearsay.simulations.program.RespConnection;
+import hearsay.simulations.scenario.EarlyEnd;
 import hearsay.simulations.scenario.FaultEffects;
 import hearsay.simulations.scenario.RunCoverageCheck;
 import hearsay.simulations.scenario.RunResult;
@@ -147,7 +148,9 @@ public final class RealScenarioRun {
             if (!isLowOverhead) faults.subscribe(probe::onFault);
             faults.subscribe(listener);
             var scheduler = new FaultScheduler(testbed, rng.split());
-            scheduler.begin(scenario.faults());
+            scenario.schedule().begin(scheduler, scenario.faults(), seed);
+            var earlyEnd = new EarlyEnd(scenario, scheduler);
+
             logs.subscribe(testbed::onEvent);
             logs.subscribe(this::countPromotion);
             poller.start();
@@ -156,7 +159,9 @@ public final class RealScenarioRun {
                     scenario.hasSteps()
                             ? runSteps(testbed, scheduler, logs, faults)
                             : StepReport.NONE;
-            boolean endedEarly = scenario.hasSteps() || runFaults(testbed, logs, probe);
+            boolean endedEarly =
+                    scenario.hasSteps()
+                            || runFaults(testbed, logs, probe, earlyEnd, poller, clients);
             scheduler.heal();
             long healedNanos = elapsedNanos();
             finishProcedures(testbed, healedNanos);
@@ -265,14 +270,29 @@ public final class RealScenarioRun {
         return runner.report();
     }
 
-    /// @return true if the stop condition ended the faults early
-    private boolean runFaults(ScenarioProcesses testbed, ProcessLogs logs, RecoveryProbe probe)
+    /// @return true if the faults ended early
+    private boolean runFaults(
+            ScenarioProcesses testbed,
+            ProcessLogs logs,
+            RecoveryProbe probe,
+            EarlyEnd earlyEnd,
+            RolePoller poller,
+            RealClients clients)
             throws InterruptedException {
+        long nextPollNanos = 0;
         long untilNanos = scenario.duration().toNanos();
         for (long now = elapsedNanos(); now < untilNanos; now = elapsedNanos()) {
             var sinceFailover = Duration.ofNanos(now - probe.failedOverNanos().orElse(now));
             if (stopCondition.test(new Progress(promotionCount, probe.hasCrashed(), sinceFailover)))
                 return true;
+            if (earlyEnd.isPossible() && now >= nextPollNanos) {
+                nextPollNanos = now + EarlyEnd.POLL_NANOS;
+                boolean isServed = clients.takeIsServed();
+                if (earlyEnd.isDue(
+                        now,
+                        () -> isServed && poller.latest().filter(this::isInAgreement).isPresent()))
+                    return true;
+            }
             bar.update(now);
             logs.read();
             testbed.runUntil(Math.min(untilNanos, now + STEP_NANOS));

@@ -56,6 +56,8 @@ class EveryKeyIT {
             List.of(
                     "lasts",
                     "settles",
+                    "ends-when-healthy",
+                    "paired-faults",
                     "faults",
                     "steps",
                     "invariants",

@@ -25,7 +25,7 @@ public final class SeedsPage {
 
     /// Size budget for embedded runs, in characters. A file of a few megabytes still works as an
     /// email attachment.
-    private static final int SIZE_BUDGET = 3_500_000;
+    static final int SIZE_BUDGET = 3_500_000;
 
     private static final int MAX_RUNS = 16;
     private static final int WORST_RUNS_PER_METRIC = 3;

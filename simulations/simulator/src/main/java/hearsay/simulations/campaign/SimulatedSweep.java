@@ -1,6 +1,8 @@
 package hearsay.simulations.campaign;
 
+import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.ScenarioRun;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +44,11 @@ record SimulatedSweep(
     @Override
     public String commandOf(Map<String, String> settings, long seed) {
         return with(settings).commandLineBuilder(scenarioName).watchCommandPrefix() + seed;
+    }
+
+    @Override
+    public Optional<RunResult> replay(Map<String, String> settings, long seed) {
+        return Optional.of(ScenarioRun.runRecorded(load(settings), seed));
     }
 
     private ScenarioOptions with(Map<String, String> settings) {

@@ -6,7 +6,9 @@ import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.console.ShellQuoting;
 import hearsay.simulations.limit.Limit;
 import hearsay.simulations.page.ReportOption;
+import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.Schedule;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import picocli.CommandLine.Model.CommandSpec;
@@ -42,6 +45,11 @@ public record Sweep(SweepOptions options, Subject subject, SeedRange seeds, Comm
 
         /// Returns the command that shows one run.
         String commandOf(Map<String, String> settings, long seed);
+
+        /// Repeats a run for the page; empty if a seed does not determine it.
+        default Optional<RunResult> replay(Map<String, String> settings, long seed) {
+            return Optional.empty();
+        }
     }
 
     /// Returns the exit code.
@@ -52,7 +60,15 @@ public record Sweep(SweepOptions options, Subject subject, SeedRange seeds, Comm
             throw SweepOptions.error(
                     "A sweep may have at most %s runs; use fewer seeds or values."
                             .formatted(MAX_RUNS));
-        List<Scenario> scenarios = grid.stream().map(subject::load).toList();
+        boolean needsPairing =
+                !subject.fixedNames().contains(Schedule.PAIRED_FAULTS)
+                        && !haveSameFaults(grid.stream().map(subject::load).toList());
+        UnaryOperator<Map<String, String>> complete =
+                settings ->
+                        needsPairing
+                                ? SweepOptions.with(settings, Schedule.PAIRED_FAULTS, "on")
+                                : settings;
+        List<Scenario> scenarios = grid.stream().map(complete).map(subject::load).toList();
         if (subject.hasRealServers()
                 && scenarios.stream()
                                 .map(each ->
@@ -87,7 +103,13 @@ public record Sweep(SweepOptions options, Subject subject, SeedRange seeds, Comm
                                                     grid.size()),
                                     journal)));
 
-        var report = new SweepReport(scenarios.getFirst(), points, subject::commandOf, command());
+        var report =
+                new SweepReport(
+                        scenarios.getFirst(),
+                        points,
+                        (settings, seed) -> subject.commandOf(complete.apply(settings), seed),
+                        (settings, seed) -> subject.replay(complete.apply(settings), seed),
+                        command());
         PrintWriter out = spec.commandLine().getOut();
         out.printf(
                 "%s, seeds %s at each of %s settings%n%n%s",
@@ -103,6 +125,16 @@ public record Sweep(SweepOptions options, Subject subject, SeedRange seeds, Comm
         page.write(report, out);
         out.flush();
         return report.outcome().exitCode();
+    }
+
+    /// Unless they are paired, the random choices of a fault depend on its fields and on the number
+    /// of nodes.
+    private static boolean haveSameFaults(List<Scenario> scenarios) {
+        Scenario first = scenarios.getFirst();
+        return scenarios.stream()
+                .allMatch(each ->
+                        each.faults().equals(first.faults())
+                                && each.world().allPorts().equals(first.world().allPorts()));
     }
 
     private List<RunRow> runPoint(Scenario scenario, String label, SweepJournal journal)

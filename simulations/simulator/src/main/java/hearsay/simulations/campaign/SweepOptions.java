@@ -111,8 +111,7 @@ public final class SweepOptions {
         return grid;
     }
 
-    private static Map<String, String> with(
-            Map<String, String> settings, String name, String value) {
+    static Map<String, String> with(Map<String, String> settings, String name, String value) {
         var copy = new LinkedHashMap<>(settings);
         copy.put(name, value);
         return copy;

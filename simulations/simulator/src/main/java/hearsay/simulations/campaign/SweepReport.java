@@ -7,9 +7,12 @@ import hearsay.simulations.console.Table;
 import hearsay.simulations.limit.Estimate;
 import hearsay.simulations.limit.Limit;
 import hearsay.simulations.page.PageData;
+import hearsay.simulations.page.RunData;
+import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +30,7 @@ record SweepReport(
         Scenario scenario,
         List<SweepPoint> points,
         BiFunction<Map<String, String>, Long, String> commandOf,
+        BiFunction<Map<String, String>, Long, Optional<RunResult>> replay,
         String command)
         implements PageData {
 
@@ -253,6 +257,29 @@ record SweepReport(
     public String json() {
         return PageData.header("sweep", title(), scenario.description(), command)
                 .putAll(toJson())
+                .put("runs", worstRuns())
                 .toString();
+    }
+
+    /// Returns the worst run of each point, metric by metric, as far as they fit into a page.
+    private List<JsonObject.Raw> worstRuns() {
+        Map<String, JsonObject.Raw> runs = new LinkedHashMap<>();
+        int budget = SeedsPage.SIZE_BUDGET;
+        for (MetricId metric : metrics()) {
+            for (SweepPoint point : points) {
+                long seed = point.worstSeed(metric);
+                String runCommand = commandOf.apply(point.settings(), seed);
+                boolean hasFinished =
+                        point.runs().stream()
+                                .anyMatch(run -> run.seed() == seed && !run.values().isEmpty());
+                if (budget <= 0 || !hasFinished || runs.containsKey(runCommand)) continue;
+                Optional<RunResult> result = replay.apply(point.settings(), seed);
+                if (result.isEmpty()) continue;
+                String json = new RunData(result.get(), runCommand).json();
+                budget -= json.length();
+                runs.put(runCommand, new JsonObject.Raw(json));
+            }
+        }
+        return List.copyOf(runs.values());
     }
 }

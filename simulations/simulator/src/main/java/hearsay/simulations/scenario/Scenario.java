@@ -53,6 +53,7 @@ public record Scenario(
         CommandLogPlan commandLog,
         List<String> requiredInvariants,
         Expectations expectations,
+        Schedule schedule,
         Optional<Fix> fix) {
 
     public Scenario {
@@ -85,7 +86,8 @@ public record Scenario(
             OptionalLong seed,
             CommandLogPlan commandLog,
             List<String> requiredInvariants,
-            Expectations expectations) {
+            Expectations expectations,
+            Schedule schedule) {
         this(
                 name,
                 description,
@@ -101,6 +103,7 @@ public record Scenario(
                 commandLog,
                 requiredInvariants,
                 expectations,
+                schedule,
                 Optional.empty());
     }
 
@@ -120,6 +123,7 @@ public record Scenario(
                 commandLog,
                 requiredInvariants,
                 expectations,
+                schedule,
                 Optional.of(newFix));
     }
 
@@ -138,7 +142,8 @@ public record Scenario(
                 seed,
                 commandLog,
                 requiredInvariants,
-                expectations);
+                expectations,
+                schedule);
     }
 
     public Scenario with(List<String> newInvariants) {
@@ -162,7 +167,8 @@ public record Scenario(
                 seed,
                 commandLog,
                 required,
-                expectations);
+                expectations,
+                schedule);
     }
 
     public Scenario withDuration(Duration newDuration) {
@@ -180,7 +186,8 @@ public record Scenario(
                 seed,
                 commandLog,
                 requiredInvariants,
-                expectations);
+                expectations,
+                schedule);
     }
 
     /// Returns a copy with additional faults. Existing faults keep their timing and targets.
@@ -207,7 +214,8 @@ public record Scenario(
                 seed,
                 commandLog,
                 requiredInvariants,
-                expectations.shiftPorts(portOffset, world));
+                expectations.shiftPorts(portOffset, world),
+                schedule);
     }
 
     /// Returns a copy with another world.
@@ -226,7 +234,8 @@ public record Scenario(
                 seed,
                 commandLog,
                 requiredInvariants,
-                expectations);
+                expectations,
+                schedule);
     }
 
     public Scenario withSeed(long newSeed) {
@@ -244,7 +253,8 @@ public record Scenario(
                 OptionalLong.of(newSeed),
                 commandLog,
                 requiredInvariants,
-                expectations);
+                expectations,
+                schedule);
     }
 
     /// Returns a copy whose runs record the command log. This does not change their history.
@@ -263,7 +273,8 @@ public record Scenario(
                 seed,
                 commandLog.switchedOn(),
                 requiredInvariants,
-                expectations);
+                expectations,
+                schedule);
     }
 
     public boolean hasSteps() {

@@ -151,6 +151,7 @@ public final class ScenarioFile {
         if (!steps.isEmpty())
             invariants.removeIf(name -> Invariants.needsSettling(name) && !required.contains(name));
         List<Limit> limits = readLimits(root);
+        Schedule schedule = Schedule.read(root);
         ScenarioSection fix = root.section("fix");
         String fixDescription = root.has("fix") ? fix.required("about", "", String::strip) : "";
         SortedMap<String, String> fixSettings = readFixSettings(root, fix, parameters);
@@ -175,7 +176,8 @@ public final class ScenarioFile {
                                 seed,
                                 commandLog,
                                 required,
-                                new Expectations(steps, limits)));
+                                new Expectations(steps, limits),
+                                schedule));
         errors.throwIfAny();
         if (isFixed || values.entrySet().containsAll(fixSettings.entrySet()))
             return scenario.orElseThrow();

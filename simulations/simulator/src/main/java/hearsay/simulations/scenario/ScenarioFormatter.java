@@ -29,6 +29,7 @@ public final class ScenarioFormatter {
         text.appendLine("about = " + quote(scenario.description()));
         text.appendLine("lasts = " + Quantities.of(scenario.duration()));
         text.appendLine("settles = " + Quantities.of(scenario.settleTime()));
+        scenario.schedule().toLines().forEach(text::appendLine);
         scenario.seed().ifPresent(seed -> text.appendLine("seed = " + seed));
         text.appendWorld(scenario.world());
         text.appendList(

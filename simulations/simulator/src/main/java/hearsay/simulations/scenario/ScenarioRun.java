@@ -15,6 +15,7 @@ import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.RecordedCommands;
 import hearsay.simulations.check.RunMonitor;
 import hearsay.simulations.eventlog.RecordedMessage;
+import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.nemesis.FaultScheduler;
 import hearsay.simulations.simulated.SimulatedTestbed;
 import hearsay.simulations.step.StepReport;
@@ -55,7 +56,11 @@ public final class ScenarioRun {
     private static final long STEP_NANOS = 10_000_000;
     private static final long SETTLE_POLL_NANOS = 500_000_000;
 
+    /// Replicas acknowledge their offset once a second.
+    private static final long CATCH_UP_NANOS = 1_500_000_000;
+
     private final Scenario scenario;
+    private final InvariantContext context;
     private final World world;
     private final long seed;
     private final History history = new History();
@@ -79,7 +84,7 @@ public final class ScenarioRun {
         this.seed = seed;
         this.scenario = scenario;
         this.world = world;
-        runUntil(world, () -> isReady(world));
+        runUntil(world, () -> WorldHealth.isReady(world));
         world.beginScenario();
         workloadRunner =
                 new WorkloadRunner(
@@ -97,11 +102,12 @@ public final class ScenarioRun {
         }
         testbed = new SimulatedTestbed(world);
         nemesis = new FaultScheduler(testbed, world.simulation().nextRandom());
-        monitor =
-                monitors.create(
-                        InvariantContext.of(world, scenario.settleTime().toNanos()),
-                        scenario.invariants(),
-                        world.plan().observations());
+        context =
+                InvariantContext.of(
+                        world,
+                        scenario.settleTime().toNanos(),
+                        scenario.allFaults().map(ScheduledFault::fault).toList());
+        monitor = monitors.create(context, scenario.invariants(), world.plan().observations());
         monitor.attach(world);
         world.network().setTap(monitor.tap());
         history.setListener(monitor::onOperation);
@@ -184,16 +190,21 @@ public final class ScenarioRun {
     /// @param moment a world time between the start and the end of the scenario
     public static CheckpointedResult runWithCheckpoint(
             Scenario scenario, long seed, Duration moment) {
-        return withRun(
-                scenario,
-                seed,
-                ProcessBehavior.DEFAULT,
-                run -> {
-                    run.startRecording();
-                    run.checkpointNanos = moment.toNanos();
-                    run.execute();
-                    return new CheckpointedResult(run.result(), run.hashBeforeCheckpoint);
-                });
+        var checkpointed =
+                withRun(
+                        scenario,
+                        seed,
+                        ProcessBehavior.DEFAULT,
+                        run -> {
+                            run.startRecording();
+                            run.checkpointNanos = moment.toNanos();
+                            run.execute();
+                            return new CheckpointedResult(run.result(), run.hashBeforeCheckpoint);
+                        });
+        // A run that has ended early has not reached the checkpoint.
+        return checkpointed.hashBefore != 0
+                ? checkpointed
+                : new CheckpointedResult(checkpointed.result, hashBefore(scenario, seed, moment));
     }
 
     /// Runs only up to the given moment and returns the hash that a run with a checkpoint there
@@ -212,7 +223,7 @@ public final class ScenarioRun {
     /// Returns the start of the scenario in world time, which is the time used in the event log.
     public static Duration begin(Scenario scenario, long seed) {
         try (var world = createWorld(scenario, seed, ProcessBehavior.DEFAULT)) {
-            runUntil(world, () -> isReady(world));
+            runUntil(world, () -> WorldHealth.isReady(world));
             return Duration.ofNanos(world.nanos());
         }
     }
@@ -305,7 +316,7 @@ public final class ScenarioRun {
             workerGroup =
                     WorkerGroup.begin(
                             scenario.programs(), world, ClientHosts.of(world), history, sandbox);
-        nemesis.begin(scenario.faults());
+        scenario.schedule().begin(nemesis, scenario.faults(), seed);
         if (scenario.hasSteps()) steps = beginSteps();
         if (isRecording
                 // The promises of sandboxed code are not known yet.
@@ -346,21 +357,62 @@ public final class ScenarioRun {
 
     private void execute() {
         begin();
-        long end = world.nanos() + scenario.duration().toNanos();
-        if (checkpointNanos > world.nanos()) hashBeforeCheckpoint = hashBefore(checkpointNanos);
+        boolean hasEndedEarly = false;
         if (steps == null) {
-            world.runUntil(end);
+            hasEndedEarly = runFaults();
         } else {
+            passCheckpoint(checkpointNanos);
             while (!steps.isOver()) world.runFor(STEP_NANOS);
             if (!scenario.settles()) return;
             workloadRunner.stop();
         }
         nemesis.heal();
-        settle();
+        if (hasEndedEarly) finishClients();
+        else settle();
         if (hasClients()) readBack();
         if (workerGroup != null) workerGroup.stop();
         if (lockKeyRecorder != null) lockKeyRecorder.finish();
         runUntil(world, this::collectFinalStatuses);
+    }
+
+    /// Runs for the scenario's duration, and returns whether it could end earlier.
+    private boolean runFaults() {
+        long start = world.nanos();
+        long end = start + scenario.duration().toNanos();
+        var earlyEnd = new EarlyEnd(scenario, nemesis);
+        while (world.nanos() < end) {
+            long next =
+                    earlyEnd.isPossible()
+                            ? Math.min(end, world.nanos() + EarlyEnd.POLL_NANOS)
+                            : end;
+            passCheckpoint(next);
+            world.runUntil(next);
+            if (earlyEnd.isDue(next - start, this::isHealthy)) return true;
+        }
+        return false;
+    }
+
+    private void passCheckpoint(long untilNanos) {
+        if (world.nanos() < checkpointNanos && checkpointNanos <= untilNanos)
+            hashBeforeCheckpoint = hashBefore(checkpointNanos);
+    }
+
+    private boolean isHealthy() {
+        return workloadRunner.takeIsServed()
+                && WorldHealth.isHealthy(world)
+                && context.disagreement().get().isEmpty();
+    }
+
+    /// Lets the clients of a healthy group complete their operations, and the replicas catch up.
+    private void finishClients() {
+        workloadRunner.finish();
+        if (scenario.invariants().contains(Invariants.MEMBERS_AGREE.name())) {
+            settle();
+            return;
+        }
+        beginSettling();
+        runUntil(world, workloadRunner::isFinished);
+        world.runFor(CATCH_UP_NANOS);
     }
 
     /// Asks all real servers for their final status, and returns whether all have answered.
@@ -412,32 +464,6 @@ public final class ScenarioRun {
         workloadRunner.readBack(() -> readBackDone[0] = true);
         runUntil(world, () -> readBackDone[0]);
         workloadRunner.stop();
-    }
-
-    /// Returns whether the scenario can start: all nodes are serving, all replicas are in sync, and
-    /// any Sentinels have discovered each other and the replicas.
-    private static boolean isReady(World world) {
-        var sentinelPlan = world.plan().sentinelPlan();
-        if (!world.hosts().stream().allMatch(ScenarioRun::isServing)) return false;
-        var service = world.managedService();
-        if (service != null) return service.isHealthy();
-        return world.sentinels().stream()
-                .allMatch(sentinel -> {
-                    var status = sentinel.status();
-                    return status != null
-                            && status.monitoredMasters().stream()
-                                    .allMatch(master ->
-                                            master.replicaCount() == world.plan().replicas()
-                                                    && master.sentinelCount()
-                                                            == sentinelPlan.sentinels());
-                });
-    }
-
-    private static boolean isServing(Host host) {
-        var status = host.status();
-        if (status == null) return false;
-        var cluster = status.cluster();
-        return (cluster == null || cluster.isOk()) && status.isInSync();
     }
 
     private static void runUntil(World world, BooleanSupplier done) {

@@ -13,6 +13,7 @@ import hearsay.client.routing.SentinelClient;
 import hearsay.client.routing.StandaloneClient;
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.Operation;
+import hearsay.simulations.check.OperationOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -36,6 +37,9 @@ abstract class AbstractClient implements OperationExecutor {
     private @Nullable RedisClient redis;
     private @Nullable RedisClient reader;
     private boolean closed;
+    private boolean hasFailed;
+    private boolean lastHasFailed;
+    private @Nullable PendingOperation oldestAtLastCheck;
 
     /// @param rng the random generator for its operations
     /// @param clientRng the random generator for its back-off and node selection
@@ -145,6 +149,21 @@ abstract class AbstractClient implements OperationExecutor {
         for (var operation : operations) operation.begin();
     }
 
+    /// Returns whether, since the last call, no operation has failed or been pending all the time.
+    final boolean takeIsServed() {
+        var oldest = inFlight.isEmpty() ? null : inFlight.getFirst();
+        boolean isServed =
+                redis != null
+                        && !hasFailed
+                        && (oldest == null || !oldest.equals(oldestAtLastCheck));
+        oldestAtLastCheck = oldest;
+        hasFailed = lastHasFailed;
+        return isServed;
+    }
+
+    /// Ends the client's work as its end time would.
+    void finish() {}
+
     final boolean isIdle() {
         return inFlight.isEmpty();
     }
@@ -199,6 +218,8 @@ abstract class AbstractClient implements OperationExecutor {
 
     @Override
     public final void write(Operation operation) {
+        lastHasFailed = !(operation.outcome() instanceof OperationOutcome.Ok);
+        hasFailed |= lastHasFailed;
         history.add(
                 operation,
                 Math.min(nanos(), operation.completedNanos())

@@ -23,7 +23,7 @@ final class ChannelSubscriber {
 
     private final int clientNumber;
     private final byte[][] subscribeCommand;
-    private final long endNanos;
+    private long endNanos;
     private final ClientEnvironment environment;
     private final hearsay.client.connection.Ports ports;
     private final History history;
@@ -119,5 +119,10 @@ final class ChannelSubscriber {
 
     private long nanos() {
         return ports.loop().nanoTime() - environment.originNanos();
+    }
+
+    /// Brings its end time forward to now.
+    void finish() {
+        endNanos = Math.min(endNanos, nanos());
     }
 }

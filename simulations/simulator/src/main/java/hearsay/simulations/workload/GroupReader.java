@@ -35,7 +35,7 @@ final class GroupReader extends AbstractClient {
     private final List<byte[]> keys;
     private final byte[] consumerName;
     private final long startNanos;
-    private final long endNanos;
+    private long endNanos;
     private final boolean[] groupCreated;
     private final byte[] blockMillis;
     private int currentStream;
@@ -177,5 +177,10 @@ final class GroupReader extends AbstractClient {
         for (int i = 0; i < args.length; i++)
             bytes[i] = args[i] instanceof byte[] raw ? raw : ValueCodec.ascii((String) args[i]);
         return bytes;
+    }
+
+    @Override
+    void finish() {
+        endNanos = Math.min(endNanos, nanos());
     }
 }

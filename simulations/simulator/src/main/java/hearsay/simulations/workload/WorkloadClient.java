@@ -23,7 +23,7 @@ final class WorkloadClient extends AbstractClient {
     private final OperationGenerator generator;
     private final Runnable sendTask = this::sendPipeline;
     private final byte[][] waitCommand;
-    private final long endNanos;
+    private long endNanos;
     private final double intervalNanos;
     private long dueNanos;
     private @Nullable Runnable onSetupDone;
@@ -169,5 +169,10 @@ final class WorkloadClient extends AbstractClient {
         var operations = new ArrayList<PendingOperation>(workload.pipeline());
         for (int i = 0; i < workload.pipeline(); i++) operations.add(generator.next(this, rng()));
         run(operations);
+    }
+
+    @Override
+    void finish() {
+        endNanos = Math.min(endNanos, nanos());
     }
 }

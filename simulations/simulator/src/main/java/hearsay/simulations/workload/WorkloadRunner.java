@@ -75,6 +75,21 @@ public final class WorkloadRunner {
         return true;
     }
 
+    /// Returns whether all clients have been served promptly and without errors since the last
+    /// call. Group readers block on purpose, so they do not count.
+    public boolean takeIsServed() {
+        boolean isServed = true;
+        for (var client : clients)
+            if (client instanceof WorkloadClient) isServed &= client.takeIsServed();
+        return isServed;
+    }
+
+    /// Brings the end of all workloads forward to now. Operations in flight may complete.
+    public void finish() {
+        clients.forEach(AbstractClient::finish);
+        subscribers.forEach(ChannelSubscriber::finish);
+    }
+
     /// Stops all clients. Operations in flight are recorded as unanswered.
     public void stop() {
         for (var client : clients) client.close();

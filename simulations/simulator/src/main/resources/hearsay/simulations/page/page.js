@@ -21,7 +21,7 @@ import { Run } from "hearsay/run";
 import { Server } from "hearsay/server";
 import { Shards } from "hearsay/shards";
 import { showSteps } from "hearsay/steps";
-import { Sweep } from "hearsay/sweep";
+import { Sweep, openedRun } from "hearsay/sweep";
 import { begin as beginTheme } from "hearsay/theme";
 import { WhatIf } from "hearsay/whatif";
 import { Workers } from "hearsay/workers";
@@ -144,14 +144,15 @@ function showPlots(plots, data) {
 const data = readData();
 if (data) {
   document.title = `${data.title} – Hearsay`;
-  if (data.kind === "many") {
-    const run = opened(data);
-    addEventListener("hashchange", () => opened(data)?.among.address !== run?.among.address && location.reload());
+  if (data.kind === "many" || data.kind === "sweep") {
+    const findRun = data.kind === "sweep" ? openedRun : opened;
+    const run = findRun(data);
+    addEventListener("hashchange", () => findRun(data)?.among.address !== run?.among.address && location.reload());
     if (run) show(run);
+    else if (data.kind === "sweep") showPlots(new Sweep(data, box("seeds")), data);
     else showMany(data);
   } else if (data.kind === "curves") showPlots(new Curves(data, box("seeds")), data);
   else if (data.kind === "rules") showPlots(new Rules(data, box("seeds")), data);
-  else if (data.kind === "sweep") showPlots(new Sweep(data, box("seeds")), data);
   else if (data.kind !== "live") show(data);
   else {
     let add = () => {};

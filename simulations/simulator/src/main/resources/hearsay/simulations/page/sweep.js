@@ -4,34 +4,51 @@ import { make, svg } from "hearsay/dom";
 import { lineOf } from "hearsay/theme";
 
 /** @typedef {{ value: number | null, low: number | null, high: number | null, cells: string[], worstRun: string }} Estimate */
+/** @typedef {{ command: string }} Run */
 /** @typedef {{ heading: string, estimates: Estimate[] }} Metric */
 
 const [WIDTH, HEIGHT, LEFT, TOP, BOTTOM] = [520, 220, 56, 14, 196];
 const HEADINGS = ["", "value", "95 % interval", "worst seed", "paired difference"];
 
+/**
+ * Returns the run that the page's address names, or null.
+ * @param {{ runs: Run[] }} data
+ */
+export function openedRun({ runs }) {
+  const number = new URLSearchParams(location.hash.slice(1)).get("run");
+  const run = number === null ? undefined : runs[Number(number)];
+  return run ? { ...run, among: { address: `run=${number}`, says: "all settings" } } : null;
+}
+
 export class Sweep {
   /**
-   * @param {{ points: { settings: Record<string, string> }[], metrics: Metric[] }} data
+   * @param {{ points: { settings: Record<string, string> }[], metrics: Metric[], runs: Run[] }} data
    * @param {HTMLElement} box
    */
-  constructor({ points, metrics }, box) {
+  constructor({ points, metrics, runs }, box) {
     this.labels = [...new Set(points.map(({ settings }) => Object.entries(settings).at(-1)?.join("=") ?? ""))];
     this.metrics = metrics;
+    this.runs = runs;
     this.box = box;
   }
 
   draw() {
-    this.box.replaceChildren(make("div", { className: "plots" }, ...this.metrics.map((metric) => section(metric, this.labels))));
+    this.box.replaceChildren(make("div", { className: "plots" }, ...this.metrics.map((metric) => section(metric, this.labels, this.runs))));
   }
 }
 
 /**
  * @param {Metric} metric
  * @param {string[]} labels
+ * @param {Run[]} runs
  */
-function section({ heading, estimates }, labels) {
-  const command = make("p", { className: "hint" }, "Click a point or a seed to get the command for its worst run.");
-  const choose = (/** @type {Estimate} */ { worstRun }) => command.replaceChildren(make("code", {}, worstRun));
+function section({ heading, estimates }, labels, runs) {
+  const command = make("p", { className: "hint" }, "Click a point or a seed to see its worst run.");
+  const choose = (/** @type {Estimate} */ { worstRun }) => {
+    const number = runs.findIndex((run) => run.command === worstRun);
+    if (number >= 0) location.hash = `run=${number}`;
+    else command.replaceChildren("This file does not contain that run. To see it: ", make("code", {}, worstRun));
+  };
   const rows = estimates.map((estimate, i) => {
     const [label, value, interval, seed, change] = estimate.cells;
     const dot = make("span", {}, "● ");

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
+import picocli.CommandLine;
 
 @DisplayName("The page for many seeds")
 @TestInstance(Lifecycle.PER_CLASS)
@@ -84,6 +85,25 @@ class SeedsPageIT {
         assertThat(browser.text("#answer .sentences")).contains("refuses writes for", "at worst");
         assertThat(browser.texts(".spread h2")).startsWith("failover", "time to first write");
         assertThat(browser.text(".spread .known")).startsWith("2.5 s to 5.0 s: what the times in");
+    }
+
+    @Test
+    void point_of_a_sweep_opens_its_worst_run(@TempDir Path directory) {
+        Path file = directory.resolve("sweep.html");
+        new CommandLine(new SimCommand())
+                .setOut(new PrintWriter(Writer.nullWriter()))
+                .execute(
+                        "kill-master",
+                        "--set=rate=20",
+                        "--sweep=timeout=1s,2s",
+                        "--seeds=77..77",
+                        "--report=" + file);
+        browser.open(file.toUri());
+
+        browser.clickText("77");
+        browser.awaitText("#cluster .now", "7000 killed");
+        browser.clickText("all settings");
+        browser.awaitText(".sweep h2", "median outage");
     }
 
     @Test

@@ -10,6 +10,7 @@ import hearsay.simulations.scenario.Expectations;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.scenario.Schedule;
 import hearsay.simulations.simulated.SimulatedTestbed;
 import hearsay.simulations.story.BadStory;
 import hearsay.simulations.world.World;
@@ -75,7 +76,8 @@ final class FaultSchedule {
                         OptionalLong.empty(),
                         CommandLogPlan.OFF,
                         List.of(),
-                        Expectations.NONE);
+                        Expectations.NONE,
+                        Schedule.DEFAULT);
         for (String text : texts)
             scenario = scenario.withExtraFaults(List.of(parse(text, scenario)));
         try {

@@ -1,0 +1,38 @@
+package hearsay.simulations.scenario;
+
+import hearsay.simulations.nemesis.FaultScheduler;
+import java.util.function.BooleanSupplier;
+
+/// Decides whether a run can end before its duration is over, in any runtime.
+public final class EarlyEnd {
+    /// The interval at which a run asks. An operation that takes longer counts as a failure.
+    public static final long POLL_NANOS = 100_000_000;
+
+    private final Scenario scenario;
+    private final FaultScheduler scheduler;
+    private long unhealthyNanos;
+
+    public EarlyEnd(Scenario scenario, FaultScheduler scheduler) {
+        this.scenario = scenario;
+        this.scheduler = scheduler;
+    }
+
+    /// Workers, and a world without faults, are what a scenario examines, so they get all its time.
+    public boolean isPossible() {
+        return scenario.schedule().healthyTime().isPresent()
+                && scenario.programs().isEmpty()
+                && !scenario.faults().isEmpty();
+    }
+
+    /// @param elapsedNanos the time since the start of the scenario
+    public boolean isDue(long elapsedNanos, BooleanSupplier isHealthy) {
+        if (!isPossible()) return false;
+        boolean isWaiting =
+                !scheduler.isOver()
+                        || scenario.workloads().stream()
+                                .anyMatch(load -> load.start().toNanos() > elapsedNanos);
+        if (isWaiting || !isHealthy.getAsBoolean()) unhealthyNanos = elapsedNanos;
+        return elapsedNanos - unhealthyNanos
+                >= scenario.schedule().healthyTime().orElseThrow().toNanos();
+    }
+}
