@@ -412,6 +412,7 @@ public final class ScenarioRun {
         }
         beginSettling();
         runUntil(world, workloadRunner::isFinished);
+        runUntil(world, WorldHealth.replicationBarrier(world));
         world.runFor(CATCH_UP_NANOS);
     }
 

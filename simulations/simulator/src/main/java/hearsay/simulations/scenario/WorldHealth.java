@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Tests the state of a simulated group from what its processes report.
@@ -64,4 +65,22 @@ final class WorldHealth {
     }
 
     private record Membership(@Nullable NodeId master, SlotSet slots) {}
+
+    /// Returns a test of whether all replicas have what their masters have now. A link that is up
+    /// may still wait for TCP to retransmit.
+    static BooleanSupplier replicationBarrier(World world) {
+        Map<Integer, Long> offsets = new TreeMap<>();
+        for (Host host : world.hosts()) {
+            var status = host.status();
+            if (status != null) offsets.put(host.port(), status.offset());
+        }
+        return () ->
+                world.hosts().stream()
+                        .map(Host::status)
+                        .allMatch(status ->
+                                status != null
+                                        && status.offset()
+                                                >= offsets.getOrDefault(
+                                                        status.masterPort().orElse(0), 0L));
+    }
 }
