@@ -105,6 +105,7 @@ public final class ClientFaultInterceptor implements LinkListener {
     /// Detaches from the rules and completes the log. Call when the server's process ends.
     public void close() {
         faults.removeRemovalListener(removalListener);
+        connections().forEach(InterceptedLink::unregister);
         for (var connection : connections())
             if (connection.tracked != null) connection.tracked.onProcessExit();
     }
@@ -182,6 +183,7 @@ public final class ClientFaultInterceptor implements LinkListener {
         boolean outlivesClient;
 
         boolean startsAsInternal;
+        ApplicationTraffic.@Nullable Connection registration;
 
         InterceptedLink(Link link, long number, long openedGeneration) {
             this.link = link;
@@ -195,7 +197,14 @@ public final class ClientFaultInterceptor implements LinkListener {
         }
 
         void intercept(Incoming incoming) {
-            if (peer == Peer.UNKNOWN) peer = identify(ReceivedBytes.copyOf(incoming));
+            if (peer == Peer.UNKNOWN) {
+                peer = identify(ReceivedBytes.copyOf(incoming));
+                if (peer == Peer.APPLICATION && !startsAsInternal) {
+                    registration =
+                            new ApplicationTraffic.Connection(server.port(), link.remoteAddress());
+                    faults.log().traffic().onOpened(registration);
+                }
+            }
             if (peer == Peer.REFUSED) {
                 link.close(true);
                 return;
@@ -228,7 +237,12 @@ public final class ClientFaultInterceptor implements LinkListener {
             return tracked;
         }
 
+        void unregister() {
+            if (registration != null) faults.log().traffic().onClosed(registration);
+        }
+
         void end() {
+            unregister();
             outlivesClient = false;
             byLink.remove(link);
             listener.closed(this);

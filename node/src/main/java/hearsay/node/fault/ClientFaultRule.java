@@ -38,6 +38,11 @@ public record ClientFaultRule(
     /// The effect of a rule.
     public sealed interface Action {
 
+        /// Returns whether the action hits single commands or replies, and not whole connections.
+        default boolean isOnCommands() {
+            return !(this instanceof Silence || this instanceof RefuseConnections);
+        }
+
         /// Returns the action's name in scenarios, on the command line and over HTTP.
         default String keyword() {
             return switch (this) {

@@ -164,7 +164,9 @@ public final class ClientFaults {
     /// Counts the event, and returns the hit if a rule fires.
     @Nullable Hit apply(Event event) {
         var hit = count(event);
-        if (hit != null) hitListeners.forEach(listener -> listener.accept(hit));
+        if (hit == null) return null;
+        log.traffic().onHit(hit);
+        hitListeners.forEach(listener -> listener.accept(hit));
         return hit;
     }
 
@@ -218,7 +220,15 @@ public final class ClientFaults {
                     && (nodes.isEmpty() || nodes.contains(event.node()))
                     && filter.matches(event.client())
                     && (filter.matchesEveryCommand()
-                            || event.commands().stream().anyMatch(filter::matches));
+                            ? !sparesHandshake(event)
+                            : event.commands().stream().anyMatch(filter::matches));
+        }
+
+        /// A fault that a library's handshake uses up would never reach the application.
+        private boolean sparesHandshake(Event event) {
+            return rule.action().isOnCommands()
+                    && !event.commands().isEmpty()
+                    && event.commands().getLast().isHandshake();
         }
     }
 }

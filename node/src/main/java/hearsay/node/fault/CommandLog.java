@@ -22,6 +22,7 @@ public final class CommandLog {
     private static final long MAX_HEAP_BYTES = Runtime.getRuntime().maxMemory() / 2;
 
     private final LongSupplier nowMillis;
+    private final ApplicationTraffic traffic = new ApplicationTraffic();
     private final Runnable onSwitched;
     private List<LogElement> elements = new ArrayList<>();
     private final EntryPacker newest = new EntryPacker();
@@ -159,7 +160,30 @@ public final class CommandLog {
         return all;
     }
 
-    boolean isRecording() {
+    public ApplicationTraffic traffic() {
+        return traffic;
+    }
+
+    /// Returns the traffic from now on, with the recent commands that are still pending.
+    public ApplicationTraffic.Window openWindow() {
+        List<LogElement> kept;
+        synchronized (this) {
+            kept = List.copyOf(recent);
+        }
+        return traffic.openWindow(
+                kept.stream()
+                        .filter(element ->
+                                element instanceof LogEntry entry
+                                        && entry.outcome() == LoggedCommand.Outcome.PENDING)
+                        .toList());
+    }
+
+    /// Returns the time that a command would get now.
+    public long nowMillis() {
+        return nowMillis.getAsLong();
+    }
+
+    public boolean isRecording() {
         return isOn() || recentCapacity > 0;
     }
 
@@ -171,6 +195,7 @@ public final class CommandLog {
             element.timeMillis = nowMillis.getAsLong();
             commandCount += element.commandCount();
             if (recentCapacity > 0) addRecent(element);
+            traffic.onCommands(element);
             if (!isOn() || !incompleteReason.isEmpty()) return;
             newest.add(element, elements::add);
             argumentBytes += element.argumentBytes();

@@ -35,6 +35,13 @@ final class CommandSummary {
                     "punsubscribe",
                     "sunsubscribe");
 
+    /// Matches the commands with which libraries set up a connection or find their servers. PING is
+    /// not among them, because applications send it too.
+    private static final Pattern HANDSHAKE =
+            Pattern.compile(
+                    "hello|auth|select|readonly|info|role|command(\\|.*)?|cluster\\|(slots|shards|nodes|info|myid)"
+                            + "|client(\\|(setinfo|setname|capa|id|tracking|no-evict|no-touch))?");
+
     private final @Nullable Command command;
     private final String name;
     private final List<byte[]> keys;
@@ -88,6 +95,23 @@ final class CommandSummary {
     /// Returns all keys, in full.
     List<byte[]> keys() {
         return keys;
+    }
+
+    /// Returns whether the server's table has the command.
+    boolean isKnown() {
+        return command != null;
+    }
+
+    boolean isHandshake() {
+        return HANDSHAKE.matcher(name).matches();
+    }
+
+    /// Returns whether a filter could miss the command, because its keys or categories are unknown.
+    boolean mayEscape(CommandFilter filter) {
+        if (command != null || isHandshake() || name.startsWith("sentinel")) return false;
+        boolean hasCategory = filter.commands().stream().anyMatch(entry -> entry.startsWith("@"));
+        return hasCategory
+                || (keys.isEmpty() && argCount > 1 && filter.matchesName(name, Set.of()));
     }
 
     int argCount() {

@@ -186,7 +186,17 @@ final class LogEntry extends LogElement {
 
     @Override
     synchronized int executions(CommandFilter filter) {
-        if (!matches(filter)) return 0;
+        if (!matches(filter)) {
+            if (outcome == Outcome.EXECUTED
+                    && !isWithdrawn
+                    && filter.matches(client)
+                    && command.mayEscape(filter))
+                throw new UncertainCountException(
+                        ("the keys and categories of '%s' are unknown, because the server did not"
+                                        + " describe it; count by the command's name alone")
+                                .formatted(command.name()));
+            return 0;
+        }
         return switch (outcome) {
             case EXECUTED -> 1;
             case REJECTED, NOT_EXECUTED -> 0;

@@ -200,7 +200,7 @@ final class NodeConnection extends TrackedConnection implements RequestWatcher {
     }
 
     private void applyToRequest(Hit hit, LogEntry entry, Arguments request) {
-        entry.setFault(hit.id());
+        recordHit(hit, entry);
         isDispatching = false;
         current = null;
         switch ((RequestAction) hit.rule().action()) {

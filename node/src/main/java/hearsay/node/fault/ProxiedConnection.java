@@ -176,7 +176,7 @@ final class ProxiedConnection extends TrackedConnection {
     }
 
     private void applyToRequest(Hit hit, Exchange exchange) {
-        exchange.entry.setFault(hit.id());
+        recordHit(hit, exchange.entry);
         switch ((RequestAction) hit.rule().action()) {
             case ResetConnection reset -> {
                 stopInput();

@@ -184,8 +184,13 @@ abstract class TrackedConnection {
     final @Nullable Hit hitReply(LogEntry entry, long generation) {
         if (!faults.hasRules() || entry.outcome() != Outcome.EXECUTED) return null;
         var hit = faults.apply(event(ReplyAction.class, entry.executedCommands(), generation));
-        if (hit != null) entry.setFault(hit.id());
+        if (hit != null) recordHit(hit, entry);
         return hit;
+    }
+
+    final void recordHit(Hit hit, LogEntry entry) {
+        entry.setFault(hit.id());
+        if (faults.log().isRecording()) faults.log().traffic().onHit(hit, entry);
     }
 
     /// Applies the rules that silence a connection whatever it sends, before output that answers no

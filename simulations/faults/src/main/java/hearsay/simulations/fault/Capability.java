@@ -21,7 +21,7 @@ public enum Capability {
     CLIENT_FAULTS("client faults"),
     HELD_MIGRATIONS("migrations that are held in a state"),
     MANAGED_PRIMARY("a managed primary"),
-    LOST_WRITES("a test that ends it after its writes");
+    LOST_WRITES("control of the replication stream");
 
     private final String description;
 

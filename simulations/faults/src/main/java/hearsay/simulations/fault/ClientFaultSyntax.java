@@ -15,6 +15,7 @@ import hearsay.node.fault.ClientFaultRule.ResetConnection;
 import hearsay.node.fault.ClientFaultRule.Silence;
 import hearsay.node.fault.ClientFaultRule.SlowReply;
 import hearsay.node.fault.CommandFilter;
+import hearsay.node.fault.ForeignCommands;
 import hearsay.node.version.ServerVersion;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -26,6 +27,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +46,8 @@ public final class ClientFaultSyntax {
             List<String> ownOptions,
             Function<Map<String, String>, Action> action,
             String description) {}
+
+    private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
 
     private static final List<Word> WORDS =
             List.of(
@@ -193,7 +197,9 @@ public final class ClientFaultSyntax {
                                 .append(name)
                                 .append('=')
                                 .append(value.contains(" ") ? '"' + value + '"' : value));
-        return text.toString();
+        // A pattern may contain characters that would move a terminal's cursor.
+        return CONTROL.matcher(text)
+                .replaceAll(match -> "\\\\x%02x".formatted((int) match.group().charAt(0)));
     }
 
     private static Word word(String keyword) {
@@ -237,8 +243,7 @@ public final class ClientFaultSyntax {
     /// Returns whether any server version has the command. The default version comes first, because
     /// its table usually exists already.
     private static boolean isKnownCommand(String name) {
-        boolean isModuleCommand = name.contains(".");
-        return isModuleCommand
+        return ForeignCommands.contains(name)
                 || name.equals("sentinel")
                 || name.startsWith("sentinel|")
                 || contains(Commands.table(ServerVersion.DEFAULT), name)

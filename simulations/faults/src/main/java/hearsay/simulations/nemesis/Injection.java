@@ -16,6 +16,7 @@ public final class Injection {
     private final ReentrantLock lock = new ReentrantLock();
 
     private volatile Runnable beforeEnd = () -> {};
+    private volatile Runnable afterEnd = () -> {};
     private volatile boolean isActive;
 
     /// The count when the fault ended, or -1 before.
@@ -35,6 +36,11 @@ public final class Injection {
     /// Returns the nodes that it has hit. For a failover that was awaited, that is the new master.
     public Target target() {
         return target;
+    }
+
+    /// Sets an action that runs once the fault has been undone.
+    public void afterEnd(Runnable action) {
+        afterEnd = action;
     }
 
     public boolean isActive() {
@@ -65,6 +71,7 @@ public final class Injection {
             (isHealed ? effect.heal() : effect.undo()).run();
             finalHits = effect.hits().getAsLong();
             isActive = false;
+            afterEnd.run();
             return true;
         } finally {
             lock.unlock();

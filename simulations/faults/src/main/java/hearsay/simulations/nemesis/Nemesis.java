@@ -261,6 +261,12 @@ public final class Nemesis {
             case Fault.ManualFailover(var kind) -> operator.failOver(ports, kind, steps);
             case Fault.ManagedFailover(var oldConnections) ->
                     operator.failOverManaged(ports, Optional.of(oldConnections), steps);
+            case Fault.LoseWrites f when !steps.isAwaited() ->
+                    Effect.onEach(
+                            ports,
+                            port ->
+                                    new ScheduledWriteLoss(testbed, port)
+                                            .begin(network, processes, steps));
             case Fault.LoseWrites f -> operator.loseWrites(target, steps);
             case Fault.Reshard reshard -> operator.reshard(reshard, target, rng, steps);
             case Fault.Order(var command) -> operator.send(ports, command, steps);

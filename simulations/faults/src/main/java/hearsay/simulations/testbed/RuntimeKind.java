@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 
 /// The runtimes with their capabilities. The manual's table of faults is generated from them.
 public enum RuntimeKind {
-    SIMULATED("the simulator (sim)", allExcept(LOST_WRITES)),
+    SIMULATED("the simulator (sim)", EnumSet.allOf(Capability.class)),
     EMBEDDED(
             "in-process nodes (the test kit and serve)",
             allExcept(
@@ -61,7 +61,10 @@ public enum RuntimeKind {
             EnumSet.of(CLIENT_FAULTS, MANAGED_PRIMARY)),
     SIMULATED_BINARIES(
             "real servers in the simulator (sim --server)",
-            allExcept(LOST_WRITES, LONG_COMMANDS, HELD_MIGRATIONS));
+            allExcept(LONG_COMMANDS, HELD_MIGRATIONS)),
+    PROXIED(
+            "real servers in tests (server)",
+            EnumSet.of(CLIENT_FAULTS, MANAGED_PRIMARY, LOST_WRITES));
 
     private final String description;
 

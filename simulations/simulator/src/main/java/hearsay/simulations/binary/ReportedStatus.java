@@ -3,8 +3,9 @@ package hearsay.simulations.binary;
 import hearsay.client.connection.Reply;
 import hearsay.gossip.model.NodeId;
 import hearsay.simulations.status.ClusterStatus;
+import hearsay.simulations.status.DetailedStatus;
+import hearsay.simulations.status.DetailedStatus.Instances;
 import hearsay.simulations.status.MonitoredMaster;
-import hearsay.simulations.status.ServerStatus;
 import hearsay.simulations.status.ShardList;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -13,11 +14,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The status of a real server, from its replies to one round of queries.
-public final class ReportedStatus implements ServerStatus {
+public final class ReportedStatus implements DetailedStatus {
 
     private static final String PING = "PING";
     private static final String REPLICATION = "INFO replication";
@@ -29,17 +31,6 @@ public final class ReportedStatus implements ServerStatus {
 
     private static final String DIGEST = "DEBUG DIGEST";
     private static final String SHARDS = "CLUSTER SHARDS";
-
-    /// The instances that a Sentinel knows for a master's name.
-    public enum Instances {
-        MASTER,
-        REPLICAS,
-        SENTINELS;
-
-        private String query(String masterName) {
-            return "SENTINEL " + name() + " " + masterName;
-        }
-    }
 
     private final Map<String, Reply> replies;
     private final boolean hasSuspects;
@@ -64,14 +55,31 @@ public final class ReportedStatus implements ServerStatus {
         }
     }
 
+    /// Asks a server for its detailed status.
+    ///
+    /// @param masters those that it monitors, if it is a Sentinel
+    public static ReportedStatus ask(
+            boolean isCluster, List<String> masters, Function<String, Reply> server) {
+        Map<String, Reply> replies = new LinkedHashMap<>();
+        for (String query : queries(!masters.isEmpty(), isCluster, true, masters))
+            replies.put(query, server.apply(query));
+        return new ReportedStatus(replies, null, 0);
+    }
+
     static List<String> queriesOf(ServerLaunch launch) {
-        boolean isDetailed = launch.observation().isDetailed();
-        var queries =
-                new ArrayList<>(
-                        launch.isSentinel() ? List.of(SENTINEL) : List.of(PING, REPLICATION));
-        if (launch.directives().isPresent()) queries.addAll(List.of(CLUSTER_INFO, CLUSTER_NODES));
+        return queries(
+                launch.isSentinel(),
+                launch.directives().isPresent(),
+                launch.observation().isDetailed(),
+                launch.monitoredMasters());
+    }
+
+    private static List<String> queries(
+            boolean isSentinel, boolean isCluster, boolean isDetailed, List<String> masters) {
+        var queries = new ArrayList<>(isSentinel ? List.of(SENTINEL) : List.of(PING, REPLICATION));
+        if (isCluster) queries.addAll(List.of(CLUSTER_INFO, CLUSTER_NODES));
         if (isDetailed) queries.add(CLIENTS);
-        for (String master : launch.monitoredMasters()) {
+        for (String master : masters) {
             queries.add(MASTER_ADDRESS + master);
             if (isDetailed)
                 for (var instances : Instances.values()) queries.add(instances.query(master));
@@ -102,12 +110,14 @@ public final class ReportedStatus implements ServerStatus {
     }
 
     /// Needs a detailed observation.
+    @Override
     public int blockedClients() {
         return Integer.parseInt(fields(CLIENTS).getOrDefault("blocked_clients", ""));
     }
 
     /// Returns the flags that a Sentinel gives to each of these instances. Needs a detailed
     /// observation.
+    @Override
     public List<String> flagsOf(Instances instances, String masterName) {
         Reply reply = Objects.requireNonNull(replies.get(instances.query(masterName)));
         return (instances == Instances.MASTER ? List.of(reply) : reply.items())

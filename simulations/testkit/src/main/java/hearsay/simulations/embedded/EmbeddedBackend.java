@@ -132,7 +132,9 @@ abstract class EmbeddedBackend implements Backend {
     @Override
     public void resume(int port) {
         var process = node(port).process();
-        if (process != null) process.resume();
+        if (process == null) return;
+        process.resume();
+        process.catchUp();
     }
 
     @Override

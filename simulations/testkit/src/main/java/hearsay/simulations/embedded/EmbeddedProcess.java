@@ -46,6 +46,7 @@ abstract class EmbeddedProcess<M> {
 
     private static final int BACKLOG = 511;
     private static final long TIMEOUT_SECONDS = 10;
+    private static final long CATCH_UP_MILLIS = 5;
 
     private final NodeHome home;
     private final GroupContext context;
@@ -301,6 +302,20 @@ abstract class EmbeddedProcess<M> {
         var resumed = resumeLatch;
         resumeLatch = null;
         if (resumed != null) resumed.countDown();
+    }
+
+    /// Gives a resumed process a moment to accept and read what has arrived meanwhile, so that
+    /// those commands count as hit by the pause.
+    void catchUp() {
+        try {
+            loop.submit(() -> loop.schedule(() -> {}, CATCH_UP_MILLIS, TimeUnit.MILLISECONDS))
+                    .get(1, TimeUnit.SECONDS)
+                    .get(1, TimeUnit.SECONDS);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException busy) {
+            // The process runs a long command.
+        }
     }
 
     boolean isPaused() {

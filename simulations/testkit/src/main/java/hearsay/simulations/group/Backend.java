@@ -58,6 +58,11 @@ public interface Backend extends AutoCloseable {
     /// Returns a running node's replication offset, which includes every acknowledged write.
     long currentOffset(int port);
 
+    /// Returns whether a node is a real server, for which [#onNode] does not work.
+    default boolean isRealServer(int port) {
+        return false;
+    }
+
     /// Runs a function on the thread of a node that is running, not paused and not a Sentinel.
     <T> T onNode(int port, Function<NodeComponents, T> function);
 
@@ -77,6 +82,11 @@ public interface Backend extends AutoCloseable {
     ///
     /// @return an action that ends this cut and leaves others in place
     Runnable cut(Route route);
+
+    /// Keeps a master's writes from its replicas, until the returned action runs.
+    default Runnable holdReplication(int master, List<Integer> replicas) {
+        return cut(Route.across(List.of(List.of(master), replicas)));
+    }
 
     /// Returns whether at least one direction between two nodes is blocked.
     boolean isCut(int port, int otherPort);

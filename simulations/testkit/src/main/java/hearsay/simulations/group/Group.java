@@ -1,6 +1,7 @@
 package hearsay.simulations.group;
 
 import hearsay.gossip.model.SlotSet;
+import hearsay.simulations.fault.ClientFaultSyntax;
 import hearsay.simulations.fault.InvalidFaultException;
 import hearsay.simulations.fault.LiveTargetResolver;
 import hearsay.simulations.fault.TargetSelector.Role;
@@ -8,6 +9,7 @@ import hearsay.simulations.hosting.ClientFaultStatus;
 import hearsay.simulations.hosting.ClientKeys;
 import hearsay.simulations.hosting.CommandRecord;
 import hearsay.simulations.hosting.CountedFaults;
+import hearsay.simulations.hosting.FaultWatch;
 import hearsay.simulations.hosting.NodeGroup;
 import hearsay.simulations.hosting.ProtocolRecording;
 import hearsay.simulations.junit.WriteLoss;
@@ -37,7 +39,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A group of related processes, and the operations common to all kinds of group. A [Backend] runs
 /// the processes, in real or in virtual time.
-public abstract class Group implements NodeGroup, CountedFaults, ProtocolRecording.Source {
+public abstract class Group
+        implements NodeGroup, CountedFaults, ProtocolRecording.Source, FaultWatch.Source {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -51,6 +54,7 @@ public abstract class Group implements NodeGroup, CountedFaults, ProtocolRecordi
     private final GroupClientFaults clientFaults;
     private final OperatorConnections operator;
     private final CutConnections cuts;
+    private final GroupDoubts doubts;
     private final List<WriteLoss> writeLosses = new CopyOnWriteArrayList<>();
 
     /// The masters that an ordered failover has promoted, until the test waits for that failover or
@@ -68,6 +72,7 @@ public abstract class Group implements NodeGroup, CountedFaults, ProtocolRecordi
         clientFaults = new GroupClientFaults(backend.clientFaults(), backend.eventLog());
         operator = backend.openOperator();
         cuts = new CutConnections(nodes);
+        doubts = new GroupDoubts(clientFaults.log());
     }
 
     /// Returns whether all running nodes agree on the roles and every replica is in sync.
@@ -180,6 +185,10 @@ public abstract class Group implements NodeGroup, CountedFaults, ProtocolRecordi
             text.append('\n');
         }
         return text.toString();
+    }
+
+    List<GroupNode> sentinels() {
+        return List.of();
     }
 
     /// Returns the masters, which together hold the group's data.
@@ -380,6 +389,15 @@ public abstract class Group implements NodeGroup, CountedFaults, ProtocolRecordi
     public long addClientFault(String keyword, Map<String, String> options, int... ports) {
         var nodePorts = new TreeSet<Integer>();
         for (int port : ports) nodePorts.add(node(port).port());
+        var rule = ClientFaultSyntax.parse(keyword, options);
+        // Asking a Sentinel for the master is part of a library's handshake.
+        if (rule.action().isOnCommands()
+                && rule.filter().commands().isEmpty()
+                && (ports.length == 0 || nodePorts.size() == nodes.size())
+                && !sentinels().isEmpty()) {
+            nodes.forEach(node -> nodePorts.add(node.port()));
+            sentinels().forEach(node -> nodePorts.remove(node.port()));
+        }
         long id = clientFaults.add(keyword, options, nodePorts);
         // A held command could otherwise run during the next test.
         disturb();
@@ -430,7 +448,28 @@ public abstract class Group implements NodeGroup, CountedFaults, ProtocolRecordi
 
     @Override
     public int executions(Map<String, String> filter) {
-        return clientFaults.executions(filter);
+        int count = clientFaults.executions(filter);
+        doubts.onCounted(ClientFaultSyntax.parseFilter(filter), count);
+        return count;
+    }
+
+    @Override
+    public FaultWatch watchClientFault(long id) {
+        return new ClientFaultWatch(clientFaults.log().traffic().hitsOf(id));
+    }
+
+    @Override
+    public FaultWatch watchNodes(String text, boolean isBetweenNodes, int... ports) {
+        return new NodeFaultWatch(
+                backend,
+                text,
+                isBetweenNodes ? NodeFaultWatch.Scope.BETWEEN_NODES : NodeFaultWatch.Scope.NODES,
+                Arrays.stream(ports).boxed().toList());
+    }
+
+    @Override
+    public List<FaultWatch.Doubt> doubts() {
+        return doubts.list(recording == null);
     }
 
     @Override
@@ -491,6 +530,7 @@ public abstract class Group implements NodeGroup, CountedFaults, ProtocolRecordi
 
     @Override
     public Object keys() {
+        operator.leaveDatabases();
         return KeyspaceSnapshot.of(operator, masters());
     }
 
@@ -499,6 +539,7 @@ public abstract class Group implements NodeGroup, CountedFaults, ProtocolRecordi
         closeRecording();
         closeNemesis();
         clientFaults.reset();
+        operator.leaveDatabases();
         if (dirty || !isHealthy()) {
             recreate();
         } else {
@@ -509,6 +550,7 @@ public abstract class Group implements NodeGroup, CountedFaults, ProtocolRecordi
             for (var master : masters()) awaitReplicated(master.port());
         }
         backend.resetEventLog();
+        doubts.reset();
     }
 
     /// Returns the node that owns a key.

@@ -126,7 +126,7 @@ public final class GroupClientFaults {
         return log().executions(ClientFaultSyntax.parseFilter(filter));
     }
 
-    private static CommandRecord toRecord(LoggedCommand command) {
+    static CommandRecord toRecord(LoggedCommand command) {
         return new CommandRecord(
                 command.sequence(),
                 command.timeMillis(),

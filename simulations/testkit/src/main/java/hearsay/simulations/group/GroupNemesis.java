@@ -1,8 +1,12 @@
 package hearsay.simulations.group;
 
+import hearsay.node.fault.ClientFaultRule;
+import hearsay.node.fault.ClientFaults;
 import hearsay.simulations.fault.ClientFaultSyntax;
 import hearsay.simulations.fault.Fault;
+import hearsay.simulations.fault.LiveTargetResolver;
 import hearsay.simulations.hosting.CountedFaults;
+import hearsay.simulations.hosting.FaultWatch;
 import hearsay.simulations.nemesis.Injection;
 import hearsay.simulations.nemesis.Nemesis;
 import hearsay.simulations.nemesis.NodeControl;
@@ -16,6 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /// Passes the requests of a test to the [Nemesis], logs them, and ends faults when they expire.
 /// Thread-safe.
@@ -26,8 +31,13 @@ public final class GroupNemesis implements AutoCloseable {
     /// A fault that has been injected, whether or not it is still active.
     ///
     /// @param text the fault on one line, without passwords
-    public record Injected(FaultRequest request, String text, Injection injection, Nemesis nemesis)
-            implements CountedFaults.TextFault {
+    public record Injected(
+            FaultRequest request,
+            String text,
+            Injection injection,
+            Nemesis nemesis,
+            FaultWatch watch)
+            implements CountedFaults.TextFault, FaultWatch.Watched {
 
         @Override
         public List<Integer> ports() {
@@ -87,6 +97,8 @@ public final class GroupNemesis implements AutoCloseable {
         // The group logs client faults itself.
         if (!ClientFaultSyntax.isKeyword(request.keyword()))
             eventLog.append(LOG_SOURCE, text + " " + target.all());
+        var nodeWatch =
+                new NodeFaultWatch(backend, text, scopeOf(fault), watchedPorts(fault, target));
         Injection injection;
         try {
             injection = nemesis.inject(fault, target, rng);
@@ -99,7 +111,10 @@ public final class GroupNemesis implements AutoCloseable {
             throw e;
         }
         injection.beforeEnd(() -> eventLog.append(LOG_SOURCE, "over: " + text));
-        var injected = new Injected(request, text, injection, nemesis);
+        if (injection.isActive()) injection.afterEnd(nodeWatch::end);
+        else nodeWatch.end();
+        FaultWatch watch = fault instanceof Fault.Client(var rule) ? watchOf(rule) : nodeWatch;
+        var injected = new Injected(request, text, injection, nemesis, watch);
         if (request.duration().isPresent()) {
             var unused =
                     timer.schedule(
@@ -108,6 +123,41 @@ public final class GroupNemesis implements AutoCloseable {
                             TimeUnit.NANOSECONDS);
         }
         return injected;
+    }
+
+    private static NodeFaultWatch.Scope scopeOf(Fault fault) {
+        return switch (fault) {
+            case Fault.LoseWrites loss -> NodeFaultWatch.Scope.WRITES;
+            case Fault.Client client -> NodeFaultWatch.Scope.NODES;
+            case Fault.OnNetwork network -> NodeFaultWatch.Scope.BETWEEN_NODES;
+            case Fault.ResetLinks reset -> NodeFaultWatch.Scope.BETWEEN_NODES;
+            default -> NodeFaultWatch.Scope.NODES;
+        };
+    }
+
+    /// A failover or a migration also affects the master that loses its slots.
+    private List<Integer> watchedPorts(Fault fault, Target target) {
+        Optional<LiveTargetResolver.Node<Integer>> source =
+                switch (fault) {
+                    case Fault.ManualFailover failover ->
+                            testbed.roles().masterFor(target.ports().getFirst());
+                    case Fault.Reshard move -> testbed.roles().ownerOf(move.first());
+                    default -> Optional.empty();
+                };
+        return Stream.concat(
+                        target.all().stream(), source.map(LiveTargetResolver.Node::port).stream())
+                .toList();
+    }
+
+    private FaultWatch watchOf(ClientFaultRule rule) {
+        var faults = backend.clientFaults();
+        long id =
+                faults.list().stream()
+                        .filter(status -> status.rule().equals(rule))
+                        .mapToLong(ClientFaults.Status::id)
+                        .max()
+                        .orElse(0);
+        return new ClientFaultWatch(faults.log().traffic().hitsOf(id));
     }
 
     /// See [Nemesis#orderFailover].

@@ -84,7 +84,7 @@ public abstract class GroupTestbed implements LiveTestbed, Network {
                 () -> {
                     long matches = group.clientFault(id).matched();
                     return matches == 0
-                            ? "no command or connection matched it; check its matchers against the command log"
+                            ? "no command or connection matched it; check its matchers against the command log. A handshake command such as INFO must be named"
                             : "skip or probability spared all its matches (%s)".formatted(matches);
                 });
     }

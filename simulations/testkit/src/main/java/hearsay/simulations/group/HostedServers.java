@@ -28,7 +28,8 @@ public class HostedServers extends Group implements ServerGroup {
         return nodes().subList(0, serverCount);
     }
 
-    private List<GroupNode> sentinels() {
+    @Override
+    List<GroupNode> sentinels() {
         return nodes().subList(serverCount, nodes().size());
     }
 
@@ -179,12 +180,23 @@ public class HostedServers extends Group implements ServerGroup {
                     int currentPort = agreedMasterPort();
                     return currentPort != 0
                             && currentPort != previousMasterPort
-                            && node(currentPort).isMaster();
+                            && node(currentPort).isMaster()
+                            && haveSwitchedTo(currentPort);
                 },
                 (sentinels().isEmpty() ? "there is" : "all Sentinels report")
                         + " a master other than "
                         + previousMasterPort);
         recordBaseline();
         return baselineMasterPort;
+    }
+
+    /// The leader of a failover names the old master in SENTINEL MASTERS until it has reconfigured
+    /// the replicas.
+    private boolean haveSwitchedTo(int port) {
+        return sentinels().stream()
+                .filter(GroupNode::isResponsive)
+                .allMatch(sentinel ->
+                        sentinel.view() instanceof SentinelView view
+                                && view.monitoredPort() == port);
     }
 }

@@ -2,7 +2,7 @@ package hearsay.simulations.group;
 
 import hearsay.simulations.fault.LiveTargetResolver;
 import hearsay.simulations.hosting.CountedFaults;
-import hearsay.simulations.testbed.Route;
+import hearsay.simulations.hosting.FaultWatch;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicReference;
 /// Only the master's own replicas are cut off, so nothing starts a failover early. A write is lost
 /// if its replication offset is beyond that of the promoted replica, which also holds for writes
 /// that race with the injection.
-final class HostedWriteLoss implements CountedFaults.WriteLoss {
+final class HostedWriteLoss implements CountedFaults.WriteLoss, FaultWatch.Watched {
 
     private enum State {
         HOLDING,
@@ -33,7 +33,8 @@ final class HostedWriteLoss implements CountedFaults.WriteLoss {
     private final Group group;
     private final GroupNode master;
     private final LiveTargetResolver.Node<GroupNode> formerRole;
-    private final WriteOffsets writes;
+    private final MasterWrites writes;
+    private final NodeFaultWatch watch;
     private final Runnable reconnect;
 
     /// The offset at which each replica that was running has stopped, by port.
@@ -50,7 +51,10 @@ final class HostedWriteLoss implements CountedFaults.WriteLoss {
         requireShard(master, running);
         var backend = group.backend();
         group.awaitReplicated(master.port());
-        writes = backend.onNode(master.port(), WriteOffsets::record);
+        writes =
+                backend.isRealServer(master.port())
+                        ? ReplicationTap.record(group, master)
+                        : WriteOffsets.record(group, master);
         // A write from before the recording would be lost without being counted.
         group.awaitReplicated(master.port());
         List<Integer> replicas =
@@ -58,7 +62,13 @@ final class HostedWriteLoss implements CountedFaults.WriteLoss {
                         .filter(node -> group.snapshot(node).master().equals(Optional.of(master)))
                         .map(GroupNode::port)
                         .toList();
-        reconnect = backend.cut(Route.across(List.of(List.of(master.port()), replicas)));
+        reconnect = backend.holdReplication(master.port(), replicas);
+        watch =
+                new NodeFaultWatch(
+                        backend,
+                        "lose-writes",
+                        NodeFaultWatch.Scope.WRITES,
+                        List.of(master.port()));
         for (var replica : running)
             replicaOffsets.put(replica.port(), backend.currentOffset(replica.port()));
         group.log(master.name(), "--- writes no longer reach its replicas");
@@ -84,10 +94,12 @@ final class HostedWriteLoss implements CountedFaults.WriteLoss {
         if (state.get() == State.CANCELLED)
             throw new IllegalStateException("cannot lose the writes: " + whyNoneLost());
         if (!state.compareAndSet(State.HOLDING, State.FAILING_OVER)) return;
+        if (master.isResponsive()) writes.catchUp();
         GroupNode successor = group.replaceMaster(formerRole, this::crashMaster);
         group.recordOrderedFailover(successor.port());
         lost = writes.countAfter(replicaOffsets.getOrDefault(successor.port(), 0L));
         state.set(State.FAILED_OVER);
+        watch.end();
         group.log(
                 successor.name(),
                 "--- has replaced %s; writes lost: %s".formatted(master.name(), lost));
@@ -106,15 +118,13 @@ final class HostedWriteLoss implements CountedFaults.WriteLoss {
     public void cancel() {
         if (!state.compareAndSet(State.HOLDING, State.CANCELLED)) return;
         reconnect.run();
-        if (!master.isResponsive()) return;
-        var unused =
-                group.backend()
-                        .onNode(
-                                master.port(),
-                                components -> {
-                                    writes.stop();
-                                    return true;
-                                });
+        writes.stop();
+        watch.end();
+    }
+
+    @Override
+    public FaultWatch watch() {
+        return watch;
     }
 
     @Override

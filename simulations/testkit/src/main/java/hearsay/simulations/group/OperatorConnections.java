@@ -4,13 +4,16 @@ import hearsay.client.connection.Connection;
 import hearsay.client.connection.ConnectionFailure;
 import hearsay.client.connection.ConnectionSettings;
 import hearsay.client.connection.Endpoint;
+import hearsay.client.connection.Loop;
 import hearsay.client.connection.Ports;
 import hearsay.client.connection.Reply;
 import hearsay.node.fault.InternalLinks;
+import hearsay.node.link.LinkListener;
 import hearsay.simulations.text.CommandRedactor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
@@ -31,6 +34,9 @@ public final class OperatorConnections implements AutoCloseable {
     private final Runnable onClosed;
     private final Map<Integer, Connection> connections = new TreeMap<>();
 
+    /// The database that a test has selected at each port, which a new connection selects again.
+    private final Map<Integer, String> databases = new TreeMap<>();
+
     /// Not a monitor, because a simulated thread must be able to wait while it holds the lock.
     private final ReentrantLock lock = new ReentrantLock();
 
@@ -43,7 +49,42 @@ public final class OperatorConnections implements AutoCloseable {
     /// @throws IllegalStateException if the node does not reply
     public Reply call(GroupNode node, String... args) {
         var description = CommandRedactor.of(args) + " to " + node;
-        return locked(() -> await(connection(node).send(args), description));
+        return locked(() -> {
+            Reply reply = await(connection(node).send(args), description);
+            if (args.length == 2
+                    && args[0].equalsIgnoreCase("SELECT")
+                    && reply.equals(new Reply.Status("OK"))) databases.put(node.port(), args[1]);
+            return reply;
+        });
+    }
+
+    /// Makes all connections use database 0 again.
+    void leaveDatabases() {
+        var unused =
+                locked(() -> {
+                    databases.keySet().stream()
+                            .map(connections::remove)
+                            .filter(Objects::nonNull)
+                            .forEach(Connection::close);
+                    databases.clear();
+                    return true;
+                });
+    }
+
+    /// Opens a link whose bytes the listener reads itself.
+    void openLink(GroupNode node, LinkListener listener) {
+        ports.loop()
+                .execute(() ->
+                        ports.links()
+                                .open(
+                                        GroupNode.HOST,
+                                        node.port(),
+                                        CONNECT_TIMEOUT_MILLIS,
+                                        listener));
+    }
+
+    Loop loop() {
+        return ports.loop();
     }
 
     /// Like [#call(GroupNode, String...)], for arguments that may be binary.
@@ -109,6 +150,8 @@ public final class OperatorConnections implements AutoCloseable {
         var opening = Connection.open(endpoint, settings, ports);
         var opened = await(opening, "a connection to " + node);
         connections.put(node.port(), opened);
+        String database = databases.get(node.port());
+        if (database != null) await(opened.send("SELECT", database), "SELECT to " + node).orThrow();
         return opened;
     }
 

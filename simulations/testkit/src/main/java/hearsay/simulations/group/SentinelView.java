@@ -5,10 +5,12 @@ import hearsay.sentinel.member.Sentinel;
 /// A snapshot of a Sentinel's view of the single master that it monitors.
 ///
 /// @param masterPort the port of the master that it reports to clients
+/// @param monitoredPort the port in SENTINEL MASTERS and INFO
 /// @param isQuiet whether it does not suspect the master and no failover is in progress
 /// @param replicas the number of healthy replicas
 /// @param sentinels the number of other healthy Sentinels
-public record SentinelView(int masterPort, boolean isQuiet, int replicas, int sentinels)
+public record SentinelView(
+        int masterPort, int monitoredPort, boolean isQuiet, int replicas, int sentinels)
         implements ProcessView {
 
     /// Takes a snapshot. Must be called on the Sentinel's own thread.
@@ -16,6 +18,7 @@ public record SentinelView(int masterPort, boolean isQuiet, int replicas, int se
         var address = sentinel.masterAddress(master);
         return new SentinelView(
                 address == null ? 0 : address.port(),
+                Integer.parseInt(sentinel.master(master, nowMillis).get("port")),
                 sentinel.master(master, nowMillis).get("flags").equals("master"),
                 countHealthy(sentinel.replicas(master, nowMillis), "slave"),
                 countHealthy(sentinel.sentinels(master, nowMillis), "sentinel"));

@@ -8,28 +8,45 @@ import java.util.List;
 
 /// Records the replication offset of each write on a master. A transaction or script is one write.
 /// PUBLISH and the deletion of an expired key also reach the replicas, but are not writes.
-final class WriteOffsets implements Propagation.Sink {
+final class WriteOffsets implements Propagation.Sink, MasterWrites {
+    private final Group group;
+    private final GroupNode node;
 
     private final NodeComponents master;
     private final List<Long> offsets = new ArrayList<>();
     private long changeCount;
 
-    private WriteOffsets(NodeComponents master) {
+    private WriteOffsets(Group group, GroupNode node, NodeComponents master) {
+        this.group = group;
+        this.node = node;
         this.master = master;
         changeCount = master.server().changes().count();
     }
 
-    /// Starts recording. Call it on the master's own thread when it has a replica, so that the
-    /// replication stream gets each command first.
-    static WriteOffsets record(NodeComponents master) {
-        var sink = new WriteOffsets(master);
-        master.server().propagation().add(sink);
-        return sink;
+    /// Starts recording. The master must have a replica, so that the replication stream gets each
+    /// command first.
+    static WriteOffsets record(Group group, GroupNode node) {
+        return group.backend()
+                .onNode(
+                        node.port(),
+                        master -> {
+                            var sink = new WriteOffsets(group, node, master);
+                            master.server().propagation().add(sink);
+                            return sink;
+                        });
     }
 
-    /// Stops recording. Call it on the master's own thread.
-    void stop() {
-        master.server().propagation().remove(this);
+    @Override
+    public void stop() {
+        if (!node.isResponsive()) return;
+        var unused =
+                group.backend()
+                        .onNode(
+                                node.port(),
+                                components -> {
+                                    master.server().propagation().remove(this);
+                                    return true;
+                                });
     }
 
     @Override
@@ -39,8 +56,8 @@ final class WriteOffsets implements Propagation.Sink {
         changeCount = current;
     }
 
-    /// Returns the number of writes that a replica with this offset lacks.
-    synchronized long countAfter(long replicaOffset) {
+    @Override
+    public synchronized long countAfter(long replicaOffset) {
         return offsets.stream().filter(offset -> offset > replicaOffset).count();
     }
 }

@@ -181,6 +181,7 @@ public final class Cluster extends NodeSet<ClusterNode> {
     ///
     /// @return the new master
     public ClusterNode failover(int slot) {
+        watch("failover", false);
         return translateTimeout(() -> node(group.failover(checkSlot(slot))));
     }
 
@@ -200,6 +201,7 @@ public final class Cluster extends NodeSet<ClusterNode> {
                     "'%s' must match one running replica or its master, as 'master of slot 0' does, but matches %s"
                             .formatted(target, selected));
         int port = replica.port();
+        watch("failover", false);
         translateTimeout(() -> group.promote(port));
         return replica;
     }

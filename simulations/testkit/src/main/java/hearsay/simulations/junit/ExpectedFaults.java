@@ -1,7 +1,9 @@
 package hearsay.simulations.junit;
 
+import hearsay.simulations.hosting.FaultWatch;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongSupplier;
@@ -23,11 +25,16 @@ final class ExpectedFaults {
         private final Supplier<String> whyNoHits;
         private volatile boolean isOptional;
         private volatile boolean isRequired;
+        private volatile @Nullable FaultWatch watch;
 
         private Expectation(String text, LongSupplier hits, Supplier<String> whyNoHits) {
             this.text = text;
             this.hits = hits;
             this.whyNoHits = whyNoHits;
+        }
+
+        void setWatch(FaultWatch faultWatch) {
+            watch = faultWatch;
         }
 
         void makeOptional() {
@@ -50,6 +57,15 @@ final class ExpectedFaults {
         var expectation = new Expectation(text, hits, whyNoHits);
         if (!optionalThreads.contains(Thread.currentThread())) expectations.add(expectation);
         return expectation;
+    }
+
+    /// Returns the doubts about the faults that are not optional.
+    List<String> doubts() {
+        return expectations.stream()
+                .filter(fault -> !fault.isOptional)
+                .flatMap(fault ->
+                        Optional.ofNullable(fault.watch).flatMap(FaultWatch::doubt).stream())
+                .toList();
     }
 
     /// Records a fault that is complete and has had no effect.

@@ -106,9 +106,19 @@ public final class HearsayExtension
     private static void release(ExtensionContext context) {
         Throwable earlier = context.getExecutionException().orElse(null);
         AssertionError failure = null;
+        var doubts = new ArrayList<String>();
         for (var kind : Kind.values()) {
             var fixture = Fixture.of(context, kind);
             if (fixture == null) continue;
+            if (context.getTestMethod().isPresent() && fixture.isUsedBy(context)) {
+                doubts.addAll(fixture.nodes().doubts());
+                SeedCampaign.requestedServer()
+                        .filter(server -> !server.isEmpty())
+                        .ifPresent(server ->
+                                doubts.add(
+                                        "It ran on Hearsay's nodes, not on %s. Add @Simulated to use that server."
+                                                .formatted(server)));
+            }
             var unapplied =
                     fixture.isUsedBy(context) ? fixture.nodes().takeUnappliedFaults() : null;
             Fixture.release(context, kind);
@@ -116,6 +126,7 @@ public final class HearsayExtension
             if (earlier == null) earlier = failure = unapplied;
             else earlier.addSuppressed(unapplied);
         }
+        if (earlier == null) failure = DoubtfulPass.report(context, doubts);
         if (failure != null) throw failure;
     }
 

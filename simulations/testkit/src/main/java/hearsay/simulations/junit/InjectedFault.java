@@ -1,6 +1,8 @@
 package hearsay.simulations.junit;
 
+import hearsay.simulations.hosting.FaultWatch;
 import hearsay.simulations.hosting.NodeGroup;
+import java.util.List;
 
 /// A [ClientFault] that is in force until it is ended, its nodes are healed or the test ends.
 public final class InjectedFault implements AutoCloseable {
@@ -51,5 +53,16 @@ public final class InjectedFault implements AutoCloseable {
     @Override
     public String toString() {
         return group.clientFault(id).text();
+    }
+
+    /// Returns the `ip:port` of the application's connections that the fault has affected.
+    public List<String> connections() {
+        return ((FaultWatch.Source) group).watchClientFault(id).connections();
+    }
+
+    /// Returns the application's commands that the fault has affected, among the first 1,000.
+    public List<LoggedCommand> commands() {
+        return ((FaultWatch.Source) group)
+                .watchClientFault(id).commands().stream().map(LoggedCommand::of).toList();
     }
 }

@@ -118,11 +118,13 @@ public final class ManagedPrimary extends NodeSet<RedisNode> {
     /// @return the new master
     /// @throws IllegalStateException if no replica can take over
     public RedisNode failover() {
+        watch("failover", false);
         return translateTimeout(() -> node(group.failover()));
     }
 
     /// Like [#failover()], with another fate for the open connections than the configured one.
     public RedisNode failover(OldConnections oldConnections) {
+        watch("failover", false);
         return translateTimeout(() -> node(group.failover(oldConnections.keyword())));
     }
 

@@ -1,6 +1,7 @@
 package hearsay.simulations.junit;
 
 import hearsay.simulations.hosting.CountedFaults;
+import hearsay.simulations.hosting.FaultWatch;
 import java.util.List;
 
 /// A fault of the scenario language that a test has injected. Unless it is [optional][#optional],
@@ -15,6 +16,8 @@ public final class NodeFault implements AutoCloseable {
         this.group = group;
         fault = Nodes.translateTimeout(() -> group.inject(line));
         expectation = expected.add(fault.text(), fault::hits, fault::whyNoHits);
+        if (!fault.text().startsWith("heal"))
+            expectation.setWatch(((FaultWatch.Watched) fault).watch());
     }
 
     /// Lets the test pass although the fault has had no effect.
@@ -55,5 +58,16 @@ public final class NodeFault implements AutoCloseable {
     @Override
     public String toString() {
         return fault.text();
+    }
+
+    /// Returns the `ip:port` of the application's connections that the fault has affected.
+    public List<String> connections() {
+        return ((FaultWatch.Watched) fault).watch().connections();
+    }
+
+    /// Returns the application's commands that the fault has affected, among the first 1,000.
+    public List<LoggedCommand> commands() {
+        return ((FaultWatch.Watched) fault)
+                .watch().commands().stream().map(LoggedCommand::of).toList();
     }
 }

@@ -126,6 +126,7 @@ abstract class NodeSet<N extends NodeByPort> extends Nodes {
 
     void partitionGroups(List<List<N>> groups) {
         int[][] ports = groups.stream().map(NodeByPort::ports).toArray(int[][]::new);
+        watch("partition " + Arrays.deepToString(ports), true);
         expectedFaults()
                 .add(
                         "partition " + Arrays.deepToString(ports),

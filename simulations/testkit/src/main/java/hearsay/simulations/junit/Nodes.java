@@ -2,9 +2,11 @@ package hearsay.simulations.junit;
 
 import hearsay.client.connection.Reply;
 import hearsay.simulations.hosting.CountedFaults;
+import hearsay.simulations.hosting.FaultWatch;
 import hearsay.simulations.hosting.NodeGroup;
 import hearsay.simulations.hosting.TimedOut;
 import hearsay.simulations.reply.ReplyTree;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -113,13 +115,31 @@ abstract class Nodes implements AutoCloseable {
         return expectedFaults;
     }
 
+    /// Expects that the application is used during or after a fault that is about to happen.
+    void watch(String action, boolean isBetweenNodes, int... ports) {
+        expectedFaults
+                .add(action, () -> 1, () -> "")
+                .setWatch(((FaultWatch.Source) group()).watchNodes(action, isBetweenNodes, ports));
+    }
+
+    /// Returns why the test that has just passed may have shown nothing. Call it before
+    /// [#takeUnappliedFaults].
+    List<String> doubts() {
+        var doubts = new ArrayList<String>();
+        ((FaultWatch.Source) group()).doubts().forEach(doubt -> doubts.add(doubt.text()));
+        doubts.addAll(expectedFaults.doubts());
+        return doubts;
+    }
+
     void killAll(int... ports) {
+        watch("kill " + Arrays.toString(ports), false, ports);
         if (Arrays.stream(ports).noneMatch(group()::isUp))
             expectedFaults.addIneffective("kill " + Arrays.toString(ports), "already down");
         for (int port : ports) group().kill(port);
     }
 
     void pauseAll(int... ports) {
+        watch("pause " + Arrays.toString(ports), false, ports);
         if (Arrays.stream(ports).allMatch(group()::isPaused))
             expectedFaults.addIneffective("pause " + Arrays.toString(ports), "already paused");
         for (int port : ports) group().pause(port);

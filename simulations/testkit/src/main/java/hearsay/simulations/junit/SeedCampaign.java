@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
@@ -42,6 +43,9 @@ final class SeedCampaign {
     private final TestLifecycle test;
     private final Simulator.Plan plan;
 
+    private volatile List<String> doubts = List.of();
+    private volatile boolean hasUndoubtedSeed;
+
     /// @param fixture the annotation that requests the nodes
     SeedCampaign(Simulated settings, Annotation fixture, TestLifecycle test) {
         requirePositive("seeds", settings.seeds());
@@ -55,7 +59,21 @@ final class SeedCampaign {
                         settings.randomFaults(),
                         Duration.ofSeconds(settings.timeLimitSeconds()),
                         test.testClass().getClassLoader(),
-                        System.getProperty(SERVER_PROPERTY, settings.server()));
+                        requestedServer().orElse(settings.server()));
+    }
+
+    /// Returns the server to which the user has switched all tests.
+    static Optional<String> requestedServer() {
+        return Optional.ofNullable(System.getProperty(SERVER_PROPERTY))
+                .or(() ->
+                        Optional.ofNullable(System.getenv("HEARSAY_SERVER"))
+                                .filter(name -> !name.isBlank()))
+                .map(name -> name.equals("model") ? "" : name);
+    }
+
+    /// Returns the doubts of a seed, if every seed has had some.
+    List<String> doubts() {
+        return hasUndoubtedSeed ? List.of() : doubts;
     }
 
     private static void requirePositive(String attribute, int value) {
@@ -139,6 +157,8 @@ final class SeedCampaign {
                                     return copies -> {
                                         HostingLoader.useOnThisThread(hosting);
                                         Throwable failure = test.run(copies, nodes);
+                                        doubts = nodes.doubts();
+                                        if (doubts.isEmpty()) hasUndoubtedSeed = true;
                                         if (failure == null) failure = nodes.takeUnappliedFaults();
                                         isSkipped.set(
                                                 failure != null

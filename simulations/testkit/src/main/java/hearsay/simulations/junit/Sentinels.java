@@ -122,6 +122,7 @@ public final class Sentinels extends NodeSet<RedisNode> {
     ///
     /// @return the new master
     public RedisNode failover() {
+        watch("failover", false);
         return translateTimeout(() -> node(group.failover()));
     }
 

@@ -7,7 +7,7 @@ import java.util.List;
 /// falsely. Any other program must ask for that.
 final class Strictness {
 
-    private static final String PROPERTY = "hearsay.strict";
+    static final String PROPERTY = "hearsay.strict";
     private static final String VARIABLE = "HEARSAY_STRICT";
 
     /// Prefixes of the classes that run tests. Assertion libraries are not among them, because
@@ -30,13 +30,17 @@ final class Strictness {
     private Strictness() {}
 
     static boolean isStrict() {
+        return isRequested() || isTestRunning();
+    }
+
+    /// Returns whether the user has switched the option on, which also makes a doubtful pass fail.
+    static boolean isRequested() {
         return isEnabled(System.getProperty(PROPERTY, "false"))
-                || isEnabled(System.getenv().getOrDefault(VARIABLE, "false"))
-                || isTestRunning();
+                || isEnabled(System.getenv().getOrDefault(VARIABLE, "false"));
     }
 
     /// An unknown value enables the option, so that a typo cannot switch a check off.
-    private static boolean isEnabled(String value) {
+    static boolean isEnabled(String value) {
         return !value.strip().matches("(?i)|0|false|no|off");
     }
 

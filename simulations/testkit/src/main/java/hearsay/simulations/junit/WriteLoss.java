@@ -1,6 +1,8 @@
 package hearsay.simulations.junit;
 
 import hearsay.simulations.hosting.CountedFaults;
+import hearsay.simulations.hosting.FaultWatch;
+import java.util.List;
 
 /// The writes that a master accepts and that its replicas never get.
 ///
@@ -19,6 +21,7 @@ public final class WriteLoss {
     WriteLoss(CountedFaults.WriteLoss loss, ExpectedFaults.Expectation expectation) {
         this.loss = loss;
         this.expectation = expectation;
+        expectation.setWatch(((FaultWatch.Watched) loss).watch());
     }
 
     /// Crashes the master, and returns when a replica has replaced it. The old master stays down.
@@ -34,5 +37,16 @@ public final class WriteLoss {
     public WriteLoss optional() {
         expectation.makeOptional();
         return this;
+    }
+
+    /// Returns the `ip:port` of the application's connections that the fault has affected.
+    public List<String> connections() {
+        return ((FaultWatch.Watched) loss).watch().connections();
+    }
+
+    /// Returns the application's commands that the fault has affected, among the first 1,000.
+    public List<LoggedCommand> commands() {
+        return ((FaultWatch.Watched) loss)
+                .watch().commands().stream().map(LoggedCommand::of).toList();
     }
 }

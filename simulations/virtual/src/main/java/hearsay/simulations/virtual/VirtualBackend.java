@@ -167,9 +167,7 @@ final class VirtualBackend implements ManagedBackend, EventSink {
 
     @Override
     public <T> T onNode(int port, Function<NodeComponents, T> function) {
-        if (world.host(port).binary() != null)
-            throw new UnsupportedOperationException(
-                    "the writes of a real server cannot be counted from outside. Isolate its replicas and kill it, or run this test without a real server.");
+
         var components = Objects.requireNonNull(world.host(port).components());
         return jvm.call(() -> function.apply(components));
     }
@@ -372,5 +370,10 @@ final class VirtualBackend implements ManagedBackend, EventSink {
         public boolean inLoop() {
             return !VirtualJvm.isApplicationThread();
         }
+    }
+
+    @Override
+    public boolean isRealServer(int port) {
+        return world.host(port).binary() != null;
     }
 }

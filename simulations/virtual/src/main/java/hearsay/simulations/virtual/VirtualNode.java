@@ -6,6 +6,7 @@ import hearsay.simulations.group.GroupNode;
 import hearsay.simulations.group.KitUser;
 import hearsay.simulations.group.MemberView;
 import hearsay.simulations.group.ProcessView;
+import hearsay.simulations.group.ReportedViews;
 import hearsay.simulations.group.SentinelView;
 import hearsay.simulations.group.ServerView;
 import hearsay.simulations.world.Host;

@@ -1,25 +1,21 @@
-package hearsay.simulations.virtual;
+package hearsay.simulations.group;
 
 import hearsay.gossip.model.NodeFlags;
 import hearsay.gossip.model.NodeId;
 import hearsay.gossip.model.SlotSet;
-import hearsay.simulations.binary.ReportedStatus;
-import hearsay.simulations.binary.ReportedStatus.Instances;
-import hearsay.simulations.group.MemberView;
-import hearsay.simulations.group.ProcessView;
-import hearsay.simulations.group.SentinelView;
-import hearsay.simulations.group.ServerView;
 import hearsay.simulations.status.ClusterStatus;
+import hearsay.simulations.status.DetailedStatus;
+import hearsay.simulations.status.DetailedStatus.Instances;
 import java.util.Collections;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// Converts the status of a real server to the view on which the test kit's waits depend.
-final class ReportedViews {
+public final class ReportedViews {
 
     private ReportedViews() {}
 
-    static ProcessView of(ReportedStatus status, String masterName) {
+    public static ProcessView of(DetailedStatus status, String masterName) {
         if (!status.monitoredMasters().isEmpty()) return ofSentinel(status, masterName);
         var cluster = status.cluster();
 
@@ -32,15 +28,16 @@ final class ReportedViews {
                 : ofMember(status, cluster);
     }
 
-    private static SentinelView ofSentinel(ReportedStatus status, String masterName) {
+    private static SentinelView ofSentinel(DetailedStatus status, String masterName) {
         return new SentinelView(
                 status.advertisedPort(masterName).orElse(0),
+                status.monitoredMasters().getFirst().port(),
                 status.flagsOf(Instances.MASTER, masterName).contains("master"),
                 Collections.frequency(status.flagsOf(Instances.REPLICAS, masterName), "slave"),
                 Collections.frequency(status.flagsOf(Instances.SENTINELS, masterName), "sentinel"));
     }
 
-    private static MemberView ofMember(ReportedStatus status, ClusterStatus cluster) {
+    private static MemberView ofMember(DetailedStatus status, ClusterStatus cluster) {
         var owners = new TreeMap<NodeId, SlotSet>();
         var suspected = new TreeSet<NodeId>();
         var unlinked = new TreeSet<NodeId>();

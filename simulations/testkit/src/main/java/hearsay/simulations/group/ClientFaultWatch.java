@@ -1,0 +1,28 @@
+package hearsay.simulations.group;
+
+import hearsay.node.fault.ApplicationTraffic;
+import hearsay.simulations.hosting.CommandRecord;
+import hearsay.simulations.hosting.FaultWatch;
+import java.util.List;
+import java.util.Optional;
+
+/// The connections and commands that a client fault has hit.
+record ClientFaultWatch(ApplicationTraffic.Window hits) implements FaultWatch {
+    @Override
+    public List<String> connections() {
+        return hits.connections().stream()
+                .map(ApplicationTraffic.Connection::address)
+                .distinct()
+                .toList();
+    }
+
+    @Override
+    public List<CommandRecord> commands() {
+        return hits.commands().stream().map(GroupClientFaults::toRecord).toList();
+    }
+
+    @Override
+    public Optional<String> doubt() {
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,98 @@
+package hearsay.simulations.group;
+
+import hearsay.node.command.Commands;
+import hearsay.node.fault.ApplicationTraffic;
+import hearsay.node.fault.CommandFilter;
+import hearsay.node.fault.CommandLog;
+import hearsay.node.fault.ForeignCommands;
+import hearsay.node.fault.LoggedCommand;
+import hearsay.node.version.ServerVersion;
+import hearsay.simulations.hosting.FaultWatch;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/// Finds the reasons why a test that has passed may not have tested its application. Thread-safe.
+final class GroupDoubts {
+    private static final int MAX_COUNTS = 100;
+
+    private final CommandLog log;
+    private final Map<CommandFilter, String> zeroCounts = new LinkedHashMap<>();
+
+    GroupDoubts(CommandLog log) {
+        this.log = log;
+    }
+
+    synchronized void reset() {
+        zeroCounts.clear();
+        log.traffic().reset();
+    }
+
+    /// A count of 0 may only mean that the library sends another command, as INCRBY for INCR. A
+    /// later count above 0 shows that the name is right.
+    synchronized void onCounted(CommandFilter filter, int count) {
+        zeroCounts.remove(filter);
+        if (count > 0
+                || zeroCounts.size() == MAX_COUNTS
+                || filter.commands().stream().allMatch(name -> name.startsWith("@"))) return;
+        if (!log.find(new CommandFilter(filter.commands(), "", "", "", "", ""), 0, 1).isEmpty())
+            return;
+        List<String> others =
+                log
+                        .find(
+                                new CommandFilter(List.of(), filter.key(), "", "", "", ""),
+                                0,
+                                ApplicationTraffic.MAX_KEPT)
+                        .stream()
+                        .map(LoggedCommand::command)
+                        .distinct()
+                        .filter(name ->
+                                !filter.key().isEmpty()
+                                        || filter.commands().stream().anyMatch(name::contains))
+                        .toList();
+        if (others.isEmpty()) return;
+        zeroCounts.put(
+                filter,
+                "The count of %s%s was 0, but the application sent %s. Count the command that the library sends, or a category such as @write."
+                        .formatted(
+                                names(filter.commands()),
+                                filter.key().isEmpty() ? "" : " on " + filter.key(),
+                                names(others)));
+    }
+
+    /// @param needsApplication false for a test of the nodes themselves
+    synchronized List<FaultWatch.Doubt> list(boolean needsApplication) {
+        List<FaultWatch.Doubt> doubts = new ArrayList<>();
+        if (needsApplication && !log.traffic().wasUsed())
+            doubts.add(
+                    new FaultWatch.Doubt(
+                            "No application connected to these nodes. Check that it uses their address.",
+                            false));
+        for (String name : log.traffic().unknownCommands())
+            if (isRealCommand(name))
+                doubts.add(
+                        finalDoubt(
+                                "The application sent %s, which these nodes do not have. Choose a version or a real server that has it."
+                                        .formatted(names(List.of(name)))));
+        zeroCounts.values().forEach(text -> doubts.add(finalDoubt(text)));
+        return doubts;
+    }
+
+    private static FaultWatch.Doubt finalDoubt(String text) {
+        return new FaultWatch.Doubt(CommandLines.printable(text), true);
+    }
+
+    /// Libraries probe for subcommands, and send Sentinels commands that only nodes have. Neither
+    /// counts.
+    private static boolean isRealCommand(String name) {
+        return ForeignCommands.contains(name)
+                || (Commands.table(ServerVersion.DEFAULT).find(name) == null
+                        && Commands.allVersions().find(name) != null);
+    }
+
+    private static String names(List<String> commands) {
+        return String.join(", ", commands).toUpperCase(Locale.ROOT);
+    }
+}
