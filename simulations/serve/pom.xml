@@ -22,7 +22,7 @@
   <dependencies>
     <dependency>
       <groupId>hearsay</groupId>
-      <artifactId>console</artifactId>
+      <artifactId>launcher</artifactId>
     </dependency>
     <dependency>
       <groupId>hearsay</groupId>

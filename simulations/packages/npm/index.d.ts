@@ -20,6 +20,17 @@ export class UnmatchedFaultError extends Error {
   readonly faults: FaultStatus[];
 }
 
+/** A test passed with HEARSAY_STRICT set, but may not have tested its application. */
+export class DoubtfulPassError extends Error {
+  readonly doubts: Doubt[];
+}
+
+export interface Doubt {
+  readonly about: "group" | "command" | "fault";
+  readonly fault: number | null;
+  readonly text: string;
+}
+
 /** A number with a unit: `"500ms"`, `"2s"`, `"1h"`. */
 export type Duration = `${number}${"us" | "ms" | "s" | "m" | "h" | "d"}`;
 
@@ -48,6 +59,8 @@ export interface Server extends Hearsay {
 export interface GroupOptions {
   /** The server version to emulate, such as `"valkey-9.0"`. Default: `"redis-7.2"`. */
   version?: string;
+  /** A redis-server or valkey-server to run in place of Hearsay's nodes, or `"model"`. Default: HEARSAY_SERVER. */
+  server?: string;
   /** Lines of redis.conf, such as `"maxmemory 10mb"`. */
   config?: string[];
   /** ACL users, such as `"app on >secret ~* +@all"`. */
@@ -130,7 +143,9 @@ export interface Group extends Address {
   /** Returns the nodes that a target selects now; by default all. */
   nodes(target?: Target): Promise<RedisNode[]>;
   /** Sends a command past all client faults, by default to the master of its key. Rejects on an error reply. */
-  call(command: (string | number)[], target?: Target): Promise<Reply>;
+  call(command: (string | number)[], target?: Target, options?: { database?: number }): Promise<Reply>;
+  /** Returns why a test may pass without having tested its application. The fixtures report them. */
+  doubts(): Promise<Doubt[]>;
 
   /** Returns what clients have sent, oldest first. */
   commands(filter?: CommandFilter & { target?: Target }): Promise<LoggedCommand[]>;
@@ -214,6 +229,10 @@ export interface FaultStatus {
   readonly required?: boolean;
   /** Why it had no effect, if it is unmatched. */
   readonly reason: string | null;
+  /** The ip:port of the application's connections that it has affected. */
+  readonly connections: string[];
+  /** The first 100 of the application's commands that it has affected. */
+  readonly commands: LoggedCommand[];
 }
 
 export interface Fault {
@@ -241,7 +260,8 @@ export interface RedisNode extends Address {
 }
 
 /** An error is an object only inside an array. */
-export type Reply = string | number | null | { error: string } | Reply[];
+/** A value that is not UTF-8 is a Buffer. */
+export type Reply = string | Uint8Array | number | null | { error: string } | Reply[];
 
 export interface LoggedCommand {
   readonly sequence: number;

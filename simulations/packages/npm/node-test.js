@@ -15,7 +15,7 @@ function withHearsay(body) {
     t.signal.addEventListener("abort", closeOnTimeout);
     try {
       await body(scope.hearsay, t);
-      await scope.pass();
+      await scope.pass((text) => t.diagnostic(text));
     } catch (error) {
       const logs = await scope.fail();
       if (logs) t.diagnostic(logs);

@@ -1,4 +1,4 @@
-/** @import { FaultStatus } from "../index.js" */
+/** @import { Doubt, FaultStatus } from "../index.js" */
 
 class HearsayError extends Error {
   name = "HearsayError";
@@ -26,9 +26,19 @@ class UnmatchedFaultError extends Error {
   }
 }
 
+class DoubtfulPassError extends Error {
+  name = "DoubtfulPassError";
+
+  /** @param {Doubt[]} doubts */
+  constructor(doubts) {
+    super(["The test passed, but may not have tested the application:", ...doubts.map(({ text }) => text)].join("\n  "));
+    this.doubts = doubts;
+  }
+}
+
 /** @param {FaultStatus[]} faults */
 function listFaults(faults) {
   return faults.map((fault) => `\n  ${fault.text}${fault.reason ? `\n    ${fault.reason}` : ""}`).join("");
 }
 
-module.exports = { HearsayError, UnmatchedFaultError, listFaults };
+module.exports = { DoubtfulPassError, HearsayError, UnmatchedFaultError, listFaults };

@@ -1,3 +1,4 @@
+const { reportDoubts } = require("./doubts.js");
 const { readEvents, readText } = require("./http.js");
 const tracker = require("./tracker.js");
 
@@ -65,6 +66,11 @@ class Group {
     return (await this.#send("GET", "/faults")).faults;
   }
 
+  /** @returns {Promise<api.Doubt[]>} */
+  async doubts() {
+    return (await this.#send("GET", "/doubts")).doubts;
+  }
+
   /**
    * @param {string} condition
    * @param {object} [options]
@@ -81,11 +87,12 @@ class Group {
   /**
    * @param {(string | number)[]} command
    * @param {api.Target} [target]
+   * @param {{ database?: number }} [options]
    */
-  async call(command, target) {
-    const { node, reply } = await this.#send("POST", "/call", { command, target });
+  async call(command, target, options) {
+    const { node, reply } = await this.#send("POST", "/call", { ...options, command, target });
     if (reply?.error !== undefined) throw new Error(`${node} answers ${command[0]} with: ${reply.error}`);
-    return reply;
+    return decode(reply);
   }
 
   /** @param {api.CommandFilter} [filter] */
@@ -119,8 +126,9 @@ class Group {
   }
 
   async remove() {
-    const { unmatchedFaults } = await this.#send("DELETE", "");
+    const { unmatchedFaults, doubts = [] } = await this.#send("DELETE", "");
     tracker.settleRemoved(this, unmatchedFaults);
+    reportDoubts(this, doubts);
   }
 
   /**
@@ -134,18 +142,24 @@ class Group {
 }
 
 /**
+ * @param {any} reply
+ * @returns {api.Reply}
+ */
+function decode(reply) {
+  if (Array.isArray(reply)) return reply.map(decode);
+  return reply?.base64 === undefined ? reply : Buffer.from(reply.base64, "base64");
+}
+
+/**
  * Returns the methods that create groups.
  *
  * @param {(fields: object) => Promise<any>} create takes the body of POST /groups
  * @returns {api.Hearsay}
  */
 function groupFactory(create) {
-  return {
-    single: (options) => create({ ...options, type: "single" }),
-    cluster: (options) => create({ ...options, type: "cluster" }),
-    sentinel: (options) => create({ ...options, type: "sentinel" }),
-    managed: (options) => create({ ...options, type: "managed" }),
-  };
+  const ofType = (/** @type {string} */ type) => (/** @type {api.GroupOptions | undefined} */ options) =>
+    create({ ...options, server: options?.server ?? process.env.HEARSAY_SERVER, type });
+  return { single: ofType("single"), cluster: ofType("cluster"), sentinel: ofType("sentinel"), managed: ofType("managed") };
 }
 
 module.exports = { Group, groupFactory };

@@ -1,3 +1,4 @@
+const { excuseDoubts, reportDoubts } = require("./doubts.js");
 const { HearsayError, UnmatchedFaultError } = require("./errors.js");
 const { Group, groupFactory } = require("./group.js");
 const { Http } = require("./http.js");
@@ -47,13 +48,18 @@ class Scope {
     tracker.beginTest(this);
   }
 
-  /** Ends a test whose body has returned. Throws an UnmatchedFaultError if a fault never matched. */
-  async pass() {
+  /**
+   * Ends a test whose body has returned. Throws an UnmatchedFaultError if a fault never matched.
+   *
+   * @param {(text: string) => void} [warn] the test runner's way to show a warning
+   */
+  async pass(warn) {
     this.#faultedGroups.push(...tracker.faultedGroups());
     const groups = await this.#groups();
     const faults = await forEachLiveGroup(groups, (group) => group.faults());
     const unmatched = faults.flat().filter((fault) => fault.unmatched);
     if (unmatched.length > 0) throw new UnmatchedFaultError(unmatched);
+    await forEachLiveGroup(groups, async (group) => reportDoubts(group, await group.doubts(), warn));
     await tracker.endTest(this, true);
   }
 
@@ -63,6 +69,7 @@ class Scope {
     await tracker.endTest(this, false);
     const groups = await this.#groups();
     tracker.excuse(groups);
+    groups.forEach(excuseDoubts);
     const logs = forEachLiveGroup(new Set([...groups, ...this.#faultedGroups]), async (group) => {
       const lines = (await group.log()).trimEnd().split("\n");
       return [`Event log of ${group.url}:`, ...lines.slice(-LOG_LINES)].join("\n");
@@ -72,6 +79,7 @@ class Scope {
 
   /** Removes the groups. Reporting their unmatched faults is up to `pass`. */
   async close() {
+    (await this.#groups()).forEach(excuseDoubts);
     await forEachLiveGroup(await this.#groups(), (group) => group.remove().catch((error) => {
       if (!(error instanceof UnmatchedFaultError)) throw error;
     }));

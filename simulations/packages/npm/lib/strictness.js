@@ -5,8 +5,12 @@
 const RUNNER_SCRIPT = /\/node_modules\/(\.bin\/)?(ava|_?mocha|jasmine|tape|uvu|@?playwright|@cucumber|cucumber-js)(\/|$)/;
 
 function isStrict() {
+  return isStrictRequested() || isTestProcess();
+}
+
+function isStrictRequested() {
   // An unknown value enables the option, so that a typo cannot switch a check off.
-  return !/^(|0|false|no|off)$/i.test((process.env.HEARSAY_STRICT ?? "").trim()) || isTestProcess();
+  return !/^(|0|false|no|off)$/i.test((process.env.HEARSAY_STRICT ?? "").trim());
 }
 
 function isTestProcess() {
@@ -20,4 +24,4 @@ function isTestProcess() {
     || RUNNER_SCRIPT.test(process.argv[1] ?? "");
 }
 
-module.exports = { isStrict };
+module.exports = { isStrict, isStrictRequested };

@@ -1,6 +1,7 @@
 // Remembers every injected fault until it has been checked, so that an unmatched one is reported once, however its
 // group was obtained. A fault that a test injects is checked when the test ends. Any other is checked when its group is
 // removed, its server stops, or the test file ends.
+const { reportDoubts } = require("./doubts.js");
 const { HearsayError, UnmatchedFaultError, listFaults } = require("./errors.js");
 const { isStrict } = require("./strictness.js");
 
@@ -74,6 +75,12 @@ async function check(isSelected) {
     unmatched.push(...(await statusesOf(group)).filter((status) => status.unmatched && ids.has(status.id)));
   }
   report(unmatched, faults.some((fault) => fault.isFromTest));
+  for (const group of new Set(faults.map((fault) => fault.group))) {
+    // statusesOf has warned about a group that is gone.
+    const doubts = await group.doubts().catch(() => []);
+    const isOwn = (/** @type {number} */ id) => faults.some((fault) => fault.group === group && fault.id === id);
+    reportDoubts(group, doubts.filter(({ fault }) => fault === null || isOwn(fault)));
+  }
 }
 
 /**

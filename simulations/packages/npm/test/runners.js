@@ -13,12 +13,12 @@ const RUNNERS = {
 };
 
 /** Returns the exit code, the output, and the titles of the tests that passed and failed. */
-export async function runTests(runner, source, server) {
+export async function runTests(runner, source, server, variables = {}) {
   const directory = mkdtempSync("project-");
   try {
     writeFileSync(join(directory, "package.json"), "{}");
     writeFileSync(join(directory, RUNNERS[runner].file), source);
-    const env = { ...process.env, NODE_TEST_CONTEXT: undefined, HEARSAY_URL: server?.url, HEARSAY_TOKEN: server?.token };
+    const env = { ...process.env, ...variables, NODE_TEST_CONTEXT: undefined, HEARSAY_URL: server?.url, HEARSAY_TOKEN: server?.token };
     const { code, output } = await new Promise((done) => {
       execFile(process.execPath, RUNNERS[runner].args, { cwd: directory, env }, (error, stdout, stderr) =>
         done({ code: error ? error.code : 0, output: stdout + stderr }));

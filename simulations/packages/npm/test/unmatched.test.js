@@ -106,3 +106,16 @@ async function countGroups() {
   const response = await fetch(`${server.url}/groups`, { headers: { Authorization: `Bearer ${server.token}` } });
   return (await response.json()).groups.length;
 }
+
+for (const [runner, prelude] of Object.entries(PRELUDES)) {
+  test(`${runner}: a doubtful pass warns, and fails only if it is strict`, async () => {
+    const source = `${prelude}
+      helped("unused", async (hearsay) => { await hearsay.single({ server: "redis-server" }); });`;
+
+    const lenient = await runTests(runner, source, server);
+    const strict = await runTests(runner, source, server, { HEARSAY_STRICT: "true" });
+
+    assert.deepEqual([lenient.passed, strict.failed], [["unused"], ["unused"]]);
+    assert.match(lenient.output, /No application connected/);
+  });
+}

@@ -4,9 +4,9 @@ Otherwise call `start` or `start_async`.
 """
 
 from ._async import AsyncFault, AsyncGroup, AsyncHearsay, start_async
-from ._errors import HearsayError, ReplyError, UnmatchedFaultError
+from ._errors import DoubtfulPassWarning, HearsayError, ReplyError, UnmatchedFaultError
 from ._group import Fault, Group, LostWrites
-from ._records import Address, Event, FaultStatus, LoggedCommand, Node, Tls
+from ._records import Address, Doubt, Event, FaultStatus, LoggedCommand, Node, Tls
 from ._server import Hearsay, Server, start
 
 __all__ = [
@@ -14,6 +14,8 @@ __all__ = [
     "AsyncFault",
     "AsyncGroup",
     "AsyncHearsay",
+    "Doubt",
+    "DoubtfulPassWarning",
     "Event",
     "Fault",
     "FaultStatus",

@@ -104,6 +104,7 @@ class AsyncGroup(_Wrapper[Group]):
     faults = _awaitable(Group.faults)
     wait_for = _awaitable(Group.wait_for)
     nodes = _awaitable(Group.nodes)
+    doubts = _awaitable(Group.doubts)
     call = _awaitable(Group.call)
     commands = _awaitable(Group.commands)
     executions = _awaitable(Group.executions)

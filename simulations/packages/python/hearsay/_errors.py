@@ -25,5 +25,9 @@ class UnmatchedFaultError(Exception):
         self.faults = faults
 
 
+class DoubtfulPassWarning(UserWarning):
+    """A test has passed, but may not have tested its application."""
+
+
 def list_faults(faults: list[FaultStatus]) -> str:
     return "".join(f"\n  {fault.text}" + (f"\n    {fault.reason}" if fault.reason else "") for fault in faults)

@@ -1,3 +1,4 @@
+import base64
 import json
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
@@ -9,7 +10,7 @@ from . import _tracker
 from ._durations import Duration, with_units
 from ._errors import ReplyError
 from ._http import Http
-from ._records import Address, Event, FaultStatus, LoggedCommand, Node, Tls, from_json
+from ._records import Address, Doubt, Event, FaultStatus, LoggedCommand, Node, Tls, from_json
 
 Target = str | int
 """Nodes, as in a scenario: "master", "master of key user:1", "any replica", "all", or a port."""
@@ -85,6 +86,10 @@ class Group:
     def faults(self) -> list[FaultStatus]:
         return [from_json(FaultStatus, fault) for fault in self._send("GET", "/faults")["faults"]]
 
+    def doubts(self) -> list[Doubt]:
+        """Returns why a test may pass without having tested its application. The pytest plugin reports them."""
+        return [from_json(Doubt, doubt) for doubt in self._send("GET", "/doubts")["doubts"]]
+
     def wait_for(
         self,
         condition: Literal["healthy", "replicated", "failover", "down", "blocked"],
@@ -110,10 +115,13 @@ class Group:
         """Returns the nodes that a target selects now; by default all."""
         return [from_json(Node, node) for node in self._send("GET", "/nodes", {"target": target})["nodes"]]
 
-    def call(self, *command: str | float, target: Target | None = None) -> Any:
-        """Sends a command past all client faults, by default to the master of its key. Raises ReplyError."""
-        result = self._send("POST", "/call", {"command": command, "target": target})
-        reply = result["reply"]
+    def call(self, *command: str | float, target: Target | None = None, database: int | None = None) -> Any:
+        """Sends a command past all client faults, by default to the master of its key. Raises ReplyError.
+
+        A value that is not UTF-8 is returned as bytes.
+        """
+        result = self._send("POST", "/call", {"command": command, "target": target, "database": database})
+        reply = _decode(result["reply"])
         if isinstance(reply, dict):
             raise ReplyError(f"{result['node']} answers {command[0]} with: {reply['error']}")
         return reply
@@ -172,10 +180,18 @@ class Group:
         return f"<Group {self.url}>"
 
     def _remove(self) -> None:
-        self._ledger.close([from_json(FaultStatus, fault) for fault in self._send("DELETE", "")["unmatchedFaults"]])
+        result = self._send("DELETE", "")
+        self._ledger.doubts_at_close = [from_json(Doubt, doubt) for doubt in result.get("doubts", [])]
+        self._ledger.close([from_json(FaultStatus, fault) for fault in result["unmatchedFaults"]])
 
     def _send(self, method: str, path: str, fields: Mapping[str, object] | None = None) -> Any:
         return self._http.json(method, f"/groups/{self.id}{path}", fields)
+
+
+def _decode(reply: Any) -> Any:
+    if isinstance(reply, list):
+        return [_decode(item) for item in reply]
+    return base64.b64decode(reply["base64"]) if isinstance(reply, dict) and "base64" in reply else reply
 
 
 class Fault:

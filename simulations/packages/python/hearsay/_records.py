@@ -1,6 +1,7 @@
 """The values that the server returns."""
 
 import re
+from collections.abc import Sequence
 from dataclasses import MISSING, dataclass, fields
 from typing import Any, Literal, TypeVar
 
@@ -34,22 +35,6 @@ class Tls:
 
 
 @dataclass(frozen=True)
-class FaultStatus:
-    id: int
-    text: str
-    nodes: list[int]
-    """The ports of the nodes that it hit."""
-    active: bool
-    applied: int | None
-    """How often it has taken effect, such as the commands that it hit or the writes that it lost; None for `heal`."""
-    unmatched: bool
-    reason: str | None = None
-    """Why it had no effect, if it is unmatched."""
-    required: bool = True
-    """Whether removing its group raises an error if it is unmatched, also in a program that is not a test."""
-
-
-@dataclass(frozen=True)
 class LoggedCommand:
     sequence: int
     time_millis: int
@@ -69,6 +54,35 @@ class LoggedCommand:
 
 
 @dataclass(frozen=True)
+class FaultStatus:
+    id: int
+    text: str
+    nodes: list[int]
+    """The ports of the nodes that it hit."""
+    active: bool
+    applied: int | None
+    """How often it has taken effect, such as the commands that it hit or the writes that it lost; None for `heal`."""
+    unmatched: bool
+    reason: str | None = None
+    """Why it had no effect, if it is unmatched."""
+    required: bool = True
+    """Whether removing its group raises an error if it is unmatched, also in a program that is not a test."""
+    connections: Sequence[str] = ()
+    """The ip:port of the application's connections that it has affected."""
+    commands: Sequence[LoggedCommand] = ()
+    """The first 100 of the application's commands that it has affected."""
+
+
+@dataclass(frozen=True)
+class Doubt:
+    """A reason why a test may pass without having tested its application."""
+
+    about: Literal["group", "command", "fault"]
+    fault: int | None
+    text: str
+
+
+@dataclass(frozen=True)
 class Event:
     id: int
     seconds: float
@@ -78,11 +92,13 @@ class Event:
     text: str
 
 
-_Record = TypeVar("_Record", Address, Node, Tls, FaultStatus, LoggedCommand, Event)
+_Record = TypeVar("_Record", Address, Node, Tls, FaultStatus, LoggedCommand, Event, Doubt)
 
 
 def from_json(record: type[_Record], json: dict[str, Any]) -> _Record:
     """Builds a record from a JSON object, ignoring members that a newer server has added."""
+    if "commands" in json:
+        json = {**json, "commands": [from_json(LoggedCommand, command) for command in json["commands"]]}
     names = [field.name for field in fields(record) if field.default is MISSING or camel_case(field.name) in json]
     return record(**{name: json[camel_case(name)] for name in names})
 

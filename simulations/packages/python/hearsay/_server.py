@@ -17,6 +17,8 @@ class GroupOptions(TypedDict, total=False):
 
     version: str
     """The server version to emulate, such as "valkey-9.0". Default: "redis-7.2"."""
+    server: str
+    """A redis-server or valkey-server to run in place of Hearsay's nodes, or "model". Default: HEARSAY_SERVER."""
     config: Sequence[str]
     """Lines of redis.conf, such as "maxmemory 10mb"."""
     users: Sequence[str]
@@ -74,6 +76,7 @@ class Hearsay:
         )
 
     def _create(self, **options: object) -> Group:
+        options.setdefault("server", os.environ.get("HEARSAY_SERVER"))
         http = Http(self.url, self.token)
         fields = with_units({camel_case(name): value for name, value in options.items()})
         return Group(http, http.json("POST", "/groups", fields))

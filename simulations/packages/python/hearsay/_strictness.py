@@ -12,9 +12,12 @@ _TEST_RUNNERS = ("_pytest.", "unittest.case.", "unittest.suite.", "doctest.", "b
 
 
 def is_strict() -> bool:
+    return is_requested() or _is_test_running()
+
+
+def is_requested() -> bool:
     # An unknown value enables the option, so that a typo cannot switch a check off.
-    is_enabled = os.environ.get("HEARSAY_STRICT", "").strip().lower() not in ("", "0", "false", "no", "off")
-    return is_enabled or _is_test_running()
+    return os.environ.get("HEARSAY_STRICT", "").strip().lower() not in ("", "0", "false", "no", "off")
 
 
 def _is_test_running() -> bool:

@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from typing import Protocol
 
 from ._errors import HearsayError, UnmatchedFaultError, list_faults
-from ._records import FaultStatus
+from ._records import Doubt, FaultStatus
 from ._strictness import is_strict
 
 
@@ -15,6 +15,8 @@ class TrackedGroup(Protocol):
     url: str
 
     def faults(self) -> list[FaultStatus]: ...
+
+    def doubts(self) -> list[Doubt]: ...
 
     def log(self) -> str: ...
 
@@ -27,6 +29,8 @@ class Ledger:
         self.server_url = server_url
         self.injected: set[int] = set()
         self.settled: set[int] = set()
+        self.doubts_at_close: list[Doubt] = []
+        self.reported_doubts: set[Doubt] = set()
         self._unmatched_at_close: list[FaultStatus] | None = None
 
     @property
@@ -47,6 +51,13 @@ class Ledger:
     def unreported(self) -> list[FaultStatus]:
         faults = self._ask_group() if self._unmatched_at_close is None else self._unmatched_at_close
         return [fault for fault in faults if fault.unmatched and fault.id not in self.settled]
+
+    def doubts(self) -> list[Doubt]:
+        try:
+            doubts = self.group.doubts() if self.is_open else self.doubts_at_close
+        except (ConnectionError, HearsayError):
+            return []  # The check of its faults warns about a group that is gone.
+        return [doubt for doubt in doubts if doubt not in self.reported_doubts]
 
     def _ask_group(self) -> list[FaultStatus]:
         try:
@@ -82,6 +93,18 @@ class Period:
             unmatched += own
         return unmatched
 
+    def take_doubts(self) -> list[str]:
+        """Returns the doubts about its groups and faults, and those about commands to shared groups, each once."""
+        texts = []
+        for ledger in dict.fromkeys([*self.ledgers(), *all_ledgers()]):
+            own_ids = self.faults.get(ledger, set())
+            for doubt in ledger.doubts():
+                is_own = doubt.fault in own_ids or (doubt.about == "group" and bool(own_ids))
+                if is_own or ledger in self.created or doubt.about == "command":
+                    ledger.reported_doubts.add(doubt)
+                    texts.append(doubt.text)
+        return texts
+
 
 # An ordered set of the ledgers that are open or have something to report.
 _ledgers: dict[Ledger, None] = {}
@@ -106,6 +129,7 @@ def close_ledgers(server_url: str) -> list[Ledger]:
     """Closes and returns the ledgers of a server that is about to stop."""
     ledgers = [ledger for ledger in all_ledgers() if ledger.server_url == server_url]
     for ledger in ledgers:
+        ledger.doubts_at_close = ledger.doubts()
         ledger.close(ledger.unreported())
     return ledgers
 

@@ -5,6 +5,7 @@ that several tests share, which has until that fixture's teardown to match.
 """
 
 import os
+import warnings
 from collections.abc import Iterator
 from contextlib import suppress
 
@@ -12,9 +13,10 @@ import pytest
 
 from . import _tracker
 from ._async import AsyncHearsay
-from ._errors import HearsayError, UnmatchedFaultError
+from ._errors import DoubtfulPassWarning, HearsayError, UnmatchedFaultError
 from ._group import Group
 from ._server import Hearsay, start
+from ._strictness import is_requested
 
 _LOG_LINES = 40
 _PERIOD = pytest.StashKey[_tracker.Period]()
@@ -40,6 +42,12 @@ class _Scope(Hearsay):
             except HearsayError as error:
                 if error.status != 404:
                     raise
+
+
+def pytest_addoption(parser: pytest.Parser) -> None:
+    parser.addoption(
+        "--hearsay-strict", action="store_true", help="Fails a test that may not have tested its application."
+    )
 
 
 @pytest.fixture(scope="session")
@@ -82,14 +90,15 @@ def pytest_fixture_setup(request: pytest.FixtureRequest) -> Iterator[None]:
     with _tracker.period() as period:
         yield
     # Finalizers run in reverse order, so this one runs while the fixture's groups still exist.
-    request.addfinalizer(lambda: _fail_if_unmatched(period))
+    if period.ledgers():
+        request.addfinalizer(lambda: _check(period, request.config))
 
 
 @pytest.hookimpl(trylast=True)
 def pytest_runtest_call(item: pytest.Item) -> None:
     """Runs after a test that has passed so far."""
     if period := item.stash.get(_PERIOD, None):
-        _fail_if_unmatched(period)
+        _check(period, item.config)
 
 
 @pytest.hookimpl(trylast=True)
@@ -110,9 +119,25 @@ def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") 
         # An exception in this hook would abort the whole run.
         with suppress(OSError, HearsayError):
             period.settle()
+            period.take_doubts()
             logs = [_describe(ledger.group) for ledger in period.ledgers() if ledger.is_open]
             item.add_report_section(call.when, "hearsay", "\n\n".join(logs))
     yield
+
+
+def _check(period: _tracker.Period, config: pytest.Config) -> None:
+    _fail_if_unmatched(period)
+    if not (doubts := period.take_doubts()):
+        return
+    text = "\n  ".join(["The test passed, but may not have tested the application:", *doubts])
+    if config.getoption("hearsay_strict") or is_requested():
+        pytest.fail(text, pytrace=False)
+    warning = DoubtfulPassWarning(f"{text}\nTo make this an error, add --hearsay-strict.")
+    try:
+        warnings.warn(warning, stacklevel=1)
+    except DoubtfulPassWarning:
+        # Only the strict option fails a test, also in a suite that runs with -W error.
+        warnings.showwarning(warning, DoubtfulPassWarning, __file__, 0)
 
 
 def _fail_if_unmatched(period: _tracker.Period) -> None:

@@ -5,14 +5,18 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
 
-def test_the_readme_example_fails_until_it_is_fixed(tmp_path):
+
+@pytest.mark.parametrize("server", ["model", "redis-server"])
+def test_the_readme_example_fails_until_it_is_fixed(tmp_path, monkeypatch, server):
+    monkeypatch.setenv("HEARSAY_SERVER", server)
     readme = Path("README.md").read_text()
     source, fix = re.search(r"(?s)```python\n(.*?)```\s+It passes with `(.*?)`", readme).groups()
 
     def run(text):
         (tmp_path / "test_example.py").write_text(text)
-        command = [sys.executable, "-m", "pytest"]
+        command = [sys.executable, "-m", "pytest", "--hearsay-strict"]
         return subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
 
     assert "None == 'paid'" in run(source).stdout

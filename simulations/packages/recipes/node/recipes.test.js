@@ -24,6 +24,19 @@ recipe("lose a reply: an order is counted once", {
   assert.equal(await orders.count(redis), 1);
 });
 
+recipe("lose a job: one whose reply is lost can still be found", {
+  unsafe: (redis) => redis.lpop("jobs"),
+  safe: (redis) => redis.lmove("jobs", "started", "LEFT", "RIGHT"),
+}, async (hearsay, t, take) => {
+  const group = await hearsay.single();
+  const redis = closeAfter(t, new Redis(group.url));
+  await redis.rpush("jobs", "job-1");
+
+  await group.inject("drop-reply", { key: "jobs", times: 1 });
+
+  assert.ok([await take(redis), ...await redis.lrange("started", 0, -1)].includes("job-1"));
+});
+
 recipe("lose the last write: a confirmed order survives a failover", {
   unsafe: async (redis, id) => await redis.set(id, "paid") === "OK",
   safe: async (redis, id) => await redis.set(id, "paid") === "OK" && await redis.wait(1, 500) === 1,

@@ -34,6 +34,26 @@ def test_lose_a_reply(hearsay, code):
     assert code(redis, "order-1") == 1
 
 
+def pop(redis):
+    return redis.lpop("jobs")
+
+
+def move(redis):
+    return redis.lmove("jobs", "started")
+
+
+@recipe(unsafe=pop, safe=move)
+def test_lose_a_job(hearsay, code):
+    """A job whose reply is lost can still be found."""
+    group = hearsay.single()
+    redis = Redis(group.host, group.port, retry=Retry(NoBackoff(), 1), retry_on_error=[ConnectionError])
+    redis.rpush("jobs", "job-1")
+
+    group.inject("drop-reply", key="jobs", times=1)
+
+    assert b"job-1" in [code(redis), *redis.lrange("started", 0, -1)]
+
+
 def save(redis, order_id):
     return redis.set(order_id, "paid")
 

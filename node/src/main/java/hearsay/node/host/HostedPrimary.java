@@ -1,6 +1,7 @@
 package hearsay.node.host;
 
 import hearsay.node.fault.InternalLinks;
+import hearsay.node.link.RedirectedLinks;
 import hearsay.node.net.TcpLinks;
 import hearsay.node.proxy.ManagedPrimary;
 import hearsay.node.proxy.NodeAddress;
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.IntUnaryOperator;
 
 /// A [ManagedPrimary] on real ports, with a thread of its own. Thread-safe.
 public final class HostedPrimary implements AutoCloseable {
@@ -37,11 +39,28 @@ public final class HostedPrimary implements AutoCloseable {
             TcpLinks.TransportLayer controlTransport,
             Consumer<String> log)
             throws IOException {
+        return start(config, primaryAddress, readerAddress, controlTransport, port -> port, log);
+    }
+
+    /// @param clientPortOf maps a node's port to the one to which its clients are relayed, such as
+    ///   a proxy's
+    public static HostedPrimary start(
+            ManagedPrimary.Config config,
+            InetSocketAddress primaryAddress,
+            InetSocketAddress readerAddress,
+            TcpLinks.TransportLayer controlTransport,
+            IntUnaryOperator clientPortOf,
+            Consumer<String> log)
+            throws IOException {
         var loop = new ListeningLoop("hearsay-primary");
         var controlLinks = InternalLinks.mark(loop.links(controlTransport));
         var primary =
                 new ManagedPrimary(
-                        config, loop.links(TcpLinks.PLAIN), controlLinks, loop.timers(), log);
+                        config,
+                        new RedirectedLinks(loop.links(TcpLinks.PLAIN), clientPortOf),
+                        controlLinks,
+                        loop.timers(),
+                        log);
         try {
             return loop.call(() -> {
                 int primaryPort = loop.listen(primaryAddress, port -> primary.primaryListener());

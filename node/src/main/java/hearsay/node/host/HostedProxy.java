@@ -1,6 +1,7 @@
 package hearsay.node.host;
 
 import hearsay.node.command.Commands;
+import hearsay.node.dispatch.Command;
 import hearsay.node.dispatch.CommandTable;
 import hearsay.node.fault.ClientFaultInterceptor;
 import hearsay.node.fault.ClientFaults;
@@ -32,6 +33,9 @@ import java.util.function.Consumer;
 public final class HostedProxy implements AutoCloseable {
 
     public static final int MAX_SERVERS = 1000;
+
+    /// Leaves free slots in the hash table of a [CommandTable].
+    private static final int MAX_COMMANDS = 900;
 
     private final ListeningLoop loop = new ListeningLoop("hearsay-proxy");
     private final CommandTable commands = Commands.allVersions();
@@ -95,6 +99,17 @@ public final class HostedProxy implements AutoCloseable {
         synchronized (ports) {
             return new LinkedHashMap<>(ports);
         }
+    }
+
+    /// Adds those of a server's commands that our nodes do not have. Call it before clients
+    /// connect.
+    public void addCommands(List<Command> rows) throws IOException {
+        loop.call(() -> {
+            for (Command row : rows)
+                if (commands.find(row.name()) == null && commands.all().size() < MAX_COMMANDS)
+                    commands.addAll("module", "", List.of(row));
+            return true;
+        });
     }
 
     /// Accepts the HEARSAY command on a loopback port, which may be 0, and returns that port.

@@ -44,6 +44,7 @@ public final class LaunchPlan {
     boolean hasTls;
     int timeoutSeconds = 60;
     int quorum;
+    String masterName = SentinelProcesses.MASTER_NAME;
     int parallelSyncs = 1;
     Duration failoverTimeout = Duration.ofMinutes(1);
     OldConnections oldConnections = OldConnections.CLOSE;
@@ -124,6 +125,12 @@ public final class LaunchPlan {
     /// @param size the heap of each JVM, such as `256m`; empty for its share of the machine
     public LaunchPlan heap(String size) {
         heapSize = size;
+        return this;
+    }
+
+    /// Sets the name under which Sentinels monitor the first master.
+    public LaunchPlan masterName(String name) {
+        masterName = name;
         return this;
     }
 

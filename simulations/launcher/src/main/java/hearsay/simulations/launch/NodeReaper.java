@@ -6,12 +6,15 @@ import hearsay.simulations.process.StateFile;
 import hearsay.simulations.program.LocalSystem;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 
 /// Kills the nodes of an experiment whose own process was killed before it could clean up.
 ///
 /// A shell waits on a pipe from the experiment, and exits if it reads a line. If the pipe closes
 /// without one, the experiment has died, and the shell runs [#main].
 public final class NodeReaper {
+
+    private static final long EXIT_TIMEOUT_SECONDS = 5;
 
     private final Process shell;
 
@@ -37,6 +40,25 @@ public final class NodeReaper {
     /// @param arguments the experiment's directory
     public static void main(String[] arguments) {
         killNodes(Path.of(arguments[0]));
+    }
+
+    /// Kills the nodes, waits until they have released their ports, and deletes their files.
+    static void discard(Path directory) {
+        var processes =
+                StateFile.read(directory).stream()
+                        .flatMap(state -> state.members().stream())
+                        .flatMap(member -> member.process().stream())
+                        .toList();
+        killNodes(directory);
+        for (var process : processes)
+            process.onExit()
+                    .completeOnTimeout(process, EXIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                    .join();
+        try {
+            LocalSystem.deleteRecursively(directory);
+        } catch (IOException e) {
+            // A child that writes a snapshot may still be using the temporary directory.
+        }
     }
 
     static void killNodes(Path directory) {

@@ -67,7 +67,8 @@ final class ProcessLauncher {
                         plan.quorum,
                         plan.parallelSyncs,
                         plan.topology.timeout().toMillis(),
-                        plan.failoverTimeout.toMillis());
+                        plan.failoverTimeout.toMillis(),
+                        plan.masterName);
         checkNetwork();
     }
 

@@ -10,6 +10,8 @@ import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.fault.ClientFaultSyntax;
 import hearsay.simulations.program.LocalSystem;
+import hearsay.simulations.program.NodeAccess;
+import hearsay.simulations.program.ServerCommandTable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -36,6 +38,8 @@ import picocli.CommandLine.Spec;
             ""
         })
 public final class ProxyCommand implements Callable<Integer> {
+
+    private static final int COMMAND_TIMEOUT_MILLIS = 2_000;
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -72,6 +76,7 @@ public final class ProxyCommand implements Callable<Integer> {
         var exitHook = new Thread(() -> reportUnmatched(faults, out));
         try (var proxy =
                 HostedProxy.start(faults, addresses, bindAddress, firstPort, out::println)) {
+            learnCommands(proxy, addresses.getFirst(), out);
             int control = proxy.listenForControl(controlPort);
             proxy.watchServers();
             Runtime.getRuntime().addShutdownHook(exitHook);
@@ -117,5 +122,17 @@ public final class ProxyCommand implements Callable<Integer> {
                 out.println(
                         "Fault %s never matched: %s"
                                 .formatted(fault.id(), ClientFaultSyntax.format(fault.rule())));
+    }
+
+    private static void learnCommands(HostedProxy proxy, NodeAddress server, PrintWriter out) {
+        try (var connection =
+                NodeAccess.fromEnvironment()
+                        .connect(server.host(), server.port(), COMMAND_TIMEOUT_MILLIS, true)) {
+            proxy.addCommands(ServerCommandTable.read(connection));
+        } catch (IOException e) {
+            out.printf(
+                    "%s did not list its commands (%s), so those of modules and newer releases match only by name. A password goes in REDISCLI_AUTH.%n",
+                    server, e.getMessage());
+        }
     }
 }

@@ -26,7 +26,7 @@ public final class TemporaryCluster implements AutoCloseable {
     private final PrintWriter out;
     private final Thread shutdownHook = new Thread(this::killAll);
     private final NodeReaper reaper;
-    private boolean successful;
+    private volatile boolean successful;
 
     /// @param out receives the location of the logs
     public TemporaryCluster(PrintWriter out) throws IOException {
@@ -93,6 +93,13 @@ public final class TemporaryCluster implements AutoCloseable {
         LocalSystem.removeShutdownHook(shutdownHook);
     }
 
+    /// Kills the processes, and deletes all files. This is quicker than [#close], and replaces it.
+    public void discard() {
+        NodeReaper.discard(directory);
+        reaper.cancel();
+        LocalSystem.removeShutdownHook(shutdownHook);
+    }
+
     private void delete() {
         try {
             LocalSystem.deleteRecursively(directory);
@@ -102,7 +109,8 @@ public final class TemporaryCluster implements AutoCloseable {
     }
 
     private void killAll() {
-        NodeReaper.killNodes(directory);
+        if (successful) NodeReaper.discard(directory);
+        else NodeReaper.killNodes(directory);
         reaper.cancel();
     }
 

@@ -30,7 +30,8 @@ public record SentinelProcesses(
         int quorum,
         int parallelSyncs,
         long downAfterMillis,
-        long failoverTimeoutMillis) {
+        long failoverTimeoutMillis,
+        String firstMasterName) {
 
     /// The name under which the master is monitored.
     public static final String MASTER_NAME = "mymaster";
@@ -146,7 +147,10 @@ public record SentinelProcesses(
         directives.add(List.of("dir", nodeDirectory.path().toString()));
         directives.add(List.of("pidfile", nodeDirectory.path().resolve("pid").toString()));
         for (int index = 0; index < nodes.masters(); index++)
-            directives.addAll(monitor(SentinelPlan.masterName(index), nodes.firstPort() + index));
+            directives.addAll(
+                    monitor(
+                            index == 0 ? firstMasterName : SentinelPlan.masterName(index),
+                            nodes.firstPort() + index));
         return directives;
     }
 

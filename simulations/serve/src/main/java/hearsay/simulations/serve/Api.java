@@ -13,6 +13,7 @@ import hearsay.simulations.web.HttpResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -34,6 +35,9 @@ final class Api {
 
     /// Matches a redirection. The groups are its kind and the port.
     private static final Pattern REDIRECT = Pattern.compile("(MOVED|ASK) [0-9]+ \\S*:([0-9]{1,5})");
+
+    /// Matches the commands whose only effect is on later commands of their connection.
+    private static final Pattern STATEFUL = Pattern.compile("(?is)select [1-9]\\d*|multi|watch .*");
 
     private static final List<String> COMMAND_FILTERS =
             List.of("command", "key", "client", "library", "user", "address");
@@ -65,6 +69,7 @@ final class Api {
                 new Endpoint("GET", group + "/commands", inGroup(200, Api::listCommands)),
                 new Endpoint("DELETE", group + "/commands", inGroup(200, Api::clearCommands)),
                 new Endpoint("GET", group + "/executions", inGroup(200, Api::countExecutions)),
+                new Endpoint("GET", group + "/doubts", inGroup(200, Api::listDoubts)),
                 new Endpoint("POST", group + "/call", inGroup(200, Api::call)),
                 new Endpoint("POST", group + "/wait", this::await),
                 new Endpoint("GET", group + "/events", this::streamEvents),
@@ -117,12 +122,18 @@ final class Api {
 
     private HttpResponse removeGroup(Request request) {
         request.fields().rejectUnknown();
+        var doubts = JsonViews.doubts(groupOf(request));
         var unmatched =
                 groups.remove(request.pathParameter("group")).nemesis().faults().stream()
                         .filter(InjectedFault::isUnmatched)
                         .map(JsonViews::fault)
                         .toList();
-        return json(200, new JsonObject().put("unmatchedFaults", unmatched));
+        return json(200, new JsonObject().put("unmatchedFaults", unmatched).put("doubts", doubts));
+    }
+
+    private static JsonObject listDoubts(ServedGroup group, Request request) {
+        request.fields().rejectUnknown();
+        return new JsonObject().put("doubts", JsonViews.doubts(group));
     }
 
     private static JsonObject selectNodes(ServedGroup group, Request request) {
@@ -141,10 +152,16 @@ final class Api {
         List<String> command = fields.texts("command");
         if (command.isEmpty()) throw Fields.missing("command", "words, as in [\"GET\", \"a\"]");
         Optional<String> target = fields.text("target");
+        int database = fields.integer("database", 0, 0, Integer.MAX_VALUE);
         fields.rejectUnknown();
+        if (STATEFUL.matcher(String.join(" ", command)).matches())
+            throw ApiException.invalid(
+                    "command",
+                    "%s would be forgotten, because each call has a connection of its own; use the option database, a script, or a client"
+                            .formatted(command.getFirst()));
         int port = group.selectOne(target);
         String[] args = command.toArray(String[]::new);
-        Reply reply = callNode(group, port, false, args);
+        Reply reply = callNode(group, port, database, false, args);
         // A caller who names a node wants that node's reply.
         for (int i = 0; i < MAX_REDIRECTS && target.isEmpty(); i++) {
             var redirect = REDIRECT.matcher(reply instanceof Reply.Failure ? reply.text() : "");
@@ -152,15 +169,19 @@ final class Api {
             int next = Integer.parseInt(redirect.group(2));
             if (Arrays.stream(group.nodes().ports()).noneMatch(known -> known == next)) break;
             port = next;
-            reply = callNode(group, port, redirect.group(1).equals("ASK"), args);
+            reply = callNode(group, port, database, redirect.group(1).equals("ASK"), args);
         }
         return new JsonObject().put("node", port).put("reply", JsonViews.reply(reply));
     }
 
-    private static Reply callNode(ServedGroup group, int port, boolean isAsking, String[] args) {
+    private static Reply callNode(
+            ServedGroup group, int port, int database, boolean isAsking, String[] args) {
         if (!group.nodes().isUp(port) || group.nodes().isPaused(port))
             throw ApiException.conflict("Node " + port + " is down or paused.");
-        return isAsking ? group.control().callAsking(port, args) : group.control().call(port, args);
+        List<List<String>> preamble = new ArrayList<>();
+        if (database > 0) preamble.add(List.of("SELECT", Integer.toString(database)));
+        if (isAsking) preamble.add(List.of("ASKING"));
+        return group.control().callAfter(preamble, port, args);
     }
 
     private HttpResponse await(Request request) throws IOException, InterruptedException {

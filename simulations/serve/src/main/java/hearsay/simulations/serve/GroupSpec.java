@@ -11,13 +11,17 @@ import hearsay.simulations.hosting.Hosting;
 import hearsay.simulations.hosting.NodeGroup;
 import hearsay.simulations.serve.http.ApiException;
 import hearsay.simulations.serve.http.Fields;
+import hearsay.simulations.serve.real.RealHosting;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /// A validated request for a group.
+///
+/// @param server the real server, which has its own version; empty for our nodes
 ///
 /// @param config redis.conf lines for every node except Sentinels
 /// @param users ACL users, in `ACL SETUSER` syntax
@@ -27,6 +31,7 @@ record GroupSpec(
         String masterName,
         String oldConnections,
         ServerVersion version,
+        Optional<RealHosting> server,
         List<String> config,
         List<String> users,
         boolean tls,
@@ -86,11 +91,16 @@ record GroupSpec(
                                 ? parseOldConnections(fields)
                                 : "close",
                         parseVersion(fields),
+                        parseServer(fields),
                         parseConfig(fields),
                         parseLines(fields, "users", "app on >secret ~* +@all"),
                         fields.flag("tls", false),
                         fields.integer("commandLog", DEFAULT_LOG_CAPACITY, 0, MAX_LOG_CAPACITY));
         fields.rejectUnknown();
+        if (spec.tls && spec.server.isPresent())
+            throw ApiException.invalid(
+                    "tls",
+                    "does not work with a real server, because the proxy must read the commands; expected server 'model'");
         if (topology.nodeCount() > MAX_NODES)
             throw ApiException.invalid(
                     "replicas",
@@ -138,6 +148,28 @@ record GroupSpec(
         return ServerVersion.fromId(id).orElseThrow();
     }
 
+    private static Optional<RealHosting> parseServer(Fields fields) {
+        return fields.text("server")
+                .or(() -> Optional.ofNullable(System.getenv("HEARSAY_SERVER")))
+                .map(String::strip)
+                .filter(name -> !name.isEmpty() && !name.equals("model"))
+                .map(name -> ApiException.validate("server", () -> RealHosting.find(name)));
+    }
+
+    /// Returns the version that the nodes emulate, or the real server's release.
+    String versionName() {
+        return server.map(real ->
+                        (real.release().isValkey() ? "valkey-" : "redis-")
+                                + real.release().number())
+                .orElse(version.id());
+    }
+
+    /// Returns whether the test asks for a module that the nodes ignore.
+    boolean ignoresModule() {
+        return server.isEmpty()
+                && config.stream().anyMatch(line -> line.matches("(?i)\\s*loadmodule\\s.*"));
+    }
+
     private static List<String> parseConfig(Fields fields) {
         List<String> lines = parseLines(fields, "config", "maxmemory 10mb");
         for (String line : lines) {
@@ -169,7 +201,7 @@ record GroupSpec(
     /// @throws ApiException if the nodes reject the configuration
     NodeGroup start(Hosting hosting) {
         var lines = new ArrayList<>(config);
-        lines.add("hearsay-version " + version.id());
+        if (server.isEmpty()) lines.add("hearsay-version " + version.id());
         var certificate =
                 tls
                         ? new Hosting.ShownCertificate(
@@ -177,7 +209,12 @@ record GroupSpec(
                         : null;
         var common = new Hosting.Common(lines, 0, 0, users, certificate);
         try {
-            return Groups.start(hosting, topology, masterName, oldConnections, common);
+            return Groups.start(
+                    server.isPresent() ? server.get() : hosting,
+                    topology,
+                    masterName,
+                    oldConnections,
+                    common);
         } catch (ConfigException e) {
             throw rejected(e.text());
         }

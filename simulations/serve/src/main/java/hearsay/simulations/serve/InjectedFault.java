@@ -2,6 +2,7 @@ package hearsay.simulations.serve;
 
 import hearsay.simulations.fault.ClientFaultSyntax;
 import hearsay.simulations.group.GroupNemesis;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /// A fault that has been injected over HTTP, whether or not it is still active.
@@ -32,5 +33,12 @@ record InjectedFault(int id, GroupNemesis.Injected fault, boolean isOptional) {
     String reason() {
         return "It had no effect, because %s. If that is expected, inject it with the option 'optional'."
                 .formatted(fault.whyNoHits());
+    }
+
+    /// Explains why a fault that had an effect may not have tested the application.
+    Optional<String> doubt() {
+        return isOptional || appliedCount().orElse(0) == 0
+                ? Optional.empty()
+                : fault.watch().doubt();
     }
 }

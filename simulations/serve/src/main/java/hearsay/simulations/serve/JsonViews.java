@@ -7,10 +7,14 @@ import hearsay.simulations.fault.LiveTargetResolver;
 import hearsay.simulations.fault.TargetSelector;
 import hearsay.simulations.hosting.ClientKeys;
 import hearsay.simulations.hosting.CommandRecord;
+import hearsay.simulations.hosting.FaultWatch;
 import hearsay.simulations.hosting.ManagedGroup;
 import hearsay.simulations.hosting.NodeGroup;
 import hearsay.simulations.hosting.ServerGroup;
+import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateEncodingException;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
@@ -22,6 +26,8 @@ final class JsonViews {
 
     private static final String HOST = "127.0.0.1";
 
+    private static final int MAX_FAULT_COMMANDS = 100;
+
     private JsonViews() {}
 
     static JsonObject group(ServedGroup group) {
@@ -32,7 +38,12 @@ final class JsonViews {
                 new JsonObject()
                         .put("id", group.id())
                         .put("type", spec.type())
-                        .put("version", spec.version().id())
+                        .put("version", spec.versionName())
+                        .put(
+                                "server",
+                                spec.server()
+                                        .map(real -> real.program().toString())
+                                        .orElse("model"))
                         .putAll(hostAndPort(seeds.getFirst()))
                         .put("url", url(urlPortOf(group, seeds), spec))
                         .put("seeds", seeds.stream().map(JsonViews::hostAndPort).toList());
@@ -116,7 +127,34 @@ final class JsonViews {
                 .put("applied", applied.isPresent() ? applied.getAsLong() : null)
                 .put("unmatched", isUnmatched)
                 .put("required", fault.isRequired())
-                .put("reason", isUnmatched ? fault.reason() : null);
+                .put("reason", isUnmatched ? fault.reason() : null)
+                .put("connections", fault.fault().watch().connections())
+                .put(
+                        "commands",
+                        fault.fault().watch().commands().stream()
+                                .limit(MAX_FAULT_COMMANDS)
+                                .map(JsonViews::command)
+                                .toList());
+    }
+
+    /// Returns the reasons why a test of this group may pass without having tested its application.
+    static List<JsonObject> doubts(ServedGroup group) {
+        List<JsonObject> doubts = new ArrayList<>();
+        for (var doubt : ((FaultWatch.Source) group.nodes()).doubts())
+            doubts.add(doubt(doubt.isFinal() ? "command" : "group", null, doubt.text()));
+        if (group.spec().ignoresModule())
+            doubts.add(
+                    doubt(
+                            "group",
+                            null,
+                            "Hearsay's nodes ignore loadmodule. Use a real server for modules."));
+        for (InjectedFault fault : group.nemesis().faults())
+            fault.doubt().ifPresent(text -> doubts.add(doubt("fault", fault.id(), text)));
+        return doubts;
+    }
+
+    private static JsonObject doubt(String about, @Nullable Integer fault, String text) {
+        return new JsonObject().put("about", about).put("fault", fault).put("text", text);
     }
 
     static JsonObject command(CommandRecord command) {
@@ -145,13 +183,19 @@ final class JsonViews {
                 .put("text", event.text());
     }
 
-    /// Returns a RESP2 reply as a JSON value. An error is an object, so that it differs from text.
+    /// Returns a RESP2 reply as a JSON value. An error and a binary string are objects, so that
+    /// they differ from text.
     static @Nullable Object reply(Reply reply) {
         return switch (reply) {
             case Reply.Failure failure -> new JsonObject().put("error", failure.text());
             case Reply.Int number -> number.value();
             case Reply.Array array -> array.items().stream().map(JsonViews::reply).toList();
             case Reply.Nil nil -> null;
+            case Reply.Bulk bulk
+                    when !Arrays.equals(
+                            bulk.bytes(), bulk.text().getBytes(StandardCharsets.UTF_8)) ->
+                    new JsonObject()
+                            .put("base64", Base64.getEncoder().encodeToString(bulk.bytes()));
             default -> reply.text();
         };
     }

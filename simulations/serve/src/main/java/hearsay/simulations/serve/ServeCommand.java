@@ -55,8 +55,8 @@ public final class ServeCommand implements Callable<Integer> {
                             .formatted(parentPid));
 
         FaultRegistry.prepareParsers();
-        // The groups are not closed: they have no files, and their threads and ports end with the
-        // process.
+        // The groups are not closed. Threads and ports end with the process, and real servers have
+        // a shutdown hook.
         try (var server = new ApiServer(port, new Api(new GroupRegistry()).endpoints())) {
             PrintWriter out = spec.commandLine().getOut();
             out.println(

@@ -5,7 +5,6 @@ import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.binary.ServerProcess;
 import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.binary.Workspace;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -13,8 +12,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +21,6 @@ public final class PreloadedProgram implements ServerProgram {
     /// The real time that one turn may take. Loading or saving a large data set is one turn.
     public static final Duration TURN_TIMEOUT = Duration.ofSeconds(60);
 
-    private static final Pattern VERSION =
-            Pattern.compile("^(Redis|Valkey) server v=(\\d+\\.\\d+\\.\\d+)");
     private static final byte[] ELF_MAGIC = {0x7f, 'E', 'L', 'F'};
 
     private final Path path;
@@ -41,26 +36,7 @@ public final class PreloadedProgram implements ServerProgram {
     ///
     /// @throws ServerException if there is no such program
     public static ServerProgram find(String name) {
-        Stream<Path> candidates =
-                name.contains("/")
-                        ? Stream.of(Path.of(name))
-                        : Stream.of(
-                                        System.getenv()
-                                                .getOrDefault("PATH", "")
-                                                .split(File.pathSeparator, -1))
-                                .map(directory -> Path.of(directory, name));
-        return candidates
-                .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
-                .findFirst()
-                .map(file -> new PreloadedProgram(file, TURN_TIMEOUT))
-                .orElseThrow(() ->
-                        new ServerException(
-                                "'%s' is not %s. Name a redis-server or valkey-server."
-                                        .formatted(
-                                                name,
-                                                name.contains("/")
-                                                        ? "an executable file"
-                                                        : "on the PATH")));
+        return new PreloadedProgram(ServerExecutable.find(name), TURN_TIMEOUT);
     }
 
     @Override
@@ -92,16 +68,7 @@ public final class PreloadedProgram implements ServerProgram {
                         path
                                 + " is not a Linux executable. If it is a script, name the server that it starts.");
         }
-        String output = CommandResult.of(new ProcessBuilder(path.toString(), "--version")).output();
-        Matcher version = VERSION.matcher(output);
-        if (!version.find())
-            throw new ServerException(
-                    "%s is not a Redis or Valkey server: --version printed '%s'."
-                            .formatted(path, output.lines().findFirst().orElse("")));
-        var found =
-                version.group(1).equals("Valkey")
-                        ? Release.valkey(version.group(2))
-                        : Release.redis(version.group(2));
+        Release found = ServerExecutable.releaseOf(path);
         if (!found.isIn("6.2", "7.2"))
             throw new ServerException(
                     "%s has version %s; the oldest that can be simulated is Redis 6.2."

@@ -1,53 +1,34 @@
 package hearsay.simulations.embedded;
 
 import hearsay.client.connection.NettyLoop;
-import hearsay.node.fault.ClientFaults;
-import hearsay.node.net.EventLoops;
+import hearsay.client.connection.Ports;
 import hearsay.node.parts.NodeComponents;
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.group.Backend;
 import hearsay.simulations.group.MessageFault;
-import hearsay.simulations.group.OperatorConnections;
 import hearsay.simulations.hosting.ClientKeys;
 import hearsay.simulations.protocol.Wiretap;
 import hearsay.simulations.testbed.Route;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.List;
-import java.util.SplittableRandom;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the nodes of a group inside this JVM, in real time and on real ports.
-abstract class EmbeddedBackend implements Backend {
-
-    private static final AtomicLong CALL_COUNT = new AtomicLong();
+abstract class EmbeddedBackend extends RealTimeBackend {
 
     private final List<EmbeddedNode> nodes;
     private final AccessSettings access;
     private final PartitionTable partitions = new PartitionTable();
-    private final GroupClock clock = new GroupClock();
-    private final ClientFaults clientFaults =
-            new ClientFaults(RandomGenerator.of("L64X128MixRandom"), clock::commandMillis);
-    private final GroupEventLog eventLog;
+
     private final GroupRuntime runtime;
 
     EmbeddedBackend(List<EmbeddedNode> nodes, AccessSettings access) {
+        super(nodes);
         this.access = access;
         this.nodes = List.copyOf(nodes);
-        eventLog = new GroupEventLog(id -> nameOf(id, this.nodes), clock, clientFaults.log());
-        runtime = new GroupRuntime(this.nodes, partitions, eventLog, clientFaults, access);
-    }
 
-    private static String nameOf(String id, List<EmbeddedNode> nodes) {
-        for (var node : nodes) if (node.hasId(id)) return node.name();
-        return id;
+        runtime = new GroupRuntime(this.nodes, partitions, events, clientFaults(), access);
     }
 
     /// Installs and starts all nodes from scratch. None of them may be running.
@@ -80,34 +61,17 @@ abstract class EmbeddedBackend implements Backend {
     }
 
     @Override
-    public OperatorConnections openOperator() {
-        return openOperator("hearsay-operator-" + nodes.getFirst().port());
-    }
-
-    @Override
-    public OperatorConnections openOwnOperator() {
-        return openOperator("hearsay-call-" + CALL_COUNT.incrementAndGet());
-    }
-
-    private OperatorConnections openOperator(String loopName) {
-        EventLoops.getOrCreateDaemon(loopName);
+    protected Ports operatorPorts(String loopName) {
         var tls = access.tls();
-        return new OperatorConnections(
-                tls == null
-                        ? NettyLoop.ports(loopName)
-                        : NettyLoop.ports(loopName, tls.internalContext()),
-                () -> NettyLoop.close(loopName));
+        return tls == null
+                ? NettyLoop.ports(loopName)
+                : NettyLoop.ports(loopName, tls.internalContext());
     }
 
     @Override
     public @Nullable ClientKeys clientKeys() {
         var tls = access.tls();
         return tls == null ? null : tls.clientKeys();
-    }
-
-    @Override
-    public RandomGenerator random() {
-        return new SplittableRandom();
     }
 
     @Override
@@ -168,43 +132,14 @@ abstract class EmbeddedBackend implements Backend {
     }
 
     @Override
-    public Runnable subscribe(Consumer<EventLogEntry> listener) {
-        return eventLog.subscribe(listener);
-    }
-
-    @Override
     public void heal() {
         exchange().clearFaults();
         partitions.heal();
     }
 
     @Override
-    public ClientFaults clientFaults() {
-        return clientFaults;
-    }
-
-    @Override
     public GroupEventLog eventLog() {
-        return eventLog;
-    }
-
-    @Override
-    public String eventLogText() {
-        return eventLog.text();
-    }
-
-    @Override
-    public void resetEventLog() {
-        eventLog.reset();
-    }
-
-    @Override
-    public void await(
-            BooleanSupplier condition,
-            Duration timeout,
-            String description,
-            Supplier<String> state) {
-        eventLog.await(condition, timeout, description, state);
+        return events;
     }
 
     @Override

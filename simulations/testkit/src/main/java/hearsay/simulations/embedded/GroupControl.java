@@ -20,17 +20,17 @@ public final class GroupControl {
     public record Event(long id, long nanos, String source, String text) {}
 
     private final Group group;
-    private final EmbeddedBackend backend;
+    private final RealTimeBackend backend;
 
-    /// @param group a group that [EmbeddedHosting] has started
+    /// @param group a group that runs in real time
     public GroupControl(NodeGroup group) {
         this.group = (Group) group;
-        backend = (EmbeddedBackend) this.group.backend();
+        backend = (RealTimeBackend) this.group.backend();
     }
 
     /// Describes each node's view of itself, one line per node.
     public String describeState() {
-        return backend.eventLog().replaceNodeIds(group.describeState());
+        return backend.events.replaceNodeIds(group.describeState());
     }
 
     /// Returns whether all running nodes agree on the roles and every replica is in sync.
@@ -42,17 +42,17 @@ public final class GroupControl {
     ///
     /// @throws TimedOut if it does not hold in time
     public void await(BooleanSupplier condition, Duration timeout, String description) {
-        backend.eventLog().await(condition, timeout, description, group::describeState);
+        backend.events.await(condition, timeout, description, group::describeState);
     }
 
     public void log(String source, String text) {
-        backend.eventLog().append(source, text);
+        backend.events.append(source, text);
     }
 
     /// Returns the retained events after the one with the given ID. If there are none, waits up to
     /// `timeout` for the next.
     public List<Event> eventsAfter(long id, Duration timeout) throws InterruptedException {
-        return backend.eventLog().linesAfter(id, timeout).stream()
+        return backend.events.linesAfter(id, timeout).stream()
                 .map(line -> new Event(line.id(), line.nanos(), line.source(), line.text()))
                 .toList();
     }
@@ -60,19 +60,19 @@ public final class GroupControl {
     /// Returns the retained events and commands within an interval of [#nanos], whose start is
     /// exclusive.
     public List<Event> eventsAndCommands(long fromNanos, long toNanos) {
-        return backend.eventLog().linesBetween(fromNanos, toNanos).stream()
+        return backend.events.linesBetween(fromNanos, toNanos).stream()
                 .map(line -> new Event(line.id(), line.nanos(), line.source(), line.text()))
                 .toList();
     }
 
     /// Returns the time since the group was ready.
     public long nanos() {
-        return backend.eventLog().nanos();
+        return backend.events.nanos();
     }
 
     /// Leaves the commands of clients out of the event log.
     public void ignoreClientCommands() {
-        backend.eventLog().recentCommands().ignoreClients();
+        backend.events.recentCommands().ignoreClients();
     }
 
     /// Sends a command on a new connection, so that commands which block or change the connection's
@@ -80,21 +80,21 @@ public final class GroupControl {
     ///
     /// @throws IllegalStateException if the node does not reply
     public Reply call(int port, String... args) {
-        return call(port, false, args);
+        return callAfter(List.of(), port, args);
     }
 
-    /// Like [#call], after ASKING.
-    public Reply callAsking(int port, String... args) {
-        return call(port, true, args);
-    }
-
-    private Reply call(int port, boolean isAsking, String[] args) {
+    /// Like [#call], after commands that prepare the connection, such as SELECT and ASKING.
+    public Reply callAfter(List<List<String>> preamble, int port, String... args) {
         group.beforeCall(args);
         try (var connections = backend.openOwnOperator()) {
-            if (isAsking) connections.call(backend.node(port), "ASKING");
-            return backend.eventLog()
-                    .recordCall(
-                            port, List.of(args), () -> connections.call(backend.node(port), args));
+            for (var command : preamble)
+                connections.call(group.node(port), command.toArray(String[]::new)).orThrow();
+            return backend.events.recordCall(
+                    port,
+                    List.of(args),
+                    () ->
+                            backend.asClientSees(
+                                    List.of(args), connections.call(group.node(port), args)));
         }
     }
 

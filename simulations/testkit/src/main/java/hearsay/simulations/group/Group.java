@@ -206,7 +206,7 @@ public abstract class Group
         backend.resetEventLog();
     }
 
-    GroupNode node(int port) {
+    public GroupNode node(int port) {
         for (var node : nodes) if (node.port() == port) return node;
         throw new IllegalArgumentException("no node of this group has port " + port);
     }

@@ -171,7 +171,10 @@ public final class SimulatedExtension
                         .orElseThrow(() ->
                                 new ExtensionConfigurationException(
                                         "use @Simulated instead of registering its extension"));
-        new SeedCampaign(settings, fixtureOf(context), test).run();
+        var campaign = new SeedCampaign(settings, fixtureOf(context), test);
+        campaign.run();
+        var failure = DoubtfulPass.report(context, campaign.doubts());
+        if (failure != null) throw failure;
     }
 
     @Override

@@ -25,7 +25,7 @@ class RealServerIT {
             strings = {
                 "cluster_fails_over",
                 "sentinels_fail_over",
-                "lost_writes_are_refused_instead_of_miscounted"
+                "lost_writes_are_counted"
             })
     void the_kit_works_with_a_real_server(String test) {
         Launch.assertPasses(OnRealServer.class, test, Map.of());

@@ -1,0 +1,34 @@
+package hearsay.simulations.contract;
+
+import hearsay.simulations.embedded.EmbeddedHosting;
+import hearsay.simulations.group.Group;
+import hearsay.simulations.group.Groups;
+import hearsay.simulations.helpers.contract.ContractCluster;
+import hearsay.simulations.helpers.contract.FaultContract;
+import hearsay.simulations.helpers.contract.LiveCluster;
+import hearsay.simulations.hosting.Hosting;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterAll;
+
+/// The contract on real servers, as `serve` runs them.
+final class ServedFaultsIT extends FaultContract {
+
+    private final Group group =
+            Groups.start(
+                    RealHosting.find(ExternalTools.require("redis-server").toString()),
+                    ContractCluster.TOPOLOGY,
+                    "none",
+                    "close",
+                    new Hosting.Common(List.of("enable-debug-command yes"), 0, 0, List.of(), null));
+
+    @Override
+    protected void withCluster(String keyword, Consumer<ContractCluster> test) {
+        test.accept(new LiveCluster(group.nemesis().testbed()));
+    }
+
+    @AfterAll
+    void stop() {
+        group.close();
+    }
+}

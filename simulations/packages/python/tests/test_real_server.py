@@ -1,0 +1,50 @@
+"""Real servers, and passes that are doubtful."""
+
+import socket
+import subprocess
+import sys
+from contextlib import suppress
+
+import pytest
+from redis import Redis
+
+pytest_plugins = ["pytester"]
+
+OWNER = """
+import hearsay, sys
+group = hearsay.start().single(server="redis-server")
+print(group.call("CONFIG", "GET", "port")[1], flush=True)
+sys.stdin.read()
+"""
+
+
+def test_no_server_outlives_a_killed_runner():
+    with (
+        subprocess.Popen([sys.executable, "-c", OWNER], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as owner,
+        socket.create_connection(("127.0.0.1", int(owner.stdout.readline())), timeout=60) as server,
+    ):
+        owner.kill()
+        with suppress(ConnectionResetError):
+            assert server.recv(1) == b""
+
+
+def test_a_fault_lists_the_commands_that_it_hit(hearsay):
+    group = hearsay.single(server="redis-server")
+    fault = group.inject("delay-reply", by="1ms", times=1)
+
+    Redis(group.host, group.port, db=1).set("photo", b"\xff")
+
+    assert [command.command for command in fault.status().commands] == ["set"]
+    assert group.call("GET", "photo", database=1) == b"\xff"
+
+
+@pytest.mark.parametrize(("option", "outcome"), [("-Werror", "passed"), ("--hearsay-strict", "failed")])
+def test_only_the_strict_option_fails_a_doubtful_pass(pytester, hearsay_server, monkeypatch, option, outcome):
+    monkeypatch.setenv("HEARSAY_URL", hearsay_server.url)
+    monkeypatch.setenv("HEARSAY_TOKEN", hearsay_server.token)
+    pytester.makepyfile("def test_nothing(hearsay): hearsay.single().inject('crash', 'master')")
+
+    result = pytester.runpytest_subprocess(option)
+
+    result.assert_outcomes(**{outcome: 1})
+    assert "No application connected" in result.stdout.str()

@@ -1,0 +1,190 @@
+package hearsay.simulations.serve.real;
+
+import hearsay.client.connection.Reply;
+import hearsay.gossip.model.NodeId;
+import hearsay.simulations.binary.ReportedStatus;
+import hearsay.simulations.group.GroupNode;
+import hearsay.simulations.group.KitUser;
+import hearsay.simulations.group.MemberView;
+import hearsay.simulations.group.ProcessView;
+import hearsay.simulations.group.ReportedViews;
+import hearsay.simulations.live.LogReader;
+import hearsay.simulations.process.LaunchedMember;
+import hearsay.simulations.process.ProcessDirectory;
+import hearsay.simulations.process.StateFile;
+import hearsay.simulations.program.NodeAccess;
+import hearsay.simulations.program.RespConnection;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// A real server of a group. It is asked for its view whenever that is needed. Thread-safe.
+final class RealNode implements GroupNode {
+    private static final int TIMEOUT_MILLIS = 2_000;
+
+    private final int port;
+    private final ProxiedPorts ports;
+    private final Path cluster;
+    private final boolean isCluster;
+    private final NodeAccess access;
+    private final LogReader log;
+    private final Set<String> allIds = ConcurrentHashMap.newKeySet();
+    private volatile LaunchedMember member;
+    private volatile Optional<ProcessHandle> process;
+    private volatile NodeId id = NodeId.random(new SplittableRandom());
+    private volatile boolean isPaused;
+    private final String masterName;
+    private @Nullable RespConnection connection;
+    private @Nullable ProcessView view;
+
+    /// A server that has timed out is not asked again before this time, so that it does not delay
+    /// every wait.
+    private long retryNanos = System.nanoTime();
+
+    RealNode(int port, ProxiedPorts ports, Path cluster, boolean isCluster, String masterName) {
+        this.port = port;
+        this.ports = ports;
+        this.cluster = cluster;
+        this.isCluster = isCluster;
+        this.masterName = masterName;
+        member = findMember(cluster, ports.toServer(port));
+        process = member.process();
+        access = member.access(cluster);
+        var directory = new ProcessDirectory(member.directory(cluster));
+        log =
+                new LogReader(
+                        Integer.toString(port),
+                        directory.log(),
+                        directory.logSize(),
+                        System.currentTimeMillis());
+    }
+
+    private static LaunchedMember findMember(Path cluster, int serverPort) {
+        return StateFile.read(cluster).orElseThrow().members().stream()
+                .filter(each -> each.port() == serverPort)
+                .findAny()
+                .orElseThrow();
+    }
+
+    synchronized void onStarted() {
+        disconnect();
+        member = findMember(cluster, member.port());
+        process = member.process();
+        isPaused = false;
+        view = null;
+    }
+
+    void setPaused(boolean paused) {
+        isPaused = paused;
+    }
+
+    LogReader log() {
+        return log;
+    }
+
+    RespConnection connect() throws IOException {
+        return member.connect(access, TIMEOUT_MILLIS);
+    }
+
+    @Override
+    public int port() {
+        return port;
+    }
+
+    @Override
+    public NodeId id() {
+        return id;
+    }
+
+    @Override
+    public boolean hasId(String hex) {
+        return allIds.contains(hex);
+    }
+
+    @Override
+    public KitUser kitUser() {
+        return new KitUser(access.user(), access.password());
+    }
+
+    @Override
+    public boolean isUp() {
+        return process.filter(ProcessHandle::isAlive).isPresent();
+    }
+
+    @Override
+    public boolean isPaused() {
+        return isPaused && isUp();
+    }
+
+    /// A server that is paused, busy or loading keeps its last view.
+    @Override
+    public synchronized @Nullable ProcessView view() {
+        if (!isUp()) return null;
+        if (isPaused || System.nanoTime() - retryNanos < 0) return view;
+        try {
+            return freshView();
+        } catch (UncheckedIOException e) {
+            return view;
+        }
+    }
+
+    /// @throws UncheckedIOException if the server does not answer
+    synchronized ProcessView freshView() {
+        var status =
+                ReportedStatus.ask(
+                        isCluster,
+                        member.kind().isSentinel() ? List.of(masterName) : List.of(),
+                        this::query);
+        ProcessView current = ReportedViews.of(status, masterName);
+        if (current instanceof MemberView own) {
+            id = own.id();
+            allIds.add(own.id().hex());
+        }
+        view = current;
+        return current;
+    }
+
+    private Reply query(String line) {
+        List<String> words = List.of(line.split(" ", -1));
+        Reply reply = call(words);
+        if (reply instanceof Reply.Failure && !line.equals("PING"))
+            throw new UncheckedIOException(new IOException(this + " answers: " + reply.text()));
+        return ports.toProxy(words, reply);
+    }
+
+    /// Sends an idempotent command. It is repeated once, because a Sentinel closes a node's
+    /// connections when it changes its role.
+    synchronized Reply call(List<String> words) {
+        boolean mayBeStale = connection != null;
+        try {
+            if (connection == null) connection = connect();
+            return connection.exchange(
+                    words.stream().map(word -> word.getBytes(StandardCharsets.UTF_8)).toList());
+        } catch (IOException e) {
+            disconnect();
+            if (e instanceof SocketTimeoutException)
+                retryNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS);
+            else if (mayBeStale) return call(words);
+            throw new UncheckedIOException(this + " does not answer: " + e.getMessage(), e);
+        }
+    }
+
+    synchronized void disconnect() {
+        if (connection != null) connection.close();
+        connection = null;
+    }
+
+    @Override
+    public String toString() {
+        return HOST + ":" + port;
+    }
+}

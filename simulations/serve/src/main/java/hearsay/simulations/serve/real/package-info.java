@@ -1,0 +1,3 @@
+/// Groups of real servers: the launcher's processes behind the proxy.
+@org.jspecify.annotations.NullMarked
+package hearsay.simulations.serve.real;

@@ -1,0 +1,103 @@
+package hearsay.simulations.embedded;
+
+import hearsay.client.connection.NettyLoop;
+import hearsay.client.connection.Ports;
+import hearsay.client.connection.Reply;
+import hearsay.node.fault.ClientFaults;
+import hearsay.node.net.EventLoops;
+import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.group.Backend;
+import hearsay.simulations.group.EventSink;
+import hearsay.simulations.group.GroupNode;
+import hearsay.simulations.group.OperatorConnections;
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/// The event log, the client faults and the waits of a group that runs in real time.
+public abstract class RealTimeBackend implements Backend {
+    private static final AtomicLong CALL_COUNT = new AtomicLong();
+
+    private final GroupClock clock = new GroupClock();
+    private final ClientFaults clientFaults =
+            new ClientFaults(RandomGenerator.of("L64X128MixRandom"), clock::commandMillis);
+    private final List<? extends GroupNode> members;
+    final GroupEventLog events;
+
+    protected RealTimeBackend(List<? extends GroupNode> nodes) {
+        members = nodes;
+        events = new GroupEventLog(id -> nameOf(id, nodes), clock, clientFaults.log());
+    }
+
+    private static String nameOf(String id, List<? extends GroupNode> nodes) {
+        for (var node : nodes) if (node.hasId(id)) return node.name();
+        return id;
+    }
+
+    /// Returns the transport with which the test kit reaches the nodes, on an existing event loop.
+    protected abstract Ports operatorPorts(String loopName);
+
+    /// Returns a node's reply to the test kit as an application would get it.
+    protected Reply asClientSees(List<String> command, Reply reply) {
+        return reply;
+    }
+
+    @Override
+    public OperatorConnections openOperator() {
+        return openOperator("hearsay-operator-" + members.getFirst().port());
+    }
+
+    @Override
+    public OperatorConnections openOwnOperator() {
+        return openOperator("hearsay-call-" + CALL_COUNT.incrementAndGet());
+    }
+
+    private OperatorConnections openOperator(String loopName) {
+        EventLoops.getOrCreateDaemon(loopName);
+        return new OperatorConnections(operatorPorts(loopName), () -> NettyLoop.close(loopName));
+    }
+
+    @Override
+    public RandomGenerator random() {
+        return new SplittableRandom();
+    }
+
+    @Override
+    public Runnable subscribe(Consumer<EventLogEntry> listener) {
+        return events.subscribe(listener);
+    }
+
+    @Override
+    public final ClientFaults clientFaults() {
+        return clientFaults;
+    }
+
+    @Override
+    public EventSink eventLog() {
+        return events;
+    }
+
+    @Override
+    public String eventLogText() {
+        return events.text();
+    }
+
+    @Override
+    public void resetEventLog() {
+        events.reset();
+    }
+
+    @Override
+    public void await(
+            BooleanSupplier condition,
+            Duration timeout,
+            String description,
+            Supplier<String> state) {
+        events.await(condition, timeout, description, state);
+    }
+}
