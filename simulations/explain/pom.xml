@@ -19,6 +19,10 @@
       <groupId>hearsay</groupId>
       <artifactId>simulator</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-csv</artifactId>
+    </dependency>
   </dependencies>
 
   <profiles>
@@ -31,6 +35,11 @@
         <dependency>
           <groupId>hearsay</groupId>
           <artifactId>test-helpers</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>hearsay</groupId>
+          <artifactId>search</artifactId>
           <scope>test</scope>
         </dependency>
       </dependencies>

@@ -1,7 +1,6 @@
 package example.shop;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.simulations.junit.Cluster;
 import hearsay.simulations.junit.HearsayCluster;
@@ -15,6 +14,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisCluster;
 
 /// Real Jedis against real Redis in virtual time. Only `RealServerIT` runs these tests, once it has
@@ -50,8 +50,13 @@ public class OnRealServer {
 
     @Test
     @HearsayManagedPrimary
-    void lost_writes_are_refused_instead_of_miscounted(ManagedPrimary primary) {
-        assertThatThrownBy(primary::loseWrites).hasMessageContaining("cannot be counted");
+    void lost_writes_are_counted(ManagedPrimary primary) {
+        var loss = primary.loseWrites();
+        try (var jedis = new Jedis(HostAndPort.from(primary.address()))) {
+            jedis.mset("a", "1", "b", "2");
+        }
+        assertThat(loss.failover()).isOne();
+        assertThat(primary.master().call("EXISTS", "a").text()).isEqualTo("0");
     }
 
     @Test

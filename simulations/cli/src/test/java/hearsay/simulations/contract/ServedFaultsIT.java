@@ -1,12 +1,13 @@
 package hearsay.simulations.contract;
 
-import hearsay.simulations.embedded.EmbeddedHosting;
 import hearsay.simulations.group.Group;
 import hearsay.simulations.group.Groups;
 import hearsay.simulations.helpers.contract.ContractCluster;
 import hearsay.simulations.helpers.contract.FaultContract;
 import hearsay.simulations.helpers.contract.LiveCluster;
 import hearsay.simulations.hosting.Hosting;
+import hearsay.simulations.serve.real.RealHosting;
+import hearsay.tiers.ExternalTools;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;

@@ -41,11 +41,10 @@ class FeaturePairsTest {
 
         assertThat(pairs.refusals().values()).noneMatch(String::isBlank);
         // A feature that is refused everywhere, as for a missing option, would never be tested.
-        
+
         for (List<String> dimension : Combination.DIMENSIONS)
             assertThat(combinations.stream().flatMap(one -> one.features().stream()))
-                    .containsAll(
-                            dimension);
+                    .containsAll(dimension);
         System.out.printf(
                 "%s scenarios for %s pairs, of which %s are refused%n",
                 combinations.size(), pairs.pairCount(), pairs.refusals().size());

@@ -21,12 +21,7 @@ class RealServerIT {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "cluster_fails_over",
-                "sentinels_fail_over",
-                "lost_writes_are_counted"
-            })
+    @ValueSource(strings = {"cluster_fails_over", "sentinels_fail_over", "lost_writes_are_counted"})
     void the_kit_works_with_a_real_server(String test) {
         Launch.assertPasses(OnRealServer.class, test, Map.of());
     }

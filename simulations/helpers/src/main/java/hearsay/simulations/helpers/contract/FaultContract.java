@@ -477,7 +477,10 @@ public abstract class FaultContract {
                 nodes -> {
                     assertThat(nodes.ask(nodes.master, "INCR k")).isEqualTo(":1");
                     nodes.revert();
-                    nodes.await("the replica is promoted", () -> nodes.isMaster(nodes.replica)); nodes.eventually(() -> assertThat(nodes.ask(nodes.replica, "GET k")).isEqualTo("$-1")); nodes.inject("heal = all");
+                    nodes.await("the replica is promoted", () -> nodes.isMaster(nodes.replica));
+                    nodes.eventually(
+                            () -> assertThat(nodes.ask(nodes.replica, "GET k")).isEqualTo("$-1"));
+                    nodes.inject("heal = all");
                 });
         for (String keyword : List.of("reshard", "move-slots"))
             add(
