@@ -41,10 +41,18 @@ record Anchor(String key, long loggedMillis, boolean isExact) {
             case ELECTION_STARTED -> List.of("election " + event.value(0));
             case VOTES -> List.of("election " + event.value(2));
             case LEADER_VOTE -> List.of("leader " + event.value(1));
-            case PROMOTION_SENT, PROMOTED_BY_COMMAND -> List.of("promotion");
-            case RECONFIGURES, FOLLOWS_BY_COMMAND -> List.of("reconfiguration");
+            case PROMOTION_SENT, PROMOTED_BY_COMMAND ->
+                    isTyped(event) ? List.of() : List.of("promotion");
+            case RECONFIGURES, FOLLOWS_BY_COMMAND ->
+                    isTyped(event) ? List.of() : List.of("reconfiguration");
             default -> syncKeysOf(event);
         };
+    }
+
+    /// Returns whether a command came from a client that is not a Sentinel.
+    private static boolean isTyped(Event command) {
+        String text = command.line().text();
+        return text.contains(" name=") && !text.contains(" name=sentinel-");
     }
 
     /// Returns the keys that a replica's request for a sync shares with its master's answer.

@@ -1,6 +1,7 @@
 package hearsay.simulations.explain.align;
 
 import hearsay.simulations.explain.read.NodeLog;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -33,6 +34,9 @@ final class ClockAligner {
 
     private static final int MAX_KEYS = 500;
 
+    /// A single pair of lines that lie further apart is more likely two different events.
+    private static final long MAX_UNSURE_MILLIS = 60_000;
+
     /// @param millis what is added to the second log's time to get the first's
     private record Difference(long millis, int support, boolean isExact) {
 
@@ -54,7 +58,8 @@ final class ClockAligner {
         }
 
         boolean isSure() {
-            return isZoneOnly() || support > (isExact ? 1 : 2);
+            return (isZoneOnly() && Math.abs(millis) <= Duration.ofHours(26).toMillis())
+                    || support > (isExact ? 1 : 2);
         }
 
         long correctionMillis() {
@@ -127,7 +132,10 @@ final class ClockAligner {
     private void offerLink(NodeLog from, Alignment alignment, NodeLog to) {
         for (boolean isExact : List.of(true, false)) {
             Difference difference = compare(from, to, isExact);
-            if (difference == null || (!isExact && !difference.isSure())) continue;
+            if (difference == null
+                    || (!difference.isSure()
+                            && (!isExact || Math.abs(difference.millis()) > MAX_UNSURE_MILLIS)))
+                continue;
             bestLinks.merge(
                     to,
                     new Link(alignment, difference),

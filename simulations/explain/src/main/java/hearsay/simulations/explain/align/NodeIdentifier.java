@@ -113,7 +113,7 @@ final class NodeIdentifier {
                                         follows.millis(),
                                         follows.millis() + ORDER_MILLIS,
                                         CONNECTING)
-                                .filter(next -> next.line().number() > follows.line().number())
+                                .filter(next -> next.line().position() > follows.line().position())
                                 .findFirst()
                                 .ifPresent(next ->
                                         nodes.mergeIfPossible(

@@ -109,7 +109,7 @@ public final class Timeline {
         return lists.map(list -> slice(list, Long.MIN_VALUE, toMillis))
                 .filter(list -> !list.isEmpty())
                 .map(List::getLast)
-                .max(BY_TIME.thenComparingLong(event -> event.line().number()));
+                .max(BY_TIME.thenComparingLong(event -> event.line().position()));
     }
 
     /// Returns a log's first event from a time on, of any signal if none is given.
@@ -119,7 +119,7 @@ public final class Timeline {
                         ? Stream.of(eventsOf(log))
                         : Stream.of(signals).map(signal -> eventsOf(log, signal));
         return lists.flatMap(list -> slice(list, fromMillis, Long.MAX_VALUE).stream().limit(1))
-                .min(BY_TIME.thenComparingLong(event -> event.line().number()));
+                .min(BY_TIME.thenComparingLong(event -> event.line().position()));
     }
 
     /// Returns the master to which a replica had last connected before an event of its log, or else

@@ -113,7 +113,7 @@ record Promotion(Node winner, Event event, Optional<Node> former, Optional<Event
                                     millis + CONFIRMATION_MILLIS,
                                     CLUSTER_OK,
                                     SEES_FAILOVER)
-                            .filter(next -> next.line().number() > event.line().number())
+                            .filter(next -> next.line().position() > event.line().position())
                             .filter(next -> event.line().role() == next.line().role())
                             .findFirst()
                             .map(next ->

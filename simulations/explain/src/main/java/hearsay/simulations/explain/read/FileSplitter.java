@@ -5,8 +5,11 @@ import hearsay.simulations.serverlog.LoggedLine;
 import hearsay.simulations.text.InputException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,6 +36,11 @@ final class FileSplitter {
     private static final Pattern DECORATION =
             Pattern.compile("\\W*|```\\w*|.*(?:[_.`-]{4}|`-\\._|``).*|.*\\b(?:PID|Port): \\d+\\s*");
 
+    private static final Pattern DAMAGED_LINE =
+            Pattern.compile("\\d:[MSCX]\\b|\\d\\d:\\d\\d\\S{0,12} [*#] ");
+    private static final Pattern OMISSION =
+            Pattern.compile("(?i)\\W{0,5}\\.{3}.{0,60}|\\W{1,5}(snip|omitted|truncated).{0,40}|--");
+
     /// The lines that one source has written without a break, which may be those of several
     /// processes.
     private static final class Section {
@@ -43,8 +51,21 @@ final class FileSplitter {
         long childPid = -1;
         long firstMillis = Long.MAX_VALUE;
 
+        final Map<Long, String> idByPid = new HashMap<>(); // never iterated
+        final Set<String> ids = new HashSet<>(); // never iterated
+        private @Nullable LoggedLine lastEvent;
+
         Section(ProcessLog.Origin origin) {
             this.origin = origin;
+        }
+
+        boolean isShippedAgain(LoggedLine line) {
+            LoggedLine previous = lastEvent;
+            lastEvent = line;
+            return previous != null
+                    && previous.pid() == line.pid()
+                    && previous.millis() == line.millis()
+                    && previous.text().equals(line.text());
         }
     }
 
@@ -56,6 +77,7 @@ final class FileSplitter {
     private final List<ProcessLog> processes = new ArrayList<>();
     private final Map<String, Section> sections = new HashMap<>(); // never iterated
     private final Map<String, String> labels = new HashMap<>(); // never iterated
+    private long position;
     private int sectionCount;
     private long previousMillis;
     private int stepsBack;
@@ -87,6 +109,12 @@ final class FileSplitter {
 
     /// Reads a line, and returns the number of events that it adds.
     int read(long number, String text) {
+        return read(number, text, Optional.empty());
+    }
+
+    /// @param exportedSource the node that an export's fields name, which replaces the line's
+    ///   prefix
+    int read(long number, String text, Optional<String> exportedSource) {
         LoggedLine line = LoggedLine.parse(text).orElse(null);
         if (line == null) return readOtherText(number, text);
         boolean isQuiet = line.level().compareTo(Log.Level.NOTICE) < 0;
@@ -99,7 +127,15 @@ final class FileSplitter {
         if (line.text().startsWith("+set ")) hasSettings |= timeouts.read(line.text());
 
         checkOrder(line);
-        Section section = sectionOf(line);
+        Section section =
+                sectionOf(
+                        line,
+                        exportedSource.orElseGet(
+                                () -> line.prefix().isEmpty() ? "" : labelOf(line.prefix())));
+        if (message != null && message.signal() != Signal.ALIVE && section.isShippedAgain(line))
+            return 0;
+        if (message != null && message.signal() == Signal.OWN_ID)
+            checkIdentity(section, line, message.values().getFirst(), number);
         title = null;
         ProcessLog process = section.byPid.get(line.pid());
         // The time of a signal handler is in another zone than that of the other lines.
@@ -111,7 +147,7 @@ final class FileSplitter {
         if (isChild) process = section.latestParent != null ? section.latestParent : section.latest;
         long millis =
                 isHandler && process != null ? process.lastLine().loggedMillis() : line.millis();
-        var source = new SourceLine(file, number, millis, line.role(), line.text());
+        var source = new SourceLine(file, number, ++position, millis, line.role(), line.text());
 
         int added = 0;
         if (process == null
@@ -125,6 +161,7 @@ final class FileSplitter {
             isChild = false;
             added++;
         }
+        if (!isChild && !isHandler) SummerTime.requireUnambiguous(process, source);
         if (isChild || isHandler) process.onChildLine();
         else process.onLine(source);
         if (!isChild) section.latest = process;
@@ -137,6 +174,12 @@ final class FileSplitter {
 
         if (message == null && !isInBugReport)
             unknownLines.addMessage(source, line.level() == Log.Level.WARNING);
+        if (message != null)
+            unknownLines.addKnown(
+                    source,
+                    message.signal(),
+                    line.level() == Log.Level.WARNING,
+                    isWanted.test(millis));
         if (message == null || !isKept(message, millis, isHandler)) return added;
         return added + process.add(message.signal(), message.values(), source);
     }
@@ -161,15 +204,25 @@ final class FileSplitter {
     /// A signal handler's line has no usable time, and a shutdown is logged again with one.
     private boolean isKept(Message message, long millis, boolean isHandler) {
         return switch (message.signal()) {
-            case ALIVE -> false;
+            case ALIVE, PROBLEM -> false;
             case STARTED, MODE, OWN_ID, OWN_IP, MONITORS -> true;
             case SHUTDOWN -> !isHandler;
             default -> isWanted.test(millis);
         };
     }
 
-    private Section sectionOf(LoggedLine line) {
-        String label = line.prefix().isEmpty() ? "" : labelOf(line.prefix());
+    /// A node changes its ID only when it has no nodes.conf, or is reset.
+    private void checkIdentity(Section section, LoggedLine line, String id, long number) {
+        String previous = section.idByPid.put(line.pid(), id);
+        if (previous != null
+                && !previous.equals(id)
+                && line.text().startsWith("Node configuration loaded")
+                && !section.ids.contains(id))
+            throw MixedLines.refusal(file, number, "its starts load different node IDs");
+        section.ids.add(id);
+    }
+
+    private Section sectionOf(LoggedLine line, String label) {
         Section section = sections.get(label);
         if (section != null && !beginsExcerpt(section, line)) return section;
         if (++sectionCount > MAX_SECTIONS)
@@ -210,6 +263,8 @@ final class FileSplitter {
         if (title != null && line.prefix().isEmpty())
             if (stepBackMillis > 0 || (isExcerptTitle(title) && !line.text().startsWith("oO0O")))
                 return true;
+        if (process.pid == line.pid() && SummerTime.isStepBack(lastMillis, line.millis()))
+            return false;
         // A clock that is set back loses seconds, or an hour; a new log starts over.
         return !isOtherProcess
                 && stepBackMillis > MAX_DISORDER_MILLIS
@@ -238,8 +293,11 @@ final class FileSplitter {
             return 0;
         }
         if (text.contains("ut of memory: Kill")) return readKernelLine(number, text);
+        boolean isDamaged = DAMAGED_LINE.matcher(text).find();
+        if (!processes.isEmpty() && (isDamaged || OMISSION.matcher(text).matches()))
+            processes.getLast().markOmission();
         if (text.length() < 100 && DECORATION.matcher(text).matches()) return 0;
-        unknownLines.addOtherText();
+        unknownLines.addOtherText(isDamaged);
         title = text;
         return 0;
     }
@@ -251,10 +309,12 @@ final class FileSplitter {
         for (ProcessLog process : processes.reversed()) {
             if (process.pid != pid) continue;
             SourceLine last = process.lastLine();
-            var line = new SourceLine(file, number, last.loggedMillis(), last.role(), text);
+            var line =
+                    new SourceLine(
+                            file, number, ++position, last.loggedMillis(), last.role(), text);
             return process.add(Signal.KILLED_FOR_MEMORY, List.of(), line);
         }
-        unknownLines.addOtherText();
+        unknownLines.addOtherText(false);
         return 0;
     }
 }

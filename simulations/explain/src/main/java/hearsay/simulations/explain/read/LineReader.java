@@ -4,12 +4,17 @@ import hearsay.simulations.text.TextFileReader;
 import hearsay.simulations.text.Typography;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.PushbackReader;
 import java.io.Reader;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the lines of a file of any size in constant memory. The file may be compressed with gzip,
@@ -24,11 +29,23 @@ final class LineReader implements Closeable {
     private static final Pattern INVISIBLE =
             Pattern.compile("\\e\\[[0-9;?]*[A-Za-z]|[\\x00\\uFEFF]");
 
-    private final Reader reader;
+    private static final Map<String, String> OTHER_COMPRESSION =
+            Map.of(
+                    "(\u00b5/\u00fd",
+                    "zstd",
+                    "\u00fd7zX",
+                    "xz",
+                    "BZh",
+                    "bzip2",
+                    "7z\u00bc\u00af",
+                    "7-Zip");
+
+    private final PushbackReader reader;
     private final char[] buffer = new char[BUFFER_SIZE];
     private int start;
     private int end;
     private boolean isAfterCarriageReturn;
+    private long cutLineCount;
 
     LineReader(InputStream file) throws IOException {
         InputStream in = new BufferedInputStream(file, BUFFER_SIZE);
@@ -37,11 +54,48 @@ final class LineReader implements Closeable {
             in = new BufferedInputStream(new GZIPInputStream(in, BUFFER_SIZE), BUFFER_SIZE);
             head = peek(in);
         }
+        for (var format : OTHER_COMPRESSION.entrySet())
+            if (new String(head, StandardCharsets.ISO_8859_1).startsWith(format.getKey()))
+                throw new IOException(
+                        "it is compressed with %s. Unpack it first; gzip and zip need not be."
+                                .formatted(format.getValue()));
         // Rotation with `copytruncate` can leave a hole of zeros at the start.
         boolean isHole = head.length == 4 && (head[0] | head[1] | head[2] | head[3]) == 0;
         reader =
-                new InputStreamReader(
-                        in, TextFileReader.detectCharset(isHole ? new byte[0] : head));
+                new PushbackReader(
+                        new InputStreamReader(
+                                in, TextFileReader.detectCharset(isHole ? new byte[0] : head)),
+                        BUFFER_SIZE);
+    }
+
+    /// Returns the start of the text, without consuming it. Call it before [#next].
+    String peekText() throws IOException {
+        int length = 0;
+        try {
+            while (length < BUFFER_SIZE) {
+                int count = reader.read(buffer, length, BUFFER_SIZE - length);
+                if (count < 0) break;
+                length += count;
+            }
+        } catch (EOFException | ZipException damaged) {
+            // Reading the lines meets the damage again, and reports it.
+        }
+        end = length;
+        return new String(buffer, 0, length);
+    }
+
+    /// Returns the text for another parser, in place of [#next].
+    Reader text() throws IOException {
+        reader.unread(buffer, 0, end);
+        return reader;
+    }
+
+    long cutLineCount() {
+        return cutLineCount;
+    }
+
+    static String clean(String line) {
+        return Typography.toAscii(INVISIBLE.matcher(line).replaceAll(""));
     }
 
     private static byte[] peek(InputStream in) throws IOException {
@@ -75,9 +129,8 @@ final class LineReader implements Closeable {
             isAfterCarriageReturn = buffer[stop] == '\r';
             break;
         }
-        return line == null || isPlain
-                ? line
-                : Typography.toAscii(INVISIBLE.matcher(line).replaceAll(""));
+        if (line != null && line.length() == MAX_LINE_LENGTH) cutLineCount++;
+        return line == null || isPlain ? line : clean(line);
     }
 
     private boolean fill() throws IOException {

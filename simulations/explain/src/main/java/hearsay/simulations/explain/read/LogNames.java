@@ -16,7 +16,7 @@ final class LogNames {
     /// Matches what rotation, compression and `kubectl logs --previous` add to a file's name.
     private static final Pattern ROTATION =
             Pattern.compile(
-                    "(?i)(?:[-_.](?:previous|prev|old))?(?:\\.(?:log|txt|out))?"
+                    "(?i)(?:[-_.](?:previous|prev|old))?(?:\\.(?:log|txt|out|csv|tsv|jsonl?|ndjson))?"
                             + "(?:(?<=\\.log|\\.txt|\\.out)[-._][\\d_-]+)?(?:\\.gz)?$");
 
     /// Matches the parts of a prefix that change from line to line, or that name no node.

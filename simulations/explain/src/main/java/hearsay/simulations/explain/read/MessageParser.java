@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 /// Recognizes the messages of Redis, Valkey and their Sentinels, by the table in `messages.txt`.
 final class MessageParser {
 
-    private static final String ROUTINE = "routine";
     private static final String CLUSTER = "cluster";
 
     /// The number of leading characters by which rows are looked up.
@@ -37,6 +36,9 @@ final class MessageParser {
     private static final List<String> TAGS =
             List.of("Replica bio thread: ", "Dual channel replication: ", "<Dual Channel> ");
 
+    private static final Pattern NUMBERED_ROUTINE =
+            Pattern.compile("\\d+ changes in \\d+ seconds\\. Saving\\.*|\\S+ voted for \\S+ \\d+");
+
     /// @param pattern null if the literal is the whole pattern
     private record Row(String meaning, String literal, @Nullable Pattern pattern) {}
 
@@ -52,11 +54,12 @@ final class MessageParser {
             return Message.of(Signal.DISK_FULL);
         String text = toRedisWording(logged);
         if (text.length() < KEY_LENGTH) return null;
+        if (RoutineMessages.contains(text)) return Message.ROUTINE;
         for (Row row : ROWS.getOrDefault(keyOf(text), List.of())) {
             if (!text.startsWith(row.literal())) continue;
             Matcher matcher = row.pattern() == null ? null : row.pattern().matcher(text);
             if (matcher != null && !matcher.lookingAt()) continue;
-            if (row.meaning().equals(ROUTINE)) return Message.ROUTINE;
+
             if (row.meaning().equals(CLUSTER)) return ClusterMessages.parse(logged);
             var values = new ArrayList<String>();
             for (int i = 1; matcher != null && i <= matcher.groupCount(); i++)
@@ -68,8 +71,9 @@ final class MessageParser {
 
     /// Parses the few messages that start with a number or an ID.
     private static @Nullable Message parseByEnd(String text) {
-        if (text.endsWith(" seconds. Saving...") || text.contains(" voted for "))
-            return Message.ROUTINE;
+        if (NUMBERED_ROUTINE.matcher(text).matches()) return Message.ROUTINE;
+        if (text.contains(" Failure loading rdb format") || text.contains(", disconnecting it: "))
+            return Message.of(Signal.PROBLEM);
         if (!text.endsWith(" replicas are in sync when shutting down.")) return null;
         String[] words = text.split(" ", -1);
         return Message.of(Signal.SHUTDOWN_SYNC, words[0], words[2]);
@@ -95,26 +99,32 @@ final class MessageParser {
                         });
     }
 
-    private static int keyOf(String text) {
+    static int keyOf(String text) {
         return text.charAt(0) << Character.SIZE | text.charAt(1);
     }
 
     private static Map<Integer, List<Row>> readTable() {
         var rows = new HashMap<Integer, List<Row>>();
-        try (InputStream in = MessageParser.class.getResourceAsStream("messages.txt")) {
-            String table = new String(Objects.requireNonNull(in).readAllBytes(), UTF_8);
-            for (String line : table.lines().toList()) {
-                if (line.isEmpty() || line.startsWith("#")) continue;
-                String[] columns = line.split(" +", 2);
-                for (String regex : columns[1].split(" \\| ", -1)) {
-                    Row row = parseRow(columns[0], regex);
-                    rows.computeIfAbsent(keyOf(row.literal()), key -> new ArrayList<>()).add(row);
-                }
+        for (String line : linesOf("messages.txt")) {
+            String[] columns = line.split(" +", 2);
+            for (String regex : columns[1].split(" \\| ", -1)) {
+                Row row = parseRow(columns[0], regex);
+                rows.computeIfAbsent(keyOf(row.literal()), key -> new ArrayList<>()).add(row);
             }
+        }
+        return rows;
+    }
+
+    /// Returns the lines of a table, without its comments.
+    static List<String> linesOf(String resource) {
+        try (InputStream in = MessageParser.class.getResourceAsStream(resource)) {
+            return new String(Objects.requireNonNull(in).readAllBytes(), UTF_8)
+                    .lines()
+                    .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                    .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return rows;
     }
 
     private static Row parseRow(String meaning, String regex) {

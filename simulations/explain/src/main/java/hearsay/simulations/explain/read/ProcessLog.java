@@ -22,15 +22,16 @@ public final class ProcessLog {
     /// The number of different lines that a server repeats in turn.
     private static final int MAX_CYCLE_LENGTH = 4;
 
-    final Origin origin;
+    Origin origin;
     final long pid;
     private final List<Event> events = new ArrayList<>();
-    private final SourceLine firstLine;
+    private SourceLine firstLine;
     private SourceLine lastLine;
     private @Nullable SourceLine lastBeforeGap;
     private @Nullable NodeLog log;
     private long lineCount;
     private boolean isSentinel;
+    private long omissionAfterLine = -1;
 
     /// The file, or the part of one, that a process has written to.
     ///
@@ -52,6 +53,21 @@ public final class ProcessLog {
         if (line.loggedMillis() - lastLine.loggedMillis() >= ALIVE_GAP_MILLIS)
             lastBeforeGap = lastLine;
         lastLine = line;
+    }
+
+    void markOmission() {
+        omissionAfterLine = lastLine.position();
+    }
+
+    /// Returns whether the input shows that lines are missing after the last one.
+    public boolean endsInOmission() {
+        return omissionAfterLine == lastLine.position();
+    }
+
+    /// Drops the events up to a time, because another file has them too. A later one must remain.
+    void dropUntil(long loggedMillis) {
+        events.removeIf(event -> event.line().loggedMillis() <= loggedMillis);
+        firstLine = events.getFirst().line();
     }
 
     void onChildLine() {
@@ -79,12 +95,12 @@ public final class ProcessLog {
     void finish() {
         if (lastBeforeGap != null) addSignOfLife(lastBeforeGap);
         addSignOfLife(lastLine);
-        if (events.getFirst().line().number() > firstLine.number())
+        if (events.getFirst().line().position() > firstLine.position())
             events.addFirst(new Event(Signal.ALIVE, List.of(), this, firstLine));
     }
 
     private void addSignOfLife(SourceLine line) {
-        if (events.isEmpty() || events.getLast().line().number() < line.number())
+        if (events.isEmpty() || events.getLast().line().position() < line.position())
             events.add(new Event(Signal.ALIVE, List.of(), this, line));
     }
 

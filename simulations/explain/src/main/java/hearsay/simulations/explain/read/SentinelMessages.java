@@ -10,11 +10,11 @@ final class SentinelMessages {
 
     private static final Set<String> ROUTINE_TYPES =
             Set.of(
-                    ("+slave +sentinel +set +reset-master -monitor -odown +config-update-from"
-                                    + " +selected-slave +failover-end +failover-end-for-timeout"
+                    ("+slave +sentinel +set -odown +config-update-from"
+                                    + " +selected-slave +failover-end"
                                     + " +slave-reconf-inprog +slave-reconf-done +slave-reconf-sent-be"
-                                    + " -slave-reconf-sent-timeout +role-change -role-change -dup-sentinel"
-                                    + " +sentinel-address-switch +sentinel-address-update +sentinel-invalid-addr"
+                                    + " +role-change -role-change -dup-sentinel"
+                                    + " +sentinel-address-switch +sentinel-address-update"
                                     + " +failover-state-select-slave +failover-state-send-slaveof-noone"
                                     + " +failover-state-reconf-slaves +script-child -script-child")
                             .split(" ", -1));
@@ -29,6 +29,14 @@ final class SentinelMessages {
     private static @Nullable Message toMessage(SentinelLine line) {
         if (ROUTINE_TYPES.contains(line.type())) return Message.ROUTINE;
         return switch (line.type()) {
+            case "+reset-master",
+                    "-monitor",
+                    "+failover-end-for-timeout",
+                    "-slave-reconf-sent-timeout",
+                    "+sentinel-invalid-addr",
+                    "-script-error",
+                    "-script-timeout" ->
+                    Message.of(Signal.PROBLEM);
             case "+tilt" -> Message.of(Signal.TILT);
             case "-tilt" -> Message.of(Signal.TILT_ENDED);
             case "+new-epoch" -> Message.of(Signal.NEW_EPOCH, Long.toString(line.epoch()));
@@ -55,7 +63,7 @@ final class SentinelMessages {
             case "+reboot" ->
                     line.isAboutMaster()
                             ? about(Signal.MASTER_REBOOTED, line, "")
-                            : Message.ROUTINE;
+                            : Message.of(Signal.PROBLEM);
             case String type when line.isAbort() ->
                     about(Signal.FAILOVER_ABORTED, line, line.abortReason());
             default -> null;

@@ -19,6 +19,7 @@ public enum Signal {
     /// replicas in sync, replicas
     SHUTDOWN_SYNC,
     EXITED,
+    SHUTDOWN_FAILED,
     /// A bug report, or an error after which the server exits.
     CRASHED,
     OUT_OF_MEMORY,
@@ -29,7 +30,19 @@ public enum Signal {
     /// A routine line, which shows only that the process ran.
     ALIVE,
 
+    /// A failure that the answer only lists. It is not kept as an event.
+    PROBLEM,
+    /// A change of role whose reason another line has.
+    ROLE_CHANGED,
+    /// The master has paused its clients for the FAILOVER command, and its successor has all
+    /// writes.
+    HANDOVER_SYNCED,
+
     // Disks.
+    DATA_DELETED,
+    /// signal
+    SAVE_KILLED,
+
     DISK_FULL,
     /// reason
     DISK_ERROR,
@@ -144,10 +157,33 @@ public enum Signal {
     /// name
     UNRESOLVED_NAME;
 
+    /// Returns whether the line reports no problem, although some versions log it as a warning.
+    boolean isProgress() {
+        return switch (this) {
+            case ALIVE,
+                    STARTED,
+                    OWN_ID,
+                    OWN_IP,
+                    KEYS_LOADED,
+                    NEW_HISTORY,
+                    MONITORS,
+                    NEW_EPOCH,
+                    LEADER_VOTE,
+                    CLUSTER_OK,
+                    MASTER_UP,
+                    REPLICA_UP,
+                    SENTINEL_UP,
+                    TILT_ENDED ->
+                    true;
+            default -> false;
+        };
+    }
+
     /// Returns whether a server repeats the line for as long as a condition lasts.
     boolean isRepeated() {
         return switch (this) {
-            case CONNECTING,
+            case DATA_DELETED,
+                    CONNECTING,
                     CONNECT_FAILED,
                     AUTH_FAILED,
                     DISK_FULL,

@@ -1,45 +1,42 @@
 package hearsay.simulations.explain.read;
 
-import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.Collection;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Stream;
 
-/// Counts the lines that were not understood, and keeps one warning of each wording.
+/// Counts the lines that were not understood, and keeps the warnings, so that none disappears.
 public final class UnknownLines {
+    private static final int MIN_MANY = 5;
+    private static final double MANY_SHARE = 0.25;
 
-    private static final int MAX_WORDINGS = 1000;
-    private static final int WORDING_LENGTH = 40;
-
-    /// A warning, and the number of lines that differ from it only in their numbers or their end.
-    public record Warning(SourceLine first, long count) {}
-
-    private final Map<String, Warning> warnings = new LinkedHashMap<>();
+    private final FoldedLines unknownWarnings = new FoldedLines();
+    private final FoldedLines problems = new FoldedLines();
+    private final FoldedLines knownWarnings = new FoldedLines();
+    private long knownCount;
     private long messageCount;
     private long warningCount;
     private long otherTextCount;
+    private long damagedCount;
 
     void addMessage(SourceLine line, boolean isWarning) {
         messageCount++;
         if (!isWarning) return;
         warningCount++;
-        String wording = wordingOf(line.text());
-        if (warnings.size() < MAX_WORDINGS || warnings.containsKey(wording))
-            warnings.merge(
-                    wording,
-                    new Warning(line, 1),
-                    (earlier, later) -> new Warning(earlier.first(), earlier.count() + 1));
+        unknownWarnings.add(line);
     }
 
-    private static String wordingOf(String text) {
-        var wording = new StringBuilder();
-        for (int i = 0; i < text.length() && wording.length() < WORDING_LENGTH; i++)
-            if (Character.digit(text.charAt(i), 16) < 0) wording.append(text.charAt(i));
-        return wording.toString();
+    /// @param isWanted false outside the period that the user has chosen
+    void addKnown(SourceLine line, Signal signal, boolean isWarning, boolean isWanted) {
+        knownCount++;
+        if (!isWanted) return;
+        if (signal == Signal.PROBLEM) problems.add(line);
+        else if (isWarning && !signal.isProgress()) knownWarnings.add(line);
     }
 
-    void addOtherText() {
+    /// @param isDamaged true if it looks like a server's line in an unknown format
+    void addOtherText(boolean isDamaged) {
         otherTextCount++;
+        if (isDamaged) damagedCount++;
     }
 
     /// Returns the number of a server's lines whose message is unknown.
@@ -57,10 +54,22 @@ public final class UnknownLines {
         return otherTextCount;
     }
 
-    /// Returns the warnings, the most frequent first.
-    public List<Warning> warnings() {
-        return warnings.values().stream()
-                .sorted(Comparator.comparingLong(Warning::count).reversed())
+    /// Returns whether so much was not understood that the absence of a line means nothing.
+    public boolean areMany() {
+        long count = messageCount + damagedCount;
+        return count >= MIN_MANY && count > MANY_SHARE * (count + knownCount);
+    }
+
+    /// Returns the unknown warnings, the most frequent first.
+    public List<FoldedLines.Group> warnings() {
+        return unknownWarnings.without(List.of());
+    }
+
+    /// Returns the known warnings that are not cited, first those of a kind that no statement ever
+    /// cites.
+    public List<FoldedLines.Group> uncited(Collection<Event> cited) {
+        return Stream.concat(
+                        problems.without(cited).stream(), knownWarnings.without(cited).stream())
                 .toList();
     }
 }

@@ -8,6 +8,7 @@ import hearsay.simulations.explain.cause.Finding;
 import hearsay.simulations.explain.cause.Incident;
 import hearsay.simulations.explain.cause.Statement;
 import hearsay.simulations.explain.cause.Times;
+import hearsay.simulations.explain.read.FoldedLines;
 import hearsay.simulations.explain.read.NodeLog;
 import hearsay.simulations.explain.read.UnknownLines;
 import java.util.ArrayList;
@@ -164,7 +165,7 @@ public final class ExplanationText {
         UnknownLines unknown = explanation.logs().unknownLines();
         lines.add("");
         lines.add(describeUnknownLines(unknown));
-        List<UnknownLines.Warning> warnings = unknown.warnings();
+        List<FoldedLines.Group> warnings = unknown.warnings();
         warnings.stream()
                 .limit(limit(MAX_WARNINGS))
                 .forEach(warning ->
