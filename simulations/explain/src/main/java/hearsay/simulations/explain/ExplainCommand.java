@@ -73,7 +73,7 @@ public final class ExplainCommand implements Callable<Integer> {
             paramLabel = "LOG",
             arity = "1..*",
             description =
-                    "Log files, also rotated or compressed with gzip; directories of them; - for standard input.")
+                    "Log files or their CSV and JSON exports, also with gzip or zip; directories of them; - for standard input.")
     private List<String> inputs = new ArrayList<>();
 
     @Option(

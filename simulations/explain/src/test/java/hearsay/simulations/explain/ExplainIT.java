@@ -3,8 +3,12 @@ package hearsay.simulations.explain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.binary.ServerProgram;
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.explain.cause.Example;
 import hearsay.simulations.helpers.Browser;
 import hearsay.simulations.preload.PreloadedProgram;
+import hearsay.simulations.scenario.ScenarioCatalogue;
+import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.tiers.ExternalTools;
 import hearsay.tiers.Soak;
 import java.io.IOException;
@@ -30,6 +34,22 @@ class ExplainIT {
         assertThat(score.causes.percent()).as("%s", score.mistakes).isEqualTo(100);
         assertThat(score.certainCauses.percent()).as("%s", score.mistakes).isEqualTo(100);
         assertThat(score.timesAfterExit.percent()).as("%s", score.mistakes).isEqualTo(100);
+    }
+
+    @Test
+    void examples_have_their_stated_topology_and_outcome() {
+        for (Example example : Example.ALL) {
+            var scenario = ScenarioCatalogue.scenario(example.scenario());
+            var metrics = ScenarioRun.of(scenario, scenario.seed().orElse(1)).metrics();
+            assertThat(example)
+                    .isEqualTo(
+                            new Example(
+                                    example.cause(),
+                                    scenario.name(),
+                                    scenario.world().topology().kind(),
+                                    MetricId.FAILOVERS.find(metrics).orElse(0) > 0,
+                                    MetricId.LOST_WRITES.find(metrics).orElse(0) > 0));
+        }
     }
 
     @Test

@@ -11,7 +11,6 @@ import hearsay.simulations.explain.report.Explanation;
 import hearsay.simulations.explain.report.ExplanationJson;
 import hearsay.simulations.explain.report.ExplanationText;
 import hearsay.simulations.explain.report.IncidentPage;
-import hearsay.simulations.scenario.ScenarioCatalogue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -155,7 +154,9 @@ class ExplanationTest {
                                         "1:M 20 Nov 2026 12:00:00.000 # Client id=7 flags=S cmd=psync closed for overcoming of output buffer limits.")))
                 .contains("failed sync", "client-output-buffer-limit replica");
         assertThat(textOf(explain("1:M 20 Nov 2026 12:00:00.000 # Cluster state changed: fail")))
-                .contains("the logs do not show the cause");
+                .contains(
+                        "cluster was down",
+                        "do not serve when their logs end: a (master, cluster down)");
     }
 
     @Test
@@ -166,13 +167,6 @@ class ExplanationTest {
                         .collect(Collectors.joining("\n"));
 
         assertThatThrownBy(() -> explain(reversed)).hasMessageContaining("newest line first");
-    }
-
-    @Test
-    void every_cause_names_a_scenario_that_exists() {
-        for (Cause cause : Cause.values())
-            if (!cause.scenario().isEmpty())
-                assertThat(ScenarioCatalogue.names()).contains(cause.scenario());
     }
 
     @Test

@@ -58,6 +58,7 @@ record SimulatedIncident(
         return cause == recipe().cause()
                 || recipe().sideEffects().contains(cause)
                 || (cause == Cause.CRASH && hasCrash)
+                || (cause == Cause.CLUSTER_DOWN && hasLogged("Cluster state changed: fail"))
                 || (cause == Cause.NO_ELIGIBLE_REPLICA
                         && hasLogged("-failover-abort-no-good-slave"));
     }

@@ -2,39 +2,40 @@ package hearsay.simulations.explain.cause;
 
 import java.util.Locale;
 
-/// A cause of an incident, with the settings that matter and the scenario that shows it.
+/// A cause of an incident, with the setting that matters.
 public enum Cause {
-    CRASH("", "kill-master"),
-    SHUTDOWN("", "rolling-restart"),
-    STALL("", "pause-master"),
-    PARTITION("min-replicas-to-write", "partition-minority"),
+    CRASH(""),
+    SHUTDOWN(""),
+    STALL(""),
+    PARTITION("min-replicas-to-write"),
 
     /// A master did not answer, and the logs do not tell a stall from a partition or a power cut.
-    UNREACHABLE("", "pause-master"),
-    MANUAL_FAILOVER("", "manual-failover"),
-    ELECTION_FAILED("", "drop-votes"),
-    NO_ELIGIBLE_REPLICA("", "sentinel-priorities"),
-    SYNC_LOOP("client-output-buffer-limit replica", "full-sync-loop"),
-    FAILED_SYNC("", "full-sync-loop"),
-    BACKLOG_TOO_SMALL("repl-backlog-size", "resync-after-cut"),
-    RETURNED_EMPTY("appendonly", "master-returns-empty"),
-    WRONG_PASSWORD("masterauth", "wrong-password"),
-    TILT("", "sentinel-tilt"),
-    FULL_DISK("dir", "full-disk-while-saving"),
-    DISK_ERROR("dir", "unreadable-file"),
-    SLOW_DISK("appendfsync", "slow-fsync"),
-    OUT_OF_MEMORY("maxmemory", ""),
-    UNRESOLVED_NAME("resolve-hostnames", "k8s-stale-dns"),
+    UNREACHABLE(""),
+    MANUAL_FAILOVER(""),
+    ELECTION_FAILED(""),
+    NO_ELIGIBLE_REPLICA(""),
+    SYNC_LOOP("client-output-buffer-limit replica"),
+    FAILED_SYNC(""),
+    BACKLOG_TOO_SMALL("repl-backlog-size"),
+    RETURNED_EMPTY("appendonly"),
+    WRONG_PASSWORD("masterauth"),
+    TILT(""),
+    FULL_DISK("dir"),
+    DISK_ERROR("dir"),
+    SLOW_DISK("appendfsync"),
+    OUT_OF_MEMORY("maxmemory"),
+    UNRESOLVED_NAME("resolve-hostnames"),
 
+    CLUSTER_DOWN("cluster-require-full-coverage"),
+    FAILED_SAVE("stop-writes-on-bgsave-error"),
+    DATA_DELETED(""),
     /// A node has logged a problem, and the logs do not show the reason.
-    UNEXPLAINED("", "");
+    UNEXPLAINED("");
 
     private final String setting;
-    private final String scenario;
 
-    Cause(String setting, String scenario) {
+    Cause(String setting) {
         this.setting = setting;
-        this.scenario = scenario;
     }
 
     /// Returns the name in JSON, such as `sync-loop`.
@@ -44,9 +45,5 @@ public enum Cause {
 
     String setting() {
         return setting;
-    }
-
-    public String scenario() {
-        return scenario;
     }
 }

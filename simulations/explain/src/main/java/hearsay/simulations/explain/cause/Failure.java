@@ -17,6 +17,7 @@ final class Failure {
     /// The events that reveal the failure, in the order of time. There is at least one.
     final List<Event> signs = new ArrayList<>();
 
+    final List<ClusterOutage> clusterOutages = new ArrayList<>();
     boolean isMaster;
     @Nullable Promotion promotion;
 

@@ -33,6 +33,7 @@ import hearsay.simulations.explain.align.Timeline;
 import hearsay.simulations.explain.read.Event;
 import hearsay.simulations.explain.read.NodeLog;
 import hearsay.simulations.explain.read.ProcessLog;
+import hearsay.simulations.explain.read.Signal;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -63,8 +64,10 @@ final class FailureCauses {
     private final Timeline timeline;
     private final Failure failure;
     private final String subject;
+    private final boolean isUnderstood;
 
-    private FailureCauses(Timeline timeline, Failure failure) {
+    private FailureCauses(Timeline timeline, Failure failure, boolean isUnderstood) {
+        this.isUnderstood = isUnderstood;
         this.timeline = timeline;
         this.failure = failure;
         boolean isSentinel =
@@ -75,8 +78,9 @@ final class FailureCauses {
                         + failure.node;
     }
 
-    static Finding diagnose(Failure failure, Timeline timeline) {
-        var causes = new FailureCauses(timeline, failure);
+    /// @param isUnderstood false if so many lines are unknown that an absent one shows nothing
+    static Finding diagnose(Failure failure, Timeline timeline, boolean isUnderstood) {
+        var causes = new FailureCauses(timeline, failure, isUnderstood);
         Finding finding =
                 causes.findOrder()
                         .or(causes::findLoggedEnd)
@@ -93,14 +97,7 @@ final class FailureCauses {
         boolean isSentinel = failure.isUnderSentinels();
         String timeout = isSentinel ? "down-after-milliseconds" : "cluster-node-timeout";
         return switch (cause) {
-            case CRASH ->
-                    finding.with(timeout, isSentinel ? "sentinel-failover" : cause.scenario());
-            case STALL, UNREACHABLE ->
-                    finding.with(timeout, isSentinel ? "sentinel-paused-master" : cause.scenario());
-            case PARTITION ->
-                    finding.with(
-                            cause.setting(),
-                            isSentinel ? "sentinel-split-brain" : cause.scenario());
+            case CRASH, STALL, UNREACHABLE -> finding.with(timeout);
             default -> finding;
         };
     }
@@ -160,14 +157,24 @@ final class FailureCauses {
                     finding(
                             Cause.CRASH,
                             shown(
-                                    "%s crashed at %s: \"%s\""
-                                            .formatted(
-                                                    isDemoted
-                                                            ? "The former master " + failure.node
-                                                            : subject,
-                                                    time,
-                                                    event.line().printableText()),
-                                    event)));
+                                            "%s crashed at %s: \"%s\""
+                                                    .formatted(
+                                                            isDemoted
+                                                                    ? "The former master "
+                                                                            + failure.node
+                                                                    : subject,
+                                                            time,
+                                                            event.line().printableText()),
+                                            event)
+                                    .citing(
+                                            timeline.in(
+                                                    event.log(),
+                                                    event.millis() - MARGIN_MILLIS,
+                                                    event.millis(),
+                                                    Signal.UNKNOWN_RDB_VERSION,
+                                                    Signal.OUT_OF_MEMORY,
+                                                    DISK_FULL,
+                                                    DISK_ERROR))));
         return Optional.of(
                 finding(
                         Cause.SHUTDOWN,
@@ -192,7 +199,10 @@ final class FailureCauses {
         Optional<Event> before = findPreviousProcess().map(previous -> previous.events().getLast());
         if (started.isPresent() && before.isPresent()) {
             // Lines may be missing between two files.
-            boolean isComplete = before.get().line().file().equals(started.get().line().file());
+            boolean isComplete =
+                    before.get().line().file().equals(started.get().line().file())
+                            && isUnderstood
+                            && !before.get().process().endsInOmission();
             String text =
                     "%s was killed, or its machine failed: it started again at %s without having logged a shutdown."
                             .formatted(subject, Times.of(started.get()));
@@ -290,7 +300,7 @@ final class FailureCauses {
                                                         .formatted(subject),
                                                 error,
                                                 failure.firstSign()))
-                                .with("stop-writes-on-bgsave-error", Cause.FULL_DISK.scenario()));
+                                .with("stop-writes-on-bgsave-error"));
     }
 
     private Optional<Finding> findSignOfLife(NodeLog log) {
@@ -302,6 +312,16 @@ final class FailureCauses {
                                 failure.startMillis() - NEARBY_MILLIS,
                                 failure.recoveryMillisOr(failure.endMillis()),
                                 CLUSTER_DOWN)
+                        // That another node has failed is a reason of its own.
+                        .filter(down ->
+                                timeline.in(
+                                                log,
+                                                down.millis() - TICK_MILLIS,
+                                                down.millis(),
+                                                HEARS_FAILED,
+                                                DECLARES_FAILED)
+                                        .findAny()
+                                        .isEmpty())
                         .filter(down ->
                                 timeline.firstIn(log, down.millis(), CLUSTER_OK, FOLLOWS)
                                         .map(next ->
@@ -320,7 +340,11 @@ final class FailureCauses {
                 .map(line -> {
                     boolean isBySentinel = failure.firstSign().log().isSentinel();
                     boolean isSure =
-                            !isBySentinel && timeline.areAligned(log, failure.firstSign().log());
+                            !isBySentinel
+                                    && line.is(CLUSTER_DOWN)
+                                    && Math.abs(line.millis() - failure.startMillis())
+                                            <= 2 * MARGIN_MILLIS
+                                    && timeline.areAligned(log, failure.firstSign().log());
                     String text =
                             "%s was %scut off by a partition: it was running at %s, while the others could not reach it.%s"
                                     .formatted(

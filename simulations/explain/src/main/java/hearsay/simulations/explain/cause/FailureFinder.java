@@ -1,6 +1,5 @@
 package hearsay.simulations.explain.cause;
 
-import static hearsay.simulations.explain.read.Signal.ALIVE;
 import static hearsay.simulations.explain.read.Signal.CLUSTER_DOWN;
 import static hearsay.simulations.explain.read.Signal.CONNECTING;
 import static hearsay.simulations.explain.read.Signal.CONNECT_FAILED;
@@ -27,6 +26,8 @@ import hearsay.simulations.explain.align.Timeline;
 import hearsay.simulations.explain.read.Event;
 import hearsay.simulations.explain.read.NodeLog;
 import hearsay.simulations.explain.read.ProcessLog;
+import hearsay.simulations.explain.state.NodeState;
+import hearsay.simulations.explain.state.NodeStates;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -59,20 +60,26 @@ final class FailureFinder {
     /// The starts whose previous process has logged no end.
     private final Set<Event> uncleanStarts = new HashSet<>(); // never iterated
 
-    private FailureFinder(Timeline timeline) {
+    private final NodeStates states;
+
+    /// The time at which each former master was replaced.
+    private final Map<Node, Long> replacedMillis = new HashMap<>(); // never iterated
+
+    private FailureFinder(Timeline timeline, NodeStates states) {
+        this.states = states;
         this.timeline = timeline;
     }
 
-    static List<Failure> find(Timeline timeline) {
-        var finder = new FailureFinder(timeline);
+    static List<Failure> find(Timeline timeline, NodeStates states) {
+        var finder = new FailureFinder(timeline, states);
         timeline.logs().forEach(finder::findUncleanStarts);
         List<Promotion> promotions = Promotion.allOf(timeline);
         int next = 0;
         for (Event event : timeline.all().toList()) {
-            finder.onEvent(event);
             while (next < promotions.size()
                     && promotions.get(next).event().millis() < event.millis())
                 finder.onPromotion(promotions.get(next++));
+            finder.onEvent(event);
         }
         promotions.subList(next, promotions.size()).forEach(finder::onPromotion);
         finder.failures.sort(Comparator.comparingLong(Failure::startMillis));
@@ -92,7 +99,7 @@ final class FailureFinder {
         switch (event.signal()) {
             case MASTER_DOWN, QUORUM_REACHED -> addSign(timeline.subjectOf(event), event, true);
             case REPLICA_DOWN, SENTINEL_DOWN -> {
-                if (!isCutOffItself(event)) addSign(timeline.subjectOf(event), event, false);
+                if (!isOnMastersSide(event)) addSign(timeline.subjectOf(event), event, false);
             }
             case DECLARES_FAILED, HEARS_FAILED ->
                     addSign(timeline.subjectOf(event), event, isAboutClusterMaster(event));
@@ -105,7 +112,7 @@ final class FailureFinder {
                 addSign(timeline.subjectOf(event), event, true);
                 recover(timeline.subjectOf(event), event);
             }
-            case READY -> recover(timeline.writerOf(event), event);
+            case READY, SHUTDOWN_FAILED -> recover(timeline.writerOf(event), event);
             case MASTER_UP, REPLICA_UP, SENTINEL_UP, CLEARS_FAILURE ->
                     recover(timeline.subjectOf(event), event);
             case SYNC_REQUESTED, FULL_SYNC ->
@@ -116,18 +123,35 @@ final class FailureFinder {
         }
     }
 
-    /// Returns whether a Sentinel misses a node whose own log shows a failover of the master, which
-    /// this Sentinel does not miss. It is then on the master's side of a partition.
-    private boolean isCutOffItself(Event down) {
+    /// Returns whether a Sentinel misses replicas and Sentinels, while others miss the master. It
+    /// is then on the master's side of a partition.
+    private boolean isOnMastersSide(Event down) {
         long from = down.millis() - LATE_SIGN_MILLIS;
         long to = down.millis() + LATE_SIGN_MILLIS;
-        return timeline.in(down.log(), from, to, MASTER_DOWN).findAny().isEmpty()
+        return timeline.between(from, to, MASTER_DOWN).findAny().isPresent()
+                && timeline.in(down.log(), from, to, MASTER_DOWN).findAny().isEmpty()
                 && timeline.in(down.log(), from, to, REPLICA_DOWN).findAny().isPresent()
                 && timeline.in(down.log(), from, to, SENTINEL_DOWN).findAny().isPresent();
     }
 
-    private static boolean isMaster(Event own) {
-        return own.line().role() == 'M' && own.process().first(READY, ALIVE).isPresent();
+    /// Returns whether a node's log shows it as a master that had finished starting, up to a line.
+    private boolean isMaster(Event own) {
+        return states.before(timeline.writerOf(own), own.millis())
+                .map(state ->
+                        state.role() == NodeState.Role.MASTER
+                                && state.service() != NodeState.Service.STARTING)
+                .orElse(own.line().role() == 'M');
+    }
+
+    /// Returns whether a node has a successor, and has had no time to become the master again.
+    private boolean isReplaced(Node node, long millis) {
+        Long since = replacedMillis.get(node);
+        if (since == null) return false;
+        if (node.log().isEmpty()) return millis - since < Promotion.ECHO_MILLIS;
+        return states.from(node, since)
+                .takeWhile(state -> state.since().millis() < millis)
+                .dropWhile(state -> state.role() != NodeState.Role.REPLICA)
+                .noneMatch(state -> state.role() == NodeState.Role.MASTER);
     }
 
     private boolean isAboutClusterMaster(Event failed) {
@@ -206,11 +230,8 @@ final class FailureFinder {
         Failure open = latest.get(timeline.writerOf(started));
         boolean isOpen = open != null && open.recovery == null;
         if (!isOpen && !uncleanStarts.contains(started)) return;
-        Optional<Event> before = timeline.lastIn(started.log(), started.millis() - 1);
-        addSign(
-                timeline.writerOf(started),
-                started,
-                !isOpen && before.filter(FailureFinder::isMaster).isPresent());
+
+        addSign(timeline.writerOf(started), started, !isOpen && isMaster(started));
     }
 
     private void addSign(Node node, Event sign, boolean isMaster) {
@@ -225,7 +246,7 @@ final class FailureFinder {
             failure.signs.add(sign);
         }
         // After the failover, Sentinels report the old master as a replica.
-        failure.isMaster |= isMaster;
+        failure.isMaster |= isMaster && !isReplaced(node, sign.millis());
     }
 
     private Failure open(Node node, Event sign) {
@@ -262,6 +283,8 @@ final class FailureFinder {
         }
         failure.isMaster = true;
         failure.promotion = promotion;
+        replacedMillis.put(failure.node, millis);
+        replacedMillis.remove(promotion.winner());
     }
 
     /// A failover that has begun goes on although the old master returns.

@@ -17,7 +17,7 @@ public record Finding(
         String scenario,
         boolean isAboutMaster) {
 
-    /// Creates a finding with the usual setting and scenario, at the time of its first evidence.
+    /// Creates a finding with the usual setting, at the time of its first evidence.
     static Finding of(Cause cause, Node node, Statement statement) {
         var first = statement.evidence().getFirst();
         return new Finding(
@@ -27,18 +27,23 @@ public record Finding(
                 first.lastMillis(),
                 statement,
                 cause.setting(),
-                cause.scenario(),
+                "",
                 true);
     }
 
-    Finding with(String newSetting, String newScenario) {
+    Finding with(String newSetting) {
+        return new Finding(
+                cause, node, fromMillis, toMillis, statement, newSetting, scenario, isAboutMaster);
+    }
+
+    Finding with(Statement newStatement, String newScenario) {
         return new Finding(
                 cause,
                 node,
                 fromMillis,
                 toMillis,
-                statement,
-                newSetting,
+                newStatement,
+                setting,
                 newScenario,
                 isAboutMaster);
     }

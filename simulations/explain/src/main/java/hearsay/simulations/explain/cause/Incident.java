@@ -1,9 +1,12 @@
 package hearsay.simulations.explain.cause;
 
+import hearsay.simulations.fault.Topology;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /// Findings and failovers that follow each other closely.
 ///
@@ -27,5 +30,35 @@ public record Incident(
             if (failover != null) statements.addAll(failover.statements());
         }
         return statements;
+    }
+
+    /// Returns the incident with a scenario for each finding, and with each statement adjusted.
+    Incident complete(Topology.Kind topology, UnaryOperator<Statement> adjust) {
+        Map<Cause, String> scenarios = new EnumMap<>(Cause.class);
+        UnaryOperator<Finding> completed =
+                finding ->
+                        finding.with(
+                                adjust.apply(finding.statement()),
+                                finding.isAboutMaster()
+                                        ? scenarios.computeIfAbsent(
+                                                finding.cause(),
+                                                cause ->
+                                                        Example.scenarioFor(
+                                                                cause, topology, failovers))
+                                        : "");
+        return new Incident(
+                fromMillis,
+                toMillis,
+                findings.stream().map(completed).toList(),
+                failovers.stream()
+                        .map(each ->
+                                new Failover(
+                                        completed.apply(each.failure()),
+                                        each.noticedBy(),
+                                        each.successor(),
+                                        each.timeWithoutMaster(),
+                                        each.writeLoss(),
+                                        each.statements().stream().map(adjust).toList()))
+                        .toList());
     }
 }

@@ -1,7 +1,10 @@
 package hearsay.simulations.explain.cause;
 
 import hearsay.simulations.explain.align.Timeline;
+import hearsay.simulations.explain.read.NodeLog;
 import hearsay.simulations.explain.read.Timeouts;
+import hearsay.simulations.explain.state.NodeStates;
+import hearsay.simulations.fault.Topology;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -36,7 +39,10 @@ public final class IncidentFinder {
     private IncidentFinder() {}
 
     /// Returns the incidents in the order of time.
-    public static List<Incident> find(Timeline timeline, Timeouts timeouts) {
+    ///
+    /// @param isUnderstood false if so many lines are unknown that an absent one shows nothing
+    public static List<Incident> find(
+            Timeline timeline, NodeStates states, Timeouts timeouts, boolean isUnderstood) {
         List<Finding> ofSyncs = SyncCauses.find(timeline);
         var findings = new ArrayList<>(ofSyncs);
         timeline.logs().forEach(log -> LoggedErrors.find(log, timeline).forEach(findings::add));
@@ -45,8 +51,10 @@ public final class IncidentFinder {
                         .filter(finding -> finding.cause() == Cause.RETURNED_EMPTY)
                         .toList();
         Map<Finding, Failover> failovers = new HashMap<>(); // never iterated
-        for (Failure failure : FailureFinder.find(timeline)) {
-            Finding finding = FailureCauses.diagnose(failure, timeline);
+        List<Failure> failures = FailureFinder.find(timeline, states);
+        findings.addAll(assignClusterOutages(failures, timeline, states));
+        for (Failure failure : failures) {
+            Finding finding = FailureCauses.diagnose(failure, timeline, isUnderstood);
             findings.add(finding);
             if (!failure.isMaster) continue;
             MissedFailovers.diagnose(failure, timeline).ifPresent(findings::add);
@@ -62,7 +70,7 @@ public final class IncidentFinder {
             failovers.put(
                     finding,
                     FailoverNarrator.narrate(
-                            failure, finding, hasReturnedEmpty, timeline, timeouts));
+                            failure, finding, hasReturnedEmpty, timeline, states, timeouts));
         }
         var periods = new TreeMap<Long, Long>();
         for (Incident incident : group(findings, failovers))
@@ -76,7 +84,42 @@ public final class IncidentFinder {
         timeline.logs()
                 .forEach(log ->
                         StrayWarnings.find(log, timeline, isExplained).forEach(findings::add));
-        return group(findings, failovers);
+        Topology.Kind topology =
+                timeline.logs().stream().anyMatch(states::isInCluster)
+                        ? Topology.Kind.CLUSTER
+                        : timeline.logs().stream().anyMatch(NodeLog::isSentinel)
+                                        || failures.stream().anyMatch(Failure::isUnderSentinels)
+                                ? Topology.Kind.SENTINEL
+                                : Topology.Kind.STANDALONE;
+        return group(findings, failovers).stream()
+                .map(incident ->
+                        incident.complete(
+                                topology,
+                                statement -> isUnderstood ? statement : statement.withoutGuess()))
+                .toList();
+    }
+
+    /// Gives each outage of a cluster to the failure that accounts for it, and returns findings for
+    /// the others.
+    private static List<Finding> assignClusterOutages(
+            List<Failure> failures, Timeline timeline, NodeStates states) {
+        var byStart = new TreeMap<Long, Failure>();
+        for (Failure failure : failures)
+            if (failure.isMaster) byStart.put(failure.startMillis(), failure);
+        List<Finding> findings = new ArrayList<>();
+        for (ClusterOutage outage : ClusterOutage.allOf(timeline, states)) {
+            Map.Entry<Long, Failure> latest = byStart.floorEntry(outage.end().millis());
+            if (latest != null && outage.isWithin(latest.getValue()))
+                latest.getValue().clusterOutages.add(outage);
+            else
+                findings.add(
+                        Finding.of(
+                                        Cause.CLUSTER_DOWN,
+                                        timeline.writerOf(outage.start()),
+                                        outage.describe(timeline))
+                                .during(outage.start().millis(), outage.end().millis()));
+        }
+        return findings;
     }
 
     private static List<Incident> group(List<Finding> findings, Map<Finding, Failover> failovers) {
@@ -105,8 +148,10 @@ public final class IncidentFinder {
     private static int rankOf(Finding finding) {
         if (!finding.isAboutMaster() || finding.cause() == Cause.UNEXPLAINED)
             return PRECEDENCE.size() + 2;
-        if (finding.cause() == Cause.BACKLOG_TOO_SMALL || finding.cause() == Cause.SLOW_DISK)
-            return PRECEDENCE.size() + 1;
+        if (finding.cause() == Cause.BACKLOG_TOO_SMALL
+                || finding.cause() == Cause.SLOW_DISK
+                || finding.cause() == Cause.CLUSTER_DOWN
+                || finding.cause() == Cause.DATA_DELETED) return PRECEDENCE.size() + 1;
         int index = PRECEDENCE.indexOf(finding.cause());
         return index >= 0 ? index : PRECEDENCE.size();
     }

@@ -30,7 +30,9 @@ final class LoggedErrors {
     private static final List<Rule> RULES = List.of(
             new Rule(DISK_FULL, Cause.FULL_DISK, "The disk of %s was full, %s. A master refuses writes until it can save again."),
             new Rule(DISK_ERROR, Cause.DISK_ERROR, "%s could not write a file, %s: %s. A master refuses writes until it can save again."),
-            new Rule(SLOW_FSYNC, Cause.SLOW_DISK, "The disk of %s took more than 2 s for an fsync, %s. The server blocks meanwhile."),
+            new Rule(Signal.SAVE_KILLED, Cause.FAILED_SAVE, "A background save of %s was killed, %s, by signal %s. The kernel sends 9 when memory runs out. After a failed snapshot, a master refuses writes."),
+        new Rule(Signal.DATA_DELETED, Cause.DATA_DELETED, "%s deleted or cut off data, %s: %s"),
+        new Rule(SLOW_FSYNC, Cause.SLOW_DISK, "The disk of %s took more than 2 s for an fsync, %s. The server blocks meanwhile."),
             new Rule(OUT_OF_MEMORY, Cause.OUT_OF_MEMORY, "%s could not allocate memory, %s."),
             new Rule(AUTH_FAILED, Cause.WRONG_PASSWORD, "%s could not replicate, because its master rejected its credentials, %s: %s"),
             new Rule(UNRESOLVED_NAME, Cause.UNRESOLVED_NAME, "%s could not resolve a name, %s: %s. It cannot use a node with that name, and stalls during a slow lookup."),
@@ -51,9 +53,9 @@ final class LoggedErrors {
     private static Finding describe(Rule rule, Node node, List<Event> episode) {
         Event first = episode.getFirst();
         String value =
-                first.is(DISK_ERROR, AUTH_FAILED, UNRESOLVED_NAME)
+                first.is(DISK_ERROR, AUTH_FAILED, UNRESOLVED_NAME, Signal.SAVE_KILLED)
                         ? Printable.of(first.value(0))
-                        : "";
+                        : first.line().printableText();
         String text = rule.text().formatted(node, Episodes.describeTime(episode), value);
         long toMillis = episode.getLast().lastMillis() + (first.is(TILT) ? TILT_MILLIS : 0);
         return Finding.of(rule.cause(), node, Statement.shown(text, first))

@@ -66,8 +66,8 @@ final class MissedFailovers {
         return timeline.between(failure.startMillis(), untilMillis, signals);
     }
 
-    private Finding finding(Cause cause, Statement statement, String setting, String scenario) {
-        return Finding.of(cause, failure.node, statement).with(setting, scenario);
+    private Finding finding(Cause cause, Statement statement, String setting) {
+        return Finding.of(cause, failure.node, statement).with(setting);
     }
 
     private Optional<Finding> findSentinelAbort() {
@@ -101,8 +101,7 @@ final class MissedFailovers {
                                                             why),
                                             noReplica.get())
                                     .citing(down.stream()),
-                            "replica-priority",
-                            "sentinel-priorities"));
+                            "replica-priority"));
         }
         // A Sentinel that loses to another one aborts too.
         return aborts.stream()
@@ -116,8 +115,7 @@ final class MissedFailovers {
                                 Cause.ELECTION_FAILED,
                                 shown(describeAbort(abort), abort)
                                         .citing(missedSentinels(abort).stream()),
-                                "failover-timeout",
-                                "sentinel-quorum"));
+                                "failover-timeout"));
     }
 
     private String describeAbort(Event abort) {
@@ -169,8 +167,7 @@ final class MissedFailovers {
                                         "%s did not ask for votes, because it had been without its master for too long, or had never completed a sync."
                                                 .formatted(timeline.writerOf(event)),
                                         event),
-                                "cluster-replica-validity-factor",
-                                "second-loss"));
+                                "cluster-replica-validity-factor"));
     }
 
     private Optional<Finding> findLostElection() {
@@ -226,8 +223,7 @@ final class MissedFailovers {
                 Cause.ELECTION_FAILED,
                 shown(text, started)
                         .citing(Stream.concat(count.stream(), refusal.or(() -> vote).stream())),
-                "cluster-node-timeout",
-                "drop-votes");
+                "cluster-node-timeout");
     }
 
     private Optional<Finding> findMissingAttempt() {
@@ -246,8 +242,7 @@ final class MissedFailovers {
                                         "No election could start, probably because most masters were down or out of reach: the cluster was down, but no majority declared %s failed."
                                                 .formatted(failure.node),
                                         event),
-                                "",
-                                "second-loss"));
+                                ""));
     }
 
     /// Returns whether the logs go on for long enough after an event to have shown a failover.
@@ -279,8 +274,7 @@ final class MissedFailovers {
                                                 .formatted(timeline.writerOf(down), why),
                                         down)
                                 .citing(missed.stream()),
-                        "the quorum of sentinel monitor",
-                        "sentinel-two-only"));
+                        "the quorum of sentinel monitor"));
     }
 
     private Finding describeIdleReplicas(Event failed) {
@@ -298,15 +292,13 @@ final class MissedFailovers {
                             "Its replica %s knew of the failure and did not ask for votes, probably because it may not."
                                     .formatted(timeline.writerOf(idle.get())),
                             idle.get()),
-                    "cluster-replica-no-failover",
-                    "second-loss");
+                    "cluster-replica-no-failover");
         return finding(
                 Cause.NO_ELIGIBLE_REPLICA,
                 suggested(
                         "No replica asked for votes, probably because %s had none that was running. The log of its replica would tell."
                                 .formatted(failure.node),
                         failed),
-                "cluster-allow-replica-migration",
-                "second-loss");
+                "cluster-allow-replica-migration");
     }
 }

@@ -36,7 +36,7 @@ record Promotion(Node winner, Event event, Optional<Node> former, Optional<Event
 
     /// The longest time from a promotion to the last log's record of it: a Sentinel's leader
     /// switches after it has reconfigured all replicas.
-    private static final long ECHO_MILLIS = 200_000;
+    static final long ECHO_MILLIS = 200_000;
 
     /// A manual failover in a cluster is abandoned after this time.
     private static final long ORDER_MILLIS = 5000;
@@ -135,7 +135,14 @@ record Promotion(Node winner, Event event, Optional<Node> former, Optional<Event
                                                     FORCED_FAILOVER,
                                                     TAKEOVER)
                                             .filter(order ->
-                                                    millis - order.millis() <= ORDER_MILLIS)));
+                                                    millis - order.millis() <= ORDER_MILLIS)
+                                            .or(() ->
+                                                    Optional.of(event)
+                                                            .filter(own ->
+                                                                    own.line()
+                                                                            .text()
+                                                                            .contains(
+                                                                                    "failover request")))));
         };
     }
 

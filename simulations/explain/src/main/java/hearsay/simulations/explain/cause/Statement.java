@@ -25,6 +25,14 @@ public record Statement(Certainty certainty, String text, List<Event> evidence) 
         return new Statement(Certainty.CANNOT_TELL, text, List.of(evidence));
     }
 
+    /// Returns the statement for logs of which much was not understood, where absent lines suggest
+    /// nothing.
+    Statement withoutGuess() {
+        return certainty == Certainty.SUGGESTED
+                ? new Statement(Certainty.CANNOT_TELL, text, evidence)
+                : this;
+    }
+
     /// Returns the statement with more evidence.
     Statement citing(Stream<Event> more) {
         return new Statement(certainty, text, Stream.concat(evidence.stream(), more).toList());

@@ -29,7 +29,6 @@ final class StrayWarnings {
             new Rule(Signal.MANUAL_FAILOVER_TIMED_OUT, Cause.ELECTION_FAILED, "", "gave up a manual failover"),
             new Rule(Signal.FAILOVER_ABORTED, Cause.UNEXPLAINED, "", "aborted a failover"),
             new Rule(Signal.REFUSES_VOTE, Cause.UNEXPLAINED, "", "refused its vote"),
-            new Rule(Signal.CLUSTER_DOWN, Cause.UNEXPLAINED, "", "refused clients because the cluster was down"),
             new Rule(Signal.MASTER_SILENT, Cause.UNEXPLAINED, "repl-timeout", "heard nothing from its master for too long"),
             new Rule(Signal.REPLICA_TIMED_OUT, Cause.UNEXPLAINED, "repl-timeout", "dropped a silent replica"),
             new Rule(Signal.TRANSFER_FAILED, Cause.UNEXPLAINED, "", "lost its connection during a full sync"),
@@ -74,7 +73,7 @@ final class StrayWarnings {
                                 first)
                         : Statement.shown(text + ".", first);
         return Finding.of(rule.cause(), timeline.writerOf(first), statement)
-                .with(rule.setting(), rule.cause().scenario())
+                .with(rule.setting())
                 .during(first.millis(), episode.getLast().lastMillis());
     }
 }

@@ -184,11 +184,7 @@ final class SyncCauses {
                                 node,
                                 shown(what + " " + why, episode.getFirst(), episode.getLast())
                                         .citing(reason.stream()))
-                        .with(
-                                setting,
-                                signal == UNKNOWN_RDB_VERSION
-                                        ? "rolling-upgrade"
-                                        : Cause.SYNC_LOOP.scenario())
+                        .with(setting)
                         .during(episode.getFirst().millis(), episode.getLast().millis()));
     }
 
@@ -221,7 +217,7 @@ final class SyncCauses {
                                     timeline.writerOf(first),
                                     shown(text, first))
                             .during(first.millis(), episode.getLast().millis());
-            findings.add(wasFreed ? finding.with("repl-backlog-ttl", finding.scenario()) : finding);
+            findings.add(wasFreed ? finding.with("repl-backlog-ttl") : finding);
         }
     }
 

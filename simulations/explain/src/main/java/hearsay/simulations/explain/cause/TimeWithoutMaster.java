@@ -7,11 +7,15 @@ import static hearsay.simulations.explain.read.Signal.HEARS_FAILED;
 import static hearsay.simulations.explain.read.Signal.MASTER_DOWN;
 import static hearsay.simulations.explain.read.Signal.MASTER_LOST;
 
+import hearsay.simulations.explain.align.Timeline;
 import hearsay.simulations.explain.read.Event;
+import hearsay.simulations.explain.read.Signal;
 import hearsay.simulations.explain.read.Timeouts;
+import java.util.Comparator;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /// The time for which a shard had no master.
 ///
@@ -42,18 +46,39 @@ public record TimeWithoutMaster(
             long earliestMillis, long likelyMillis, long latestMillis, Event evidence) {}
 
     static Optional<TimeWithoutMaster> of(
-            Failure failure, Timeouts timeouts, long endOfLogsMillis) {
+            Failure failure,
+            Optional<Comeback> comeback,
+            Timeline timeline,
+            Timeouts timeouts,
+            long endOfLogsMillis) {
         Promotion promotion = failure.promotion;
         if (promotion != null
                 && failure.firstSign().equals(promotion.order().orElse(promotion.event())))
             return Optional.empty();
-        Event end = promotion != null ? promotion.event() : failure.recovery;
+        // A master that has restarted answers before it serves, so only its own state ends the
+        // outage.
+        Optional<Event> back =
+                failure.first(Signal.STARTED).isPresent()
+                        ? comeback.map(Comeback::event)
+                        : Optional.ofNullable(failure.recovery).filter(event -> promotion == null);
+        Event end =
+                Stream.concat(Stream.ofNullable(promotion).map(Promotion::event), back.stream())
+                        .min(Comparator.comparingLong(Event::millis))
+                        .orElse(null);
         Optional<Start> start = findExit(failure).or(() -> calculateBack(failure, timeouts));
         Event first = start.map(Start::evidence).orElse(failure.firstSign());
         long endMillis = end == null ? endOfLogsMillis : end.millis();
         long minMillis =
                 Math.max(0, endMillis - start.map(Start::latestMillis).orElse(first.millis()));
         if (start.isEmpty() && minMillis == 0) return Optional.empty();
+        if (end == null && failure.recovery != null)
+            return Optional.of(
+                    lowerBound(
+                            0,
+                            failure.recoveryMillisOr(endMillis),
+                            Statement.cannotTell(
+                                    "The logs do not show when the shard had a master again, or whether it did.",
+                                    first)));
         if (end == null)
             return Optional.of(
                     lowerBound(
@@ -69,11 +94,17 @@ public record TimeWithoutMaster(
                             minMillis, endMillis, describeUnknownStart(failure, minMillis, end)));
         long likelyMillis = Math.max(0, endMillis - start.get().likelyMillis());
         long maxMillis = Math.max(0, endMillis - start.get().earliestMillis());
+        boolean isEndShown =
+                promotion != null && end.equals(promotion.event())
+                        ? (promotion.isOwnRecord() || end.is(Signal.PROMOTION_SENT))
+                                && failure.recoveryMillisOr(Long.MAX_VALUE) > endMillis
+                        : comeback.filter(own -> own.hasKeptRole() || promotion != null)
+                                .isPresent();
         Statement statement =
                 minMillis == maxMillis
-                        ? Statement.shown(
-                                "The shard had no master for %s."
-                                        .formatted(Times.duration(likelyMillis)),
+                        ? describeExact(
+                                likelyMillis,
+                                isEndShown && timeline.areAligned(first.log(), end.log()),
                                 first,
                                 end)
                         : Statement.suggested(
@@ -91,6 +122,19 @@ public record TimeWithoutMaster(
                         OptionalLong.of(maxMillis),
                         endMillis,
                         statement));
+    }
+
+    private static Statement describeExact(long millis, boolean isShown, Event first, Event end) {
+        return isShown
+                ? Statement.shown(
+                        "The shard had no master for %s.".formatted(Times.duration(millis)),
+                        first,
+                        end)
+                : Statement.suggested(
+                        "The shard had no master for about %s, if these clocks agree and no missing log shows another end."
+                                .formatted(Times.duration(millis)),
+                        first,
+                        end);
     }
 
     private static TimeWithoutMaster lowerBound(

@@ -10,9 +10,11 @@ import hearsay.simulations.explain.cause.Incident;
 import hearsay.simulations.explain.cause.Statement;
 import hearsay.simulations.explain.cause.TimeWithoutMaster;
 import hearsay.simulations.explain.cause.Times;
+import hearsay.simulations.explain.read.FoldedLines;
 import hearsay.simulations.explain.read.NodeLog;
 import hearsay.simulations.explain.read.SourceLine;
 import hearsay.simulations.explain.read.UnknownLines;
+import hearsay.simulations.explain.state.NodeState;
 import java.util.Locale;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -28,8 +30,26 @@ public final class ExplanationJson {
                 .put(
                         "incidents",
                         explanation.incidents().stream().map(ExplanationJson::of).toList())
-                .put("logs", timeline.logs().stream().map(log -> of(log, timeline)).toList())
-                .put("notUnderstood", of(explanation.logs().unknownLines()))
+                .put(
+                        "logs",
+                        timeline.logs().stream()
+                                .map(log ->
+                                        of(log, timeline)
+                                                .put(
+                                                        "finalState",
+                                                        explanation
+                                                                .finalStateOf(log)
+                                                                .map(ExplanationJson::of)
+                                                                .orElse(null)))
+                                .toList())
+                .put(
+                        "notUnderstood",
+                        of(explanation.logs().unknownLines())
+                                .put(
+                                        "uncitedWarnings",
+                                        explanation.uncitedWarnings().stream()
+                                                .map(ExplanationJson::of)
+                                                .toList()))
                 .put("remarks", explanation.logs().remarks());
     }
 
@@ -109,12 +129,21 @@ public final class ExplanationJson {
     private static JsonObject of(UnknownLines unknown) {
         return new JsonObject()
                 .put("messages", unknown.messageCount())
+                .put("much", unknown.areMany())
                 .put("otherText", unknown.otherTextCount())
-                .put(
-                        "warnings",
-                        unknown.warnings().stream()
-                                .map(warning -> of(warning.first()).put("count", warning.count()))
-                                .toList());
+                .put("warnings", unknown.warnings().stream().map(ExplanationJson::of).toList());
+    }
+
+    private static JsonObject of(FoldedLines.Group warning) {
+        return of(warning.first()).put("count", warning.count());
+    }
+
+    private static JsonObject of(NodeState state) {
+        return new JsonObject()
+                .put("role", idOf(state.role()))
+                .put("service", idOf(state.service()))
+                .put("master", state.master().map(Node::name).orElse(null))
+                .put("history", state.history().isEmpty() ? null : state.history());
     }
 
     private static String idOf(Enum<?> constant) {

@@ -11,9 +11,11 @@ import hearsay.simulations.explain.cause.Times;
 import hearsay.simulations.explain.read.FoldedLines;
 import hearsay.simulations.explain.read.NodeLog;
 import hearsay.simulations.explain.read.UnknownLines;
+import hearsay.simulations.explain.state.NodeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Formats an explanation for a terminal: the incidents, then the logs and what was not understood.
@@ -22,6 +24,8 @@ public final class ExplanationText {
     static final String NO_INCIDENT =
             "These logs show no incident that Hearsay recognizes. That does not rule one out: a server does not log slow commands, evictions or errors of clients.";
 
+    static final String MUCH_UNKNOWN =
+            "Much of these logs was not understood, so this answer may miss the decisive lines.";
     private static final int MAX_INCIDENTS = 3;
     private static final int MAX_STATEMENTS = 12;
     private static final int MAX_WARNINGS = 5;
@@ -50,6 +54,7 @@ public final class ExplanationText {
 
     private void addIncidents() {
         List<Incident> incidents = explanation.incidents();
+        if (explanation.logs().unknownLines().areMany()) lines.addAll(List.of(MUCH_UNKNOWN, ""));
         if (incidents.isEmpty()) lines.addAll(List.of(NO_INCIDENT, ""));
         int omitted = Math.max(0, incidents.size() - limit(MAX_INCIDENTS));
         if (omitted > 0)
@@ -114,7 +119,8 @@ public final class ExplanationText {
     }
 
     private void addLogs() {
-        var table = new Table("log", "node", "lines", "clock");
+        describeEnd(explanation).ifPresent(text -> lines.addAll(List.of(text, "")));
+        var table = new Table("log", "node", "lines", "at its last line", "clock");
         for (NodeLog log : explanation.timeline().logs()) {
             var node = explanation.timeline().nodes().of(log);
             table.addRow(
@@ -124,10 +130,31 @@ public final class ExplanationText {
                                     .or(() -> log.port().map(port -> "port " + port))
                                     .orElse(log.isSentinel() ? "" : "server"),
                     Long.toString(log.lineCount()),
+                    explanation.finalStateOf(log).map(NodeState::describe).orElse(""),
                     describeClock(explanation, log));
         }
         lines.add(table.toString().stripTrailing());
         lines.addAll(explanation.logs().remarks());
+    }
+
+    /// Names the servers whose logs end in a state in which they do not serve.
+    static Optional<String> describeEnd(Explanation explanation) {
+        String servers =
+                explanation.timeline().logs().stream()
+                        .flatMap(log ->
+                                explanation
+                                        .finalStateOf(log)
+                                        .filter(state ->
+                                                state.service() != NodeState.Service.SERVING
+                                                        && state.service()
+                                                                != NodeState.Service.UNKNOWN)
+                                        .map(state ->
+                                                "%s (%s)".formatted(log.name(), state.describe()))
+                                        .stream())
+                        .collect(Collectors.joining(", "));
+        return servers.isEmpty()
+                ? Optional.empty()
+                : Optional.of("These servers do not serve when their logs end: " + servers + ".");
     }
 
     static String describeClock(Explanation explanation, NodeLog log) {
@@ -165,7 +192,13 @@ public final class ExplanationText {
         UnknownLines unknown = explanation.logs().unknownLines();
         lines.add("");
         lines.add(describeUnknownLines(unknown));
-        List<FoldedLines.Group> warnings = unknown.warnings();
+        addWarnings(unknown.warnings());
+        List<FoldedLines.Group> uncited = explanation.uncitedWarnings();
+        if (!uncited.isEmpty()) lines.add("Warnings that no statement cites:");
+        addWarnings(uncited);
+    }
+
+    private void addWarnings(List<FoldedLines.Group> warnings) {
         warnings.stream()
                 .limit(limit(MAX_WARNINGS))
                 .forEach(warning ->

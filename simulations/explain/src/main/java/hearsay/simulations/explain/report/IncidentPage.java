@@ -142,6 +142,10 @@ public final class IncidentPage implements PageData {
                         ? "The last of %s incidents; --until chooses an earlier one. "
                                 .formatted(others + 1)
                         : "")
+                + (explanation.logs().unknownLines().areMany()
+                        ? ExplanationText.MUCH_UNKNOWN + " "
+                        : "")
+                + ExplanationText.describeEnd(explanation).map(text -> text + " ").orElse("")
                 + ExplanationText.describeUnknownLines(explanation.logs().unknownLines())
                 + corrections;
     }
