@@ -120,6 +120,40 @@ class ExplanationTest {
     }
 
     @Test
+    void restart_after_a_handover_is_no_outage() {
+        String master =
+                MASTER.replace(
+                        "11:50:00.000 * Background saving terminated with success",
+                        "12:00:08.000 # Redis is now ready to exit, bye bye...");
+        String replica =
+                "1:S 20 Nov 2026 11:00:00.000 * Connecting to MASTER 10.0.0.1:6379\n"
+                        + REPLICA.lines().toList().getLast();
+
+        assertThat(textOf(explain(master, replica)))
+                .contains("b took over", "The node a was told to shut down")
+                .doesNotContain("had no master");
+    }
+
+    @Test
+    void orderly_shutdown_may_lose_writes_if_the_master_returns_as_one() {
+        String shutdown =
+                """
+                1:M 20 Nov 2026 11:59:59.990 * 1 of 1 replicas are in sync when shutting down.
+                1:M 20 Nov 2026 12:00:00.000 # Redis is now ready to exit, bye bye...
+                """;
+
+        assertThat(textOf(explain(shutdown, REPLICA))).contains("No write was lost");
+        assertThat(
+                        textOf(
+                                explain(
+                                        shutdown + MASTER.substring(MASTER.indexOf("1:C")),
+                                        REPLICA,
+                                        SENTINEL)))
+                .contains("after it had returned as a master")
+                .doesNotContain("No write was lost");
+    }
+
+    @Test
     void kernel_that_kills_the_server_is_the_cause() {
         String journal =
                 """

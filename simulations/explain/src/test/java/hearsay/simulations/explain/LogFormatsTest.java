@@ -60,7 +60,7 @@ class LogFormatsTest {
 
     @Test
     void encodings_line_ends_and_gzip_give_the_same_events() throws IOException {
-        String text = LOST + "\r\n\r" + LOST + "\n";
+        String text = LOST + "\r\n\r" + LogDamage.shift(LOST, 1) + "\n";
         for (byte[] bytes :
                 List.of(
                         text.getBytes(UTF_16),

@@ -228,7 +228,9 @@ final class TruthScore {
                 if (states.get(i).condition() != ProcessCondition.UP
                         && states.get(i - 1).condition() == ProcessCondition.UP)
                     start = states.get(i).millis();
-            if (truth.has(master, downMillis - 200, downMillis + 200, WorldEvent.RESTART))
+            if (truth.has(master, downMillis - 200, downMillis + 200, WorldEvent.START)
+                    && truth.during(master, downMillis - 200, downMillis - 200)
+                            .allMatch(state -> state.condition() == ProcessCondition.UP))
                 start = downMillis;
             long since = Math.max(start, downMillis - 200);
             long tenure = tenureStart(master, since);
@@ -274,7 +276,7 @@ final class TruthScore {
                             successor,
                             millis,
                             Long.MAX_VALUE,
-                            WorldEvent.RESTART,
+                            WorldEvent.START,
                             WorldEvent.BECOMES_REPLICA)
                     ? Optional.empty()
                     : Optional.of(false);
@@ -330,9 +332,17 @@ final class TruthScore {
         }
 
         private boolean isReported(RunTruth.State start, long endMillis) {
+            // A restart may fall between two samples.
+            boolean isRefusal =
+                    start.condition() == ProcessCondition.UP
+                            && !truth.has(
+                                    start.node(),
+                                    start.millis() - SLACK_MILLIS,
+                                    start.millis(),
+                                    WorldEvent.START);
             for (Incident incident : explanation.incidents()) {
                 Stream<Statement> statements =
-                        start.condition() == ProcessCondition.UP
+                        isRefusal
                                 ? incident.statements().stream()
                                         .filter(statement ->
                                                 statement.text().contains("cluster was down"))

@@ -157,10 +157,10 @@ final class FailureFinder {
     private boolean isAboutClusterMaster(Event failed) {
         long millis = failed.millis();
         Node node = timeline.subjectOf(failed);
-        return node.log()
-                .flatMap(log -> timeline.lastIn(log, millis))
-                .filter(own -> "MS".indexOf(own.line().role()) >= 0)
-                .map(own -> own.line().role() == 'M')
+        return states.before(node, millis)
+                .map(NodeState::role)
+                .filter(role -> role != NodeState.Role.UNKNOWN)
+                .map(NodeState.Role.MASTER::equals)
                 .orElseGet(() ->
                         timeline.in(
                                                 failed.log(),

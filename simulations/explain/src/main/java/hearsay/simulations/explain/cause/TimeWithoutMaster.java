@@ -36,6 +36,7 @@ public record TimeWithoutMaster(
     private static final long SENTINEL_PING_MILLIS = 1000;
 
     private static final long TICK_MILLIS = 100;
+    private static final long SHORTEST_USUAL_TIMEOUT_MILLIS = 1000;
 
     /// The median time, beyond the node timeout, until a small cluster has agreed on a failure.
     /// Pings are half a timeout apart, but each node also pings one at random every second.
@@ -65,7 +66,8 @@ public record TimeWithoutMaster(
                 Stream.concat(Stream.ofNullable(promotion).map(Promotion::event), back.stream())
                         .min(Comparator.comparingLong(Event::millis))
                         .orElse(null);
-        Optional<Start> start = findExit(failure).or(() -> calculateBack(failure, timeouts));
+        Optional<Start> start =
+                findExit(failure, timeouts).or(() -> calculateBack(failure, timeouts));
         Event first = start.map(Start::evidence).orElse(failure.firstSign());
         long endMillis = end == null ? endOfLogsMillis : end.millis();
         long minMillis =
@@ -157,11 +159,23 @@ public record TimeWithoutMaster(
                 end);
     }
 
-    private static Optional<Start> findExit(Failure failure) {
+    /// A master whose failure is noticed too soon after its exit had stalled before, as when a
+    /// probe kills it.
+    private static Optional<Start> findExit(Failure failure, Timeouts timeouts) {
+        long soonest =
+                failure.first(MASTER_DOWN).isPresent()
+                        ? Math.max(
+                                0,
+                                timeouts.downAfterMillis().orElse(0)
+                                        - SENTINEL_PING_MILLIS
+                                        - TICK_MILLIS)
+                        : timeouts.nodeTimeoutMillis().orElse(SHORTEST_USUAL_TIMEOUT_MILLIS)
+                                - 2 * TICK_MILLIS;
         Optional<Event> detection = failure.first(MASTER_DOWN, DECLARES_FAILED, HEARS_FAILED);
         return failure.first(CRASHED, EXITED, MASTER_LOST)
                 .filter(exit ->
-                        detection.stream().allMatch(detected -> exit.millis() <= detected.millis()))
+                        detection.stream()
+                                .allMatch(detected -> exit.millis() + soonest <= detected.millis()))
                 .map(exit -> new Start(exit.millis(), exit.millis(), exit.millis(), exit));
     }
 

@@ -14,6 +14,8 @@ import java.util.Optional;
 /// @param history the replication ID of its data; empty if it is unknown
 public record NodeState(
         Event since, String id, Role role, Service service, Optional<Node> master, String history) {
+    private static final long MASTER_DELAY_MILLIS = 1900;
+
     public enum Role {
         MASTER,
         REPLICA,
@@ -44,7 +46,10 @@ public record NodeState(
         if (event.is(Signal.STARTED))
             return new NodeState(event, "", Role.UNKNOWN, Service.STARTING, Optional.empty(), "");
         Service newService = serviceAfter(event, isCluster);
-        Role newRole = roleAfter(event, isCluster && newService == Service.STARTING);
+        Role newRole =
+                roleAfter(
+                        event,
+                        isCluster && (newService == Service.STARTING || isJustStarted(event)));
         Optional<Node> newMaster =
                 newRole != Role.REPLICA
                         ? Optional.empty()
@@ -59,6 +64,15 @@ public record NodeState(
         return equals(new NodeState(since, newId, newRole, newService, newMaster, newHistory))
                 ? this
                 : new NodeState(event, newId, newRole, newService, newMaster, newHistory);
+    }
+
+    /// A cluster's master waits two seconds before it serves.
+    private static boolean isJustStarted(Event event) {
+        Event first = event.process().events().getFirst();
+        return event.millis() - first.millis() < MASTER_DELAY_MILLIS
+                && event.process().events().stream()
+                        .limit(3)
+                        .anyMatch(each -> each.is(Signal.STARTED));
     }
 
     private Service serviceAfter(Event event, boolean isCluster) {
