@@ -124,6 +124,12 @@ public final class ConfigRules {
                     "the repl-timeout of %s is not above repl-ping-replica-period %s, so replicas drop their link whenever the master is idle. Raise repl-timeout.",
                     timeout,
                     period);
+        long maxMemory = server.getLong("maxmemory", 0);
+        if (maxMemory > 0 && maxMemory <= server.getLong("repl-backlog-size", 1 << 20))
+            add(
+                    false,
+                    "the maxmemory of %s bytes is not above repl-backlog-size, which counts toward it, so a master has no room for data. Raise maxmemory.",
+                    maxMemory);
         // Each other member has two connections: both directions of the bus, or a Sentinel's two.
         long needed = 2L * memberCount + SPARE_CONNECTIONS;
         long maxClients = server.getLong("maxclients", Long.MAX_VALUE);

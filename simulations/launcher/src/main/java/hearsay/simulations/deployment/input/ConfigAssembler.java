@@ -87,7 +87,26 @@ final class ConfigAssembler {
                                                         ? sentinel
                                                         : own.getOrDefault(member.id(), common))));
         check(configured, sentinel).forEach(input.notices::flaw);
+        if (input.directiveLines.stream()
+                .anyMatch(line -> line.directive().text().matches("(?i)appendonly \"?no\"?")))
+            input.notices.assumption(
+                    "No supervisor restarts a crashed master before its failover. With appendonly no, it would return with old data, and its replicas would copy that.");
+        checkProcess(false, ofServers, common);
+        checkProcess(true, ofSentinels, sentinel);
+        byMember.forEach((id, lines) -> checkProcess(false, lines, own.getOrDefault(id, common)));
         return configured;
+    }
+
+    private void checkProcess(boolean isSentinel, List<DirectiveLine> lines, Configuration values) {
+        new MemberConfigCheck(
+                        deployment,
+                        isSentinel,
+                        lines.stream().map(DirectiveLine::directive).toList(),
+                        values,
+                        flaw -> {
+                            if (isNew(flaw.text())) input.notices.flaw(flaw);
+                        })
+                .run();
     }
 
     /// Returns the lines that can be in only one kind of file, by their number.

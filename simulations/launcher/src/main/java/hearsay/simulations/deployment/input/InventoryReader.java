@@ -88,6 +88,11 @@ public final class InventoryReader {
                     "is a server's log, which does not list the members; "
                             + ProgramName.NAME
                             + " explain reads logs. To review a cluster, provide the output of CLUSTER NODES. For Sentinels, provide a sentinel.conf, or SENTINEL MASTERS, REPLICAS and SENTINELS.");
+        if (attempt.deployments().isEmpty()
+                && text.lines().anyMatch(line -> line.stripTrailing().equals("services:")))
+            throw new InputException(
+                    source,
+                    "is a Compose file, which review does not read. Start its services, and review them with --host and --port.");
         if (!attempt.isRecognized()) throw unrecognized(attempt, source);
         Notices notices = attempt.input().notices;
         var placement = new PlaceAssigner(places, notices);

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Lists the lines that no parser understood, and decides whether they can be ignored.
@@ -27,6 +28,8 @@ final class UnparsedLines {
     private static final Pattern LONG_ID = Pattern.compile("\\p{XDigit}{16,}+");
     private static final Pattern PARTIAL_ID = Pattern.compile("(?=.*\\d)\\p{XDigit}{6,}+");
     private static final Pattern HOST_AND_PORT = Pattern.compile("[a-z][\\w.-]*+:\\d{4,5}");
+    private static final Pattern REPLICAOF =
+            Pattern.compile("(?i)(?:replicaof|slaveof)\\s++([\\w.:-]{1,253}+)\\s++(\\d{1,5})");
     private static final Pattern ELLIPSIS =
             Pattern.compile("(?i)[\\[(<]?+ *+(?:\\.{2,}+|snip|omitted|truncated)[. ]*+[\\])>]?+");
     private static final Set<String> ROLES =
@@ -71,6 +74,17 @@ final class UnparsedLines {
                         .anyMatch(deployment -> !deployment.unassignedSlots().isEmpty());
         String previous = "";
         for (Line line : lines) {
+            Matcher master = REPLICAOF.matcher(line.rest());
+            if (master.matches()) {
+                String address = master.group(1) + ":" + master.group(2);
+                if (knownAddresses.contains(address)) continue;
+                if (assessRisk(line) != Risk.NONE) {
+                    input.notices.doubt(
+                            "Line %s makes a server a replica of %s, which is not among the members. Provide the current output of SENTINEL MASTERS and SENTINEL REPLICAS.",
+                            line.number(), address);
+                    continue;
+                }
+            }
             Risk risk = assessRisk(line);
             boolean isIgnored = line.isComment() ? risk != Risk.NONE : !line.rest().isEmpty();
             if (isIgnored) {

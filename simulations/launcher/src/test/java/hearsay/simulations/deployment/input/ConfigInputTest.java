@@ -190,4 +190,17 @@ class ConfigInputTest {
                 .map(Notice::text)
                 .toList();
     }
+
+    @Test
+    void a_compose_file_is_refused_as_one() {
+        assertThatThrownBy(() -> read("services:\n  redis:\n    image: redis:7\n"))
+                .hasMessageContaining("is a Compose file");
+    }
+
+    @Test
+    void a_valid_slaveof_line_is_understood() {
+        assertThat(doubts(read(GROUP + "slaveof 10.0.0.1 6379\n"))).isEmpty();
+        assertThat(doubts(read(GROUP + "slaveof 10.0.0.9 6379\n")))
+                .contains("a replica of 10.0.0.9:6379, which is not among the members");
+    }
 }

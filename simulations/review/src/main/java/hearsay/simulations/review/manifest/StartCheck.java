@@ -2,7 +2,7 @@ package hearsay.simulations.review.manifest;
 
 import hearsay.simulations.deployment.config.Configuration;
 import hearsay.simulations.deployment.config.Flaw;
-import hearsay.simulations.deployment.config.Login;
+import hearsay.simulations.deployment.config.ProcessRules;
 import hearsay.simulations.review.shell.UnknownText;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,7 @@ final class StartCheck {
     private final Container container;
     private final ServerConfig config;
     private final Configuration values;
-    private final String subject;
+    private final ProcessRules rules;
     private final boolean isOnlyWriter;
     private final List<Flaw> flaws = new ArrayList<>();
 
@@ -38,9 +38,10 @@ final class StartCheck {
     StartCheck(Container container, ServerConfig config, String subject, boolean isOnlyWriter) {
         this.container = container;
         this.config = config;
-        this.subject = subject;
+
         this.isOnlyWriter = isOnlyWriter;
         values = config.configuration();
+        rules = new ProcessRules(values, subject, "pod", flaws::add);
     }
 
     /// Returns the ports on which other members connect, as far as the input shows them.
@@ -60,10 +61,7 @@ final class StartCheck {
         boolean isCluster = config.is("cluster-enabled", "yes");
         List<String> ports = memberPorts(config);
         if (isCluster) checkCluster(ports, podCount);
-        else if (values.get("replicaof", "").matches("(127\\.[\\d.]+|localhost|::1) \\d+"))
-            add(
-                    false,
-                    "has a replicaof line with a loopback address, where a pod has no other server. Remove that line.");
+        else rules.checkMasterAddress();
         // A cluster finds its replicas through the bus. Only a hook reads this address, from ROLE.
         checkAnnouncedAddress(
                 !isCluster, "replica-announce-ip", values.get("replica-announce-ip", ""), podCount);
@@ -77,32 +75,22 @@ final class StartCheck {
                 true, "sentinel announce-ip", option("announce-ip").orElse(""), podCount);
         option("announce-port")
                 .filter(port -> port.matches("[1-9]\\d*") && !memberPorts(config).contains(port))
-                .ifPresent(port -> addWrongPort("sentinel announce-port", port));
+                .ifPresent(port -> rules.addWrongPort("sentinel announce-port", port));
         List<List<String>> monitors = values.sentinelLines("monitor");
         String resolvesNames = option("resolve-hostnames").orElse("").toLowerCase(Locale.ROOT);
-        for (List<String> monitor : monitors)
-            if (!resolvesNames.equals("yes")
-                    && monitor.size() > 1
-                    && monitor.get(1).matches("[a-z][\\w.-]*"))
-                add(
-                        resolvesNames.equals("no"),
-                        "monitors a host name, and refuses to start without sentinel resolve-hostnames yes.");
+        rules.checkHostNames();
         if (resolvesNames.equals("yes")
                 && !option("announce-hostnames").orElse("").equalsIgnoreCase("yes"))
-            add(
+            rules.add(
                     false,
                     "resolves host names, but then remembers and announces addresses, which change when a pod is replaced. Set sentinel announce-hostnames yes.");
-        if (!resolvesNames.equals("yes")
-                && option("announce-hostnames").orElse("").equalsIgnoreCase("yes"))
-            add(
-                    false,
-                    "announces host names, but accepts none, not even its master's. Set sentinel resolve-hostnames yes.");
+
         for (List<String> line : values.sentinel()) {
             boolean namesMaster = line.size() > 2 && !line.get(1).contains(UnknownText.VALUE);
             if (namesMaster
                     && !monitors.isEmpty()
                     && monitors.stream().noneMatch(each -> each.getFirst().equals(line.get(1))))
-                addRefusal(
+                rules.addRefusal(
                         "sentinel %s names a master that it does not monitor"
                                 .formatted(line.getFirst()));
         }
@@ -117,18 +105,20 @@ final class StartCheck {
 
     private void checkSentinelScript(String name, String path) {
         Optional<String> obstacle = container.whyNotExecutable(path);
-        if (obstacle.isPresent()) addRefusal("for sentinel %s, %s".formatted(name, obstacle.get()));
-        else if (!container.files().containsKey(path)) addUnseenFile("sentinel " + name);
+        if (obstacle.isPresent())
+            rules.addRefusal("for sentinel %s, %s".formatted(name, obstacle.get()));
+        else if (!container.files().containsKey(path)) rules.addUnseenFile("sentinel " + name);
     }
 
     private void checkProcess() {
         if (config.is("daemonize", "yes"))
-            add(
+            rules.add(
                     true,
                     "has daemonize yes, so its first process exits and the container stops. Set daemonize no.");
         if (config.port().equals("0") && !config.has("tls-port"))
-            add(true, "has port 0 and no tls-port, so no other pod can reach it.");
-        checkBind();
+            rules.add(true, "has port 0 and no tls-port, so no other pod can reach it.");
+        String bind = config.get("bind", "*").orElse("*");
+        rules.checkBind(bind, address -> false, UnknownText.excerpt(bind));
         // The official images change the default to no.
         boolean isProtected =
                 config.is("protected-mode", "yes")
@@ -136,43 +126,22 @@ final class StartCheck {
                                 && !config.isSentinel()
                                 && values.isComplete()
                                 && !container.image().isOfficial());
-        if (isProtected && new Login("", "").mayRun(values, List.of()) == Login.Access.GRANTED)
-            add(
-                    config.has("protected-mode") && values.isComplete(),
-                    "is in protected mode without a password, and so refuses the other pods. Set requirepass and masterauth, or protected-mode no.");
+        if (isProtected)
+            rules.checkProtectedMode(config.has("protected-mode") && values.isComplete());
         for (String name : List.of("logfile", "unixsocket"))
             if (!values.get(name, "").isEmpty())
                 config.path(name, "").ifPresent(path -> checkWritable(name, parentOf(path)));
         if (values.values().containsKey("tls-port") || config.is("tls-cluster", "yes")) checkTls();
     }
 
-    private void checkBind() {
-        List<String> addresses = List.of(config.get("bind", "*").orElse("*").split(" +", -1));
-        if (addresses.stream().anyMatch(address -> address.matches("-?(\\*|0\\.0\\.0\\.0|::\\*?)")))
-            return;
-        add(
-                addresses.stream()
-                        .allMatch(address -> address.matches("|-?(127\\..*|::1|localhost)")),
-                "binds to %s, where the other pods cannot reach it. Remove bind, or set it to *."
-                        .formatted(UnknownText.excerpt(String.join(" ", addresses))));
-    }
-
     private void checkTls() {
         if (!values.isComplete()) return;
-        boolean needsAuthority =
-                !config.is("tls-auth-clients", "no")
-                        || config.is("tls-cluster", "yes")
-                        || config.is("tls-replication", "yes");
-        if (!config.has("tls-cert-file") || !config.has("tls-key-file"))
-            addRefusal("TLS needs tls-cert-file and tls-key-file");
-        else if (needsAuthority
-                && !config.has("tls-ca-cert-file")
-                && !config.has("tls-ca-cert-dir")) addRefusal("TLS needs tls-ca-cert-file");
+        rules.checkTls(config::has);
         for (String name : TLS_FILES)
             if (config.has(name)
                     && config.path(name, "")
                             .filter(path -> container.volumeOf(path) == Container.VolumeKind.NONE)
-                            .isPresent()) addUnseenFile(name);
+                            .isPresent()) rules.addUnseenFile(name);
     }
 
     private void checkDataFiles() {
@@ -184,29 +153,26 @@ final class StartCheck {
                                 config.path("cluster-config-file", "nodes.conf"))
                         .flatMap(Optional::stream)
                         .toList();
-        if (paths.stream().distinct().count() < paths.size())
-            add(
-                    true,
-                    "uses one name for two of dbfilename, appenddirname and cluster-config-file.");
+        rules.checkFileNames(paths);
         if (config.has("cluster-config-file") && config.is("cluster-enabled", "yes"))
             config.path("cluster-config-file", "")
                     .ifPresent(path -> checkWritable("cluster-config-file", parentOf(path)));
         if (values.isComplete() && config.has("loadmodule") && !config.hasBundledModules())
-            addUnseenFile("loadmodule");
+            rules.addUnseenFile("loadmodule");
     }
 
     private void checkWritable(String name, String path) {
         String directory = path.replaceFirst("(?<=.)/+$", "");
         if (directory.matches("/dev|/proc/.*")) return;
         if (container.isReadOnly(directory))
-            add(
+            rules.add(
                     true,
                     "must write to %s for its %s, which is read-only. Use a writable volume."
                             .formatted(UnknownText.excerpt(directory), name));
         else if (isOnlyWriter
                 && !container.isMountPoint(directory)
                 && !directory.matches("/(tmp|data|run|var/(run|log|tmp))?"))
-            add(
+            rules.add(
                     false,
                     "does not start unless the directory %s of its %s exists, and nothing in the input creates it. Mount a volume there."
                             .formatted(UnknownText.excerpt(directory), name));
@@ -214,7 +180,7 @@ final class StartCheck {
 
     private void checkCluster(List<String> ports, int podCount) {
         if (config.has("replicaof") && !config.is("replicaof", "no one"))
-            addRefusal("replicaof is not allowed in a cluster");
+            rules.addRefusal("replicaof is not allowed in a cluster");
         checkAnnouncedAddress(
                 true, "cluster-announce-ip", values.get("cluster-announce-ip", ""), podCount);
         if (config.is("cluster-preferred-endpoint-type", "hostname"))
@@ -224,9 +190,7 @@ final class StartCheck {
                     values.get("cluster-announce-hostname", ""),
                     podCount);
         if (ports.isEmpty()) return;
-        long busPort = Long.parseLong(ports.getLast());
-        if (busPort > 65_535 || ports.getFirst().equals(ports.getLast()))
-            addRefusal("the cluster bus cannot use port " + busPort);
+        rules.checkBusPort(Long.parseLong(ports.getFirst()));
         checkAnnouncedPort("cluster-announce-port", config.port());
         checkAnnouncedPort("cluster-announce-bus-port", ports.getLast());
         if (config.has("tls-port"))
@@ -238,7 +202,7 @@ final class StartCheck {
     private void checkAnnouncedAddress(
             boolean isCertain, String name, String address, int podCount) {
         if (address.isEmpty() || address.contains(UnknownText.VALUE) || podCount < 2) return;
-        add(
+        rules.add(
                 isCertain,
                 "announces %s %s, like every other pod. Take the value from the pod, as with $(POD_IP) and a fieldRef to status.podIP."
                         .formatted(name, UnknownText.excerpt(address)));
@@ -247,29 +211,7 @@ final class StartCheck {
     private void checkAnnouncedPort(String name, String actual) {
         String announced = values.get(name, actual);
         if (!announced.equals(actual) && !(announced + actual).contains(UnknownText.VALUE))
-            addWrongPort(name, announced);
-    }
-
-    private void addWrongPort(String name, String port) {
-        add(
-                false,
-                "has %s %s, and does not listen there. Unless something forwards that port, other members cannot reach it."
-                        .formatted(name, port));
-    }
-
-    private void addUnseenFile(String name) {
-        add(
-                false,
-                "does not start without the file of its %s, which the input does not show."
-                        .formatted(name));
-    }
-
-    private void addRefusal(String reason) {
-        add(true, "refuses to start: " + reason + ".");
-    }
-
-    private void add(boolean isCertain, String predicate) {
-        flaws.add(new Flaw(isCertain, subject + " " + predicate));
+            rules.addWrongPort(name, announced);
     }
 
     private static String parentOf(String path) {

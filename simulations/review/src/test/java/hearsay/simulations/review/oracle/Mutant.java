@@ -146,6 +146,35 @@ record Mutant(Base base, String target, String value) {
                 .with(KubernetesReviewer.review(manifests, inventory.deployments(), data));
     }
 
+    /// Reviews the configuration files alone, with the same members on plain machines.
+    Review reviewAsFiles() throws InterruptedException {
+        Map<String, Object> files =
+                mapping(child(new Yaml().loadAll(manifests()).iterator().next(), "data"));
+        String members =
+                base == Base.SENTINEL
+                        ? "$ cat sentinel.conf\n"
+                                + ((String) files.get("sentinel.conf"))
+                                        .replaceAll("%(MASTER|SELF)%", "10.4.0.10")
+                                + sentinelMembers("").replace("sentinel announce-ip 10.4.0.10", "")
+                        : resource("/manifests/nodes.txt");
+        Inventory inventory =
+                InventoryReader.read(
+                        members
+                                + "\n$ redis-cli info server\n"
+                                + (base == Base.VALKEY
+                                        ? "valkey_version:9.0.3"
+                                        : "redis_version:7.2.11")
+                                + "\n$ cat redis.conf\n"
+                                + files.get("redis.conf"),
+                        "members",
+                        Optional.of(PlacesFile.parse(resource("/manifests/pods.txt"), "pods")));
+        return Reviewer.review(
+                inventory,
+                new ReviewQuery.SingleFailures(),
+                new ReviewEffort(1, false, true),
+                failure -> {});
+    }
+
     /// Returns the members, with the quorum and the timeouts that the mutant's Sentinels get.
     private static String sentinelMembers(String manifests) {
         return manifests

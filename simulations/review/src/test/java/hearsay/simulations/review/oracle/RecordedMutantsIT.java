@@ -74,6 +74,37 @@ class RecordedMutantsIT {
     }
 
     @Test
+    void a_harmful_setting_is_safe_in_a_plain_file_only_if_its_harm_needs_the_pod()
+            throws Exception {
+        List<String> safe = new ArrayList<>();
+        for (Mutant mutant : recorded)
+            if ((mutant.isControl()
+                            || (mutant.target().endsWith(".conf")
+                                    && recordings.get(mutant.toString()).isHarmful()))
+                    && mutant.reviewAsFiles().verdict() == ReviewVerdict.SAFE)
+                safe.add(mutant.toString());
+
+        assertThat(safe)
+                .containsExactlyInAnyOrder(
+                        "cluster: nothing",
+                        "sentinel: nothing",
+                        "valkey: nothing",
+                        // The kubelet restarts the master before its failover.
+                        "cluster: redis.conf appendonly no",
+                        "sentinel: redis.conf appendonly no",
+                        "valkey: redis.conf appendonly no",
+                        // The container lacks the directory, cannot write there, or stops with its
+                        // first process.
+                        "cluster: redis.conf dir /var/missing",
+                        "cluster: redis.conf cluster-config-file /etc/redis/nodes.conf",
+                        "cluster: redis.conf daemonize yes",
+                        // The pod's scripts expect the original value.
+                        "sentinel: sentinel.conf sentinel announce-hostnames no",
+                        "sentinel: sentinel.conf requirepass other",
+                        "sentinel: sentinel.conf port 26380");
+    }
+
+    @Test
     void each_mutant_has_manifests_of_its_own() {
         assertThat(Mutant.all())
                 .hasSizeGreaterThan(200)
