@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// What limits and sweeps keep of a run.
+/// The results of one run that limits and sweeps need.
 ///
 /// @param values by the metric's name; infinite for a recovery that never came
 record RunRow(long seed, Outcome outcome, Map<String, Double> values) {

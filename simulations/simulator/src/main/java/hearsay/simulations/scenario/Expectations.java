@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What a scenario says should happen, beyond its invariants.
+/// The behaviour that a scenario requires, beyond its invariants.
 public record Expectations(List<Step> steps, List<Limit> limits) {
 
     public static final Expectations NONE = new Expectations(List.of(), List.of());

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/// What an `expect` or a `never` looks for.
+/// The message, event or view that an `expect` or a `never` looks for.
 ///
 /// @param nodes the senders, or the nodes that have the event or the view
 /// @param others the receivers, or the subjects of a view; if empty, a view is of the node itself

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/// What the steps of one run share: all that has occurred, and what earlier steps have made of it.
+/// The state that the steps of one run share: all occurrences, and the results of earlier steps.
 ///
 /// A step sees what has occurred since the previous one was met. One instant can have several
 /// occurrences in any order, and each meets only one `expect`.

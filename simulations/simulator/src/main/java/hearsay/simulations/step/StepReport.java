@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What became of the steps of a run.
+/// The results of a run's steps.
 ///
 /// @param results one for each step, with groups flattened
 /// @param trace the messages and events for a sequence diagram
@@ -20,7 +20,7 @@ public record StepReport(List<Result> results, List<Occurrence> trace, List<Stri
     public enum Status {
         PASSED,
         FAILED,
-        /// What the step is about could not be seen.
+        /// The step's subject could not be observed.
         UNDECIDED,
         NOT_REACHED
     }

@@ -1,6 +1,6 @@
 package hearsay.simulations.junit;
 
-/// What a cluster node or a Sentinel believes about the state of a node.
+/// A node's state in the view of a cluster node or a Sentinel.
 public enum NodeFlag {
     PFAIL,
     FAIL,
