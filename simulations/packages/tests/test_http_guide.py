@@ -89,7 +89,7 @@ def test_requests_in_their_order(api):
         "GET /groups/1/executions?key=a": lambda response: json.load(response)["executions"] == 1,
         "GET /groups/1/events": lambda response: any("lose-writes" in event["text"] for event in events(response)),
         "GET /groups/1/log": lambda response: b"GET a" in response.read(),
-        "DELETE /groups/1": lambda response: json.load(response) == {"unmatchedFaults": []},
+        "DELETE /groups/1": lambda response: json.load(response)["unmatchedFaults"] == [],
     }
     for request_cell, body_cell, _ in TABLES["request"]:
         [request] = code_in(request_cell)

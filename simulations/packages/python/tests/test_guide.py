@@ -16,7 +16,7 @@ TABLES = tables(GUIDE)
 def test_example(language, source, tmp_path):
     assert language == "python", "No test runs this example."
     (tmp_path / "test_example.py").write_text(source)
-    runner = ["-m", "pytest"] if "def test_" in source else []
+    runner = ["-m", "pytest", "--hearsay-strict"] if "def test_" in source else []
     subprocess.run([sys.executable, *runner, "test_example.py"], cwd=tmp_path, check=True)
 
 

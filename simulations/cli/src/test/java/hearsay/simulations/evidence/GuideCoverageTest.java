@@ -94,11 +94,9 @@ class GuideCoverageTest {
         }
     }
 
-    /// `test_readme.py` runs the README's Python, and `ReadmeExamplesIT` the tutorial's Java.
+    /// `test_readme.py` runs the README's Python.
     private static boolean hasOwnTest(String page, CodeBlock block) {
-        return page.equals("README.md")
-                ? block.language().equals("python")
-                : page.equals("docs/tutorial.md") && block.language().equals("java");
+        return page.equals("README.md") && block.language().equals("python");
     }
 
     @Test

@@ -33,7 +33,9 @@ final class DoubtsIT {
             jedis.get("b");
             assertThat(redis.doubts()).isEmpty();
             assertThat(fault.connections()).hasSize(1);
-            assertThat(fault.commands()).singleElement().asString().contains("GET b");
+            assertThat(fault.commands())
+                    .flatExtracting(LoggedCommand::args)
+                    .containsExactly("GET", "b");
         }
     }
 }

@@ -11,32 +11,22 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
-import redis.clients.jedis.JedisCluster;
 import redis.clients.jedis.JedisPooled;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.params.SetParams;
 
-/// The tutorial's JUnit example and the guide's recipes, verbatim, to check that the recipes fail
-/// for unsafe code. The project in `guide/` runs all examples of the guide.
+/// The guide's recipes, verbatim, to check that the recipes fail for unsafe code. The project in
+/// `guide/` runs all examples of the guide.
 @SuppressWarnings("NullAway.Init") // Injected by the extension.
 final class ReadmeExamplesIT {
 
     private static final Path SOURCE =
             Path.of("src/test/java/hearsay/simulations/junit/ReadmeExamplesIT.java");
-
-    /// Matches a code block with a test class. The groups are its imports and the class.
-    private static final Pattern EXAMPLE = Pattern.compile("```java\\n([^`]*?)(@Hearsay[^`]*)```");
-
-    /// Matches an import statement. The group is the imported name.
-    private static final Pattern IMPORT = Pattern.compile("(?m)^import .*\\.(\\w+);$");
 
     @Test
     void recipes_match_this_source() throws IOException {
@@ -44,32 +34,6 @@ final class ReadmeExamplesIT {
 
         assertThat(normalize(Files.readString(SOURCE)))
                 .contains(normalize(recipes.substring(recipes.indexOf("@Hearsay"))));
-    }
-
-    @Test
-    void tutorial_example_matches_this_source() throws IOException {
-        var source = Files.readString(SOURCE);
-        var text = Files.readString(Path.of("../../docs/tutorial.md"));
-        var examples = EXAMPLE.matcher(text).results().toList();
-
-        assertThat(examples).isNotEmpty();
-        for (var example : examples) {
-            var testClass = example.group(2);
-            assertThat(normalize(source)).contains(normalize(testClass));
-            assertThat(example.group(1))
-                    .contains("import hearsay.simulations.junit.*;")
-                    .contains(importsUsedBy(testClass, source));
-        }
-    }
-
-    /// Returns the import statements of the source file that the code needs.
-    private static List<String> importsUsedBy(String code, String source) {
-        var identifiers = List.of(code.split("\\W+"));
-        return IMPORT.matcher(source)
-                .results()
-                .filter(statement -> identifiers.contains(statement.group(1)))
-                .map(MatchResult::group)
-                .toList();
     }
 
     /// Removes indentation, blank lines and `@Nested`, which depend on where the example appears.
@@ -81,23 +45,6 @@ final class ReadmeExamplesIT {
     }
 
     // spotless:off
-    @Nested
-    @HearsayCluster(masters = 3, replicas = 1)
-    class BasketTest {
-
-        @Test
-        void a_basket_survives_its_master(Cluster cluster) {
-            int slot = Cluster.slot("basket");
-            try (var jedis = new JedisCluster(HostAndPort.from(cluster.address()))) {
-                jedis.set("basket", "apples");
-                cluster.awaitReplicated(slot);
-                cluster.killMaster(slot);
-                cluster.awaitFailover(slot);
-                assertEquals("apples", jedis.get("basket"));
-            }
-        }
-    }
-
     @Nested
     @HearsayManagedPrimary(oldConnections = OldConnections.SILENT)
     class RecipesTest {

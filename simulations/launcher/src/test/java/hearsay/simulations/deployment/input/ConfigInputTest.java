@@ -48,7 +48,12 @@ class ConfigInputTest {
     void defaults_of_each_version_are_understood_in_every_form(ServerVersion version) {
         Map<String, String> defaults =
                 RedisConf.read(
-                                CommandLine.parse(List.of("--hearsay-version", version.id())),
+                                CommandLine.parse(
+                                        List.of(
+                                                "--hearsay-version",
+                                                version.id(),
+                                                "--protected-mode",
+                                                "no")),
                                 new DiskConfigFiles(Path.of("/"), InputStream.nullInputStream()),
                                 name -> true)
                         .settings()
