@@ -275,4 +275,22 @@ class ExplanationTest {
     private static String shift(String log, long millis) {
         return String.join("\n", log.lines().map(line -> LogDamage.shift(line, millis)).toList());
     }
+
+    @Test
+    void a_failed_start_is_not_called_a_crash() {
+        String log =
+                "1:M 20 Nov 2026 12:00:00.000 # Failed listening on port 6379 (tcp), aborting.";
+        assertThat(textOf(explain(log, "", ""))).contains("exited with an error at 12:00:00.000");
+    }
+
+    @Test
+    void a_time_on_a_later_day_than_its_incident_has_its_date() {
+        String log =
+                """
+                1:M 20 Nov 2026 12:00:00.000 # Cluster state changed: fail
+                1:M 25 Nov 2026 13:00:00.000 * User requested shutdown...
+                1:M 25 Nov 2026 13:00:00.010 # Redis is now ready to exit, bye bye...
+                """;
+        assertThat(textOf(explain(log, "", ""))).contains("25 Nov");
+    }
 }

@@ -157,12 +157,18 @@ final class FailureCauses {
                     finding(
                             Cause.CRASH,
                             shown(
-                                            "%s crashed at %s: \"%s\""
+                                            "%s %s at %s: \"%s\""
                                                     .formatted(
                                                             isDemoted
                                                                     ? "The former master "
                                                                             + failure.node
                                                                     : subject,
+                                                            event.line()
+                                                                            .text()
+                                                                            .matches(
+                                                                                    "(?s).*(crashed by signal|is not true|Guru Meditation).*")
+                                                                    ? "crashed"
+                                                                    : "exited with an error",
                                                             time,
                                                             event.line().printableText()),
                                             event)

@@ -32,8 +32,16 @@ public record Incident(
         return statements;
     }
 
-    /// Returns the incident with a scenario for each finding, and with each statement adjusted.
-    Incident complete(Topology.Kind topology, UnaryOperator<Statement> adjust) {
+    /// Returns the incident with a scenario for each finding, and with each statement dated and
+    /// weakened.
+    Incident complete(Topology.Kind topology, UnaryOperator<Statement> weaken) {
+        UnaryOperator<Statement> adjust =
+                each ->
+                        weaken.apply(
+                                new Statement(
+                                        each.certainty(),
+                                        Times.addDays(each.text(), each.evidence(), fromMillis),
+                                        each.evidence()));
         Map<Cause, String> scenarios = new EnumMap<>(Cause.class);
         UnaryOperator<Finding> completed =
                 finding ->

@@ -6,6 +6,7 @@ import hearsay.simulations.text.Durations;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
 
 /// Formats times of the common clock as a server logs them.
@@ -18,6 +19,17 @@ public final class Times {
 
     static String of(Event event) {
         return format("HH:mm:ss.SSS", event.millis());
+    }
+
+    /// Adds its day to each time of the events that is over 12 hours from a heading's.
+    static String addDays(String text, List<Event> events, long headingMillis) {
+        String dated = text;
+        for (Event event : events) {
+            String withDay = format("HH:mm:ss.SSS 'on' dd MMM", event.millis());
+            if (Math.abs(event.millis() - headingMillis) > 12 * HOUR_MILLIS
+                    && !dated.contains(withDay)) dated = dated.replace(of(event), withDay);
+        }
+        return dated;
     }
 
     public static String withDate(long millis) {

@@ -37,7 +37,7 @@ final class LogNames {
     private static final Pattern POD = Pattern.compile("\\[pod/([^/\\]]+)/([^\\]]+)\\]");
     private static final Pattern TAIL_HEADING = Pattern.compile("==> (.*) <==");
     private static final Pattern PROMPT =
-            Pattern.compile("\\b(?:logs|cat|tail|less)\\b(?: +-\\S+(?: +\\d+)?)* +(\\S+)");
+            Pattern.compile("\\b(?:logs|cat|tail|less)\\b(?: +-\\S+(?: +\\d+)?)* +([^-\\s]\\S*)");
     private static final Pattern PUNCTUATION = Pattern.compile("^[^\\p{L}\\d]+|[^\\p{L}\\d]+$");
 
     private LogNames() {}
