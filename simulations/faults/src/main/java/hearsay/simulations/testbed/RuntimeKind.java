@@ -63,7 +63,7 @@ public enum RuntimeKind {
             "real servers in the simulator (sim --server)",
             allExcept(LONG_COMMANDS, HELD_MIGRATIONS)),
     PROXIED(
-            "real servers in tests (server)",
+            "real servers in tests (serve with server)",
             EnumSet.of(CLIENT_FAULTS, MANAGED_PRIMARY, LOST_WRITES));
 
     private final String description;
