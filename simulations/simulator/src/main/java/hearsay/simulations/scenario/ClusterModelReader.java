@@ -43,12 +43,7 @@ final class ClusterModelReader {
                                 "places needs a cluster; expected also like = FILE");
             return NO_MODEL;
         }
-        for (String key : world.presentKeys(CONFLICTING_KEYS))
-            world.errors()
-                    .add(
-                            world.originOf(key),
-                            "'%s' is taken from the real cluster; remove it, and use nodes { … } for what differs"
-                                    .formatted(key));
+
         var model =
                 world.read(
                         "like",
@@ -57,9 +52,17 @@ final class ClusterModelReader {
                             var loaded =
                                     clusterReader.read(
                                             resolveSibling(scenario, name), locationsFile);
+                            if (loaded.group().isPresent()) return loaded;
                             return new ClusterReader.Model(
                                     mastersFirst(loaded.nodes()), loaded.version());
                         });
+        if (model.group().isPresent()) return model;
+        for (String key : world.presentKeys(CONFLICTING_KEYS))
+            world.errors()
+                    .add(
+                            world.originOf(key),
+                            "'%s' is taken from the real cluster; remove it, and use nodes { … } for what differs"
+                                    .formatted(key));
         // Fail now: without nodes, every fault that names a node or a zone would be reported too.
         if (model.nodes().isEmpty()) world.errors().throwIfAny();
         return model;

@@ -3,6 +3,7 @@ package hearsay.simulations.scenario;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.world.ObservedNode;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -17,7 +18,23 @@ public interface ClusterReader {
     ///
     /// @param nodes the nodes with their machines and zones
     /// @param version the server version to emulate; empty if unknown
-    record Model(List<ObservedNode> nodes, Optional<ServerVersion> version) {}
+    /// @param group the structure of a group with Sentinels, which has no `nodes`
+    record Model(
+            List<ObservedNode> nodes,
+            Optional<ServerVersion> version,
+            Optional<SentinelGroup> group) {
+        public Model(List<ObservedNode> nodes, Optional<ServerVersion> version) {
+            this(nodes, version, Optional.empty());
+        }
+    }
+
+    /// @param priorities the priority of each replica
+    record SentinelGroup(
+            int sentinels,
+            int quorum,
+            List<Integer> priorities,
+            Duration downAfter,
+            Duration failoverTimeout) {}
 
     /// @param file the description of the cluster
     /// @param locationsFile the file that maps each address to a machine and a zone

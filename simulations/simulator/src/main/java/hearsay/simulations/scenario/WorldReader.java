@@ -3,6 +3,7 @@ package hearsay.simulations.scenario;
 import hearsay.node.proxy.OldConnections;
 import hearsay.simulations.fault.Latency;
 import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.scenario.ClusterReader.SentinelGroup;
 import hearsay.simulations.syntax.ScenarioSection;
 import hearsay.simulations.syntax.VersionParser;
 import hearsay.simulations.world.HeartbeatMode;
@@ -52,14 +53,17 @@ final class WorldReader {
     /// @param clusterReader reads the real cluster that `like` refers to
     static WorldPlan read(ScenarioSection world, String scenario, ClusterReader clusterReader) {
         var defaults = WorldPlan.DEFAULT;
-        int masters = world.integer("masters", world.has("managed") ? 1 : defaults.masters());
-        int replicas = world.integer("replicas", defaults.replicas());
+        int statedMasters = world.integer("masters", world.has("managed") ? 1 : defaults.masters());
+        int statedReplicas = world.integer("replicas", defaults.replicas());
         var nodeTimeout = world.duration("node-timeout", defaults.nodeTimeout());
         int firstPort = world.integer("first-port", defaults.firstPort());
         boolean nat = world.flag("nat", defaults.nat());
         int machines = world.integer("machines", defaults.layout().machines());
         var model = ClusterModelReader.read(world, scenario, clusterReader);
         List<ObservedNode> modelNodes = model.nodes();
+        Optional<SentinelGroup> group = model.group();
+        int masters = group.isPresent() ? 1 : statedMasters;
+        int replicas = group.map(real -> real.priorities().size()).orElse(statedReplicas);
         var zones =
                 world.read("zones", ClusterModelReader.zones(modelNodes), WorldReader::parseZones);
         var version = world.read("version", model.version(), VersionParser::parse);
@@ -99,18 +103,31 @@ final class WorldReader {
 
         ScenarioSection sentinels = world.section("sentinels");
         var sentinelDefaults = defaults.sentinelPlan();
-        int sentinelCount = sentinels.integer("count", sentinelDefaults.sentinels());
+        int sentinelCount =
+                group.map(SentinelGroup::sentinels)
+                        .orElse(sentinels.integer("count", sentinelDefaults.sentinels()));
         int quorum =
                 sentinels.integer(
                         "quorum",
-                        sentinelCount == 0 ? sentinelDefaults.quorum() : sentinelCount / 2 + 1);
-        var downAfter = sentinels.duration("down-after", nodeTimeout);
+                        group.map(SentinelGroup::quorum)
+                                .orElse(
+                                        sentinelCount == 0
+                                                ? sentinelDefaults.quorum()
+                                                : sentinelCount / 2 + 1));
+        var downAfter =
+                sentinels.duration(
+                        "down-after", group.map(SentinelGroup::downAfter).orElse(nodeTimeout));
         var failoverTimeout =
-                sentinels.duration("failover-timeout", sentinelDefaults.failoverTimeout());
+                sentinels.duration(
+                        "failover-timeout",
+                        group.map(SentinelGroup::failoverTimeout)
+                                .orElse(sentinelDefaults.failoverTimeout()));
         int parallelSyncs = sentinels.integer("parallel-syncs", sentinelDefaults.parallelSyncs());
         var priorities =
                 sentinels.read(
-                        "priorities", sentinelDefaults.priorities(), WorldReader::parsePriorities);
+                        "priorities",
+                        group.map(SentinelGroup::priorities).orElse(sentinelDefaults.priorities()),
+                        WorldReader::parsePriorities);
         int sentinelsPerClient = sentinels.integer("clients-know", Math.max(1, sentinelCount));
         var sentinelOptions = DirectiveReader.readSentinelConf(sentinels);
         sentinels.close();

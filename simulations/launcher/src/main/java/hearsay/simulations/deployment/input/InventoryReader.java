@@ -69,6 +69,19 @@ public final class InventoryReader {
             throw new InputException(
                     sourceName(file),
                     "describes Sentinels, not a cluster; provide the output of CLUSTER NODES");
+        return firstIfComplete(inventory, file);
+    }
+
+    /// Reads one complete cluster or Sentinel group.
+    static Deployment readDeployment(String file, Optional<Path> places) {
+        Inventory inventory = readFile(file, places);
+        if (inventory.deployments().size() > 1)
+            throw new InputException(
+                    sourceName(file), "describes several groups; keep the lines of only one");
+        return firstIfComplete(inventory, file);
+    }
+
+    private static Deployment firstIfComplete(Inventory inventory, String file) {
         for (Notice notice : inventory.notices())
             if (notice.kind() == Notice.Kind.INCOMPLETE)
                 throw new InputException(sourceName(file), notice.text());

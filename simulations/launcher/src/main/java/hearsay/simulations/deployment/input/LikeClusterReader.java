@@ -3,6 +3,7 @@ package hearsay.simulations.deployment.input;
 import hearsay.gossip.model.NodeId;
 import hearsay.simulations.deployment.Deployment;
 import hearsay.simulations.deployment.Member;
+import hearsay.simulations.deployment.MonitorSettings;
 import hearsay.simulations.deployment.ReportedVersion;
 import hearsay.simulations.scenario.ClusterReader;
 import hearsay.simulations.text.InputException;
@@ -26,10 +27,15 @@ public final class LikeClusterReader implements ClusterReader {
     public Model read(Path file, Optional<Path> places) {
         Deployment cluster;
         try {
-            cluster = InventoryReader.readCluster(file.toString(), places);
+            cluster = InventoryReader.readDeployment(file.toString(), places);
         } catch (InputException e) {
             throw new IllegalArgumentException(
                     String.valueOf(e.getMessage()).replace('\n', ' '), e);
+        }
+        if (!cluster.isCluster()) {
+            if (places.isPresent())
+                throw new IllegalArgumentException("places works only with a cluster; remove it");
+            return modelOfGroup(cluster);
         }
         // The input's ids may be shortened, and a scenario assigns its own anyway.
         Map<String, NodeId> ids = new HashMap<>();
@@ -51,5 +57,21 @@ public final class LikeClusterReader implements ClusterReader {
                                     member.place().zone().orElse(""),
                                     new TreeMap<>())));
         return new Model(nodes, cluster.version().map(ReportedVersion::nearest));
+    }
+
+    private static Model modelOfGroup(Deployment group) {
+        MonitorSettings monitor = group.monitor().orElseThrow();
+        return new Model(
+                List.of(),
+                group.version().map(ReportedVersion::nearest),
+                Optional.of(
+                        new SentinelGroup(
+                                group.members(Member::isSentinel).size(),
+                                monitor.quorum(),
+                                group.members(Member::isReplica).stream()
+                                        .map(Member::priority)
+                                        .toList(),
+                                monitor.downAfter(),
+                                monitor.failoverTimeout())));
     }
 }

@@ -101,13 +101,7 @@ class LikeClusterReaderTest {
                 .hasMessage(
                         "%1$s/scenario.conf: 2: like: %1$s/nodes.txt: 10.0.0.3:6379 replicates the node with the id %2$s, which the input does not list. Provide all of CLUSTER NODES, with full ids."
                                 .formatted(directory, "b".repeat(40)));
-        write(
-                "sentinel.conf",
-                "sentinel monitor m 10.0.0.1 6379 1\nsentinel known-replica m 10.0.0.2 6379\n");
-        assertThatThrownBy(() -> loadScenario("like = sentinel.conf"))
-                .hasMessage(
-                        "%1$s/scenario.conf: 2: like: %1$s/sentinel.conf: describes Sentinels, not a cluster; provide the output of CLUSTER NODES"
-                                .formatted(directory));
+
         assertThatThrownBy(() -> loadScenario("like = missing.txt"))
                 .hasMessage(
                         "%1$s/scenario.conf: 2: like: %1$s/missing.txt: there is no such file"
@@ -151,5 +145,23 @@ class LikeClusterReaderTest {
 
     private static Member member(World world, int port) {
         return Objects.requireNonNull(world.host(port).member());
+    }
+
+    @Test
+    void copies_a_sentinel_group_but_keeps_the_timeouts_of_the_scenario() throws IOException {
+        write(
+                "sentinel.conf",
+                "sentinel monitor m 10.0.0.1 6379 1\nsentinel known-replica m 10.0.0.2 6379\nsentinel known-sentinel m 10.0.0.2 26379 "
+                        + REPLICA_ID);
+
+        var world =
+                loadScenario(
+                                "like = sentinel.conf, replicas = 4, sentinels { count = 5, down-after = 7s }")
+                        .world();
+
+        assertThat(world.replicas()).isEqualTo(1);
+        assertThat(world.sentinelPlan().sentinels()).isEqualTo(2);
+        assertThat(world.sentinelPlan().quorum()).isEqualTo(1);
+        assertThat(world.sentinelPlan().downAfter()).hasSeconds(7);
     }
 }
