@@ -62,7 +62,7 @@ final class NewerCommands {
     static String renderMarkdown() {
         var text =
                 new StringBuilder(
-                        "| version | reference server | commands | not implemented |\n|---|---|---|---|\n");
+                        "| version | command table compared with | commands | not implemented |\n|---|---|---|---|\n");
         int baseCount = RedisCommands.all().size();
         for (var version : ServerVersion.lines()) {
             var table = Commands.table(version);

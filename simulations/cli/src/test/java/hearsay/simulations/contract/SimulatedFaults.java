@@ -1,6 +1,7 @@
 package hearsay.simulations.contract;
 
 import hearsay.node.link.Links;
+import hearsay.simulations.fault.Fault;
 import hearsay.simulations.helpers.contract.ContractCluster;
 import hearsay.simulations.helpers.contract.FaultContract;
 import hearsay.simulations.helpers.contract.SimulatedWire;
@@ -9,8 +10,10 @@ import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.simulated.SimulatedTestbed;
+import hearsay.simulations.syntax.FaultRequest;
 import hearsay.simulations.world.World;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -54,11 +57,26 @@ abstract class SimulatedFaults extends FaultContract {
 
         private final World world;
         private final Links links;
+        private boolean losesWrites;
 
         SimulatedCluster(World world) {
             super(new SimulatedTestbed(world));
             this.world = world;
             links = world.network().attach("10.1.0.200").links();
+        }
+
+        /// In a scenario, only its duration ends `lose-writes` with a loss.
+        @Override
+        protected Optional<Duration> durationOf(FaultRequest request) {
+            losesWrites = request.fault() instanceof Fault.LoseWrites;
+            return losesWrites ? Optional.of(Duration.ofSeconds(1)) : Optional.empty();
+        }
+
+        @Override
+        public void revert() {
+            // The cluster replaces the crashed master by itself.
+            if (losesWrites) pass(TOPOLOGY.timeout().multipliedBy(3));
+            super.revert();
         }
 
         @Override

@@ -49,6 +49,10 @@ public interface ContractCluster {
             this.testbed = testbed;
         }
 
+        protected Optional<Duration> durationOf(FaultRequest request) {
+            return Optional.empty();
+        }
+
         @Override
         public Testbed testbed() {
             return testbed;
@@ -64,7 +68,7 @@ public interface ContractCluster {
             var target = request.selector(testbed.ports().size());
             int count = scheduler.injected().size();
             scheduler.begin(
-                    List.of(new ScheduledFault(now, request.fault(), target, Optional.empty())));
+                    List.of(new ScheduledFault(now, request.fault(), target, durationOf(request))));
             pass(Duration.ofMillis(1));
             if (scheduler.injected().size() == count) throw new AssertionError("not injected");
         }

@@ -53,7 +53,9 @@ class ConfigInputTest {
                                                 "--hearsay-version",
                                                 version.id(),
                                                 "--protected-mode",
-                                                "no")),
+                                                "no",
+                                                "--bind",
+                                                "0.0.0.0")),
                                 new DiskConfigFiles(Path.of("/"), InputStream.nullInputStream()),
                                 name -> true)
                         .settings()
