@@ -3,6 +3,7 @@ package hearsay.simulations.explain;
 import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.check.LostWrites;
 import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.explain.cause.Cause;
 import hearsay.simulations.scenario.RealServers;
@@ -21,8 +22,8 @@ import java.util.regex.Pattern;
 /// An incident on real servers in virtual time: their logs, and what really happened.
 ///
 /// @param logs each server's lines at the default level, `notice`, by port
-/// @param millisWithoutMaster from the fault on 7000 to its restart or the promotion of another
-///   node; -1 if there was neither
+/// @param millisWithoutMaster from the fault on 7000 to its return to service or the promotion of
+///   another node; -1 if there was neither
 /// @param hasCrash whether the simulator saw a process crash by itself
 record SimulatedIncident(
         int seed,
@@ -94,7 +95,8 @@ record SimulatedIncident(
                 program.describe(),
                 timeoutSeconds * 1000,
                 logs,
-                millisWithoutMaster(result.eventLog().entries()),
+                millisWithoutMaster(
+                        result.eventLog().entries(), IncidentRecipe.of(seed).sentinels() == null),
                 LostWrites.of(result.history()).size(),
                 result.eventLog().entries().stream()
                         .anyMatch(entry ->
@@ -151,17 +153,19 @@ record SimulatedIncident(
                         faults);
     }
 
-    private static long millisWithoutMaster(List<EventLogEntry> entries) {
+    private static long millisWithoutMaster(List<EventLogEntry> entries, boolean isCluster) {
         long failedNanos = -1;
         for (var entry : entries) {
             boolean isFailure =
                     entry.is(WorldEvent.PARTITION)
                             || (entry.isFrom(MASTER) && FAILURES.contains(entry.type()));
             if (failedNanos < 0 && isFailure) failedNanos = entry.nanos();
-            boolean hasMaster =
-                    entry.isFrom(MASTER)
-                            ? entry.is(WorldEvent.RESTART) || entry.is(WorldEvent.START)
-                            : entry.text().equals("is a master");
+            // A restarted cluster master refuses clients for its first two seconds.
+            boolean isBack =
+                    isCluster
+                            ? entry.is(EventNames.STATE_OK)
+                            : entry.is(WorldEvent.RESTART) || entry.is(WorldEvent.START);
+            boolean hasMaster = entry.isFrom(MASTER) ? isBack : entry.text().equals("is a master");
             if (failedNanos >= 0 && hasMaster) return (entry.nanos() - failedNanos) / 1_000_000;
         }
         return -1;

@@ -114,7 +114,7 @@ final class EventLogIT {
             group.remove();
 
             assertThat(log)
-                    .contains("AUTH (redacted)", "a\\x1b[2J\\x07", "\\nforged")
+                    .contains("AUTH (redacted)", "a\\x1b[2J\\x07", "\\x0aforged")
                     .doesNotContainPattern("[\\p{Cntrl}&&[^\n]]");
             assertThat(log + lists + stream.toList()).doesNotContain("secret");
         }

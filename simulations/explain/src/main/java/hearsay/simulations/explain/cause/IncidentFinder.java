@@ -147,10 +147,10 @@ public final class IncidentFinder {
 
     private static int rankOf(Finding finding) {
         if (!finding.isAboutMaster() || finding.cause() == Cause.UNEXPLAINED)
-            return PRECEDENCE.size() + 2;
+            return PRECEDENCE.size() + 3;
+        if (finding.cause() == Cause.CLUSTER_DOWN) return PRECEDENCE.size() + 2;
         if (finding.cause() == Cause.BACKLOG_TOO_SMALL
                 || finding.cause() == Cause.SLOW_DISK
-                || finding.cause() == Cause.CLUSTER_DOWN
                 || finding.cause() == Cause.DATA_DELETED) return PRECEDENCE.size() + 1;
         int index = PRECEDENCE.indexOf(finding.cause());
         return index >= 0 ? index : PRECEDENCE.size();
