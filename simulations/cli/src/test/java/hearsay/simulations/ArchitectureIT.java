@@ -157,7 +157,7 @@ class ArchitectureIT {
                 .check(PRODUCTION_CLASSES);
     }
 
-    /// A testbed's own classes may call each other.
+    /// A testbed's own classes may call each other. A group's backend is one of them.
     @Test
     void only_the_nemesis_applies_faults_to_a_testbed() {
         var ports =
@@ -172,6 +172,7 @@ class ArchitectureIT {
                 .and(
                         DescribedPredicate.not(
                                 assignableTo(Testbed.class)
+                                        .or(assignableTo("hearsay.simulations.group.Backend"))
                                         .or(assignableTo(Processes.class))
                                         .or(assignableTo(Network.class))))
                 .should()

@@ -8,6 +8,7 @@ import hearsay.simulations.serve.http.ApiException;
 import hearsay.simulations.serve.http.Endpoint;
 import hearsay.simulations.serve.http.Fields;
 import hearsay.simulations.serve.http.Request;
+import hearsay.simulations.serve.real.RealHosting;
 import hearsay.simulations.web.EventStream;
 import hearsay.simulations.web.HttpResponse;
 import java.io.IOException;
@@ -107,7 +108,7 @@ final class Api {
     }
 
     private HttpResponse createGroup(Request request) {
-        GroupSpec spec = GroupSpec.parse(request.fields());
+        GroupSpec spec = GroupSpec.parse(request.fields(), RealHosting::find);
         try {
             return json(201, JsonViews.group(groups.create(spec)));
         } catch (RuntimeException e) {

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// A validated request for a group.
 ///
@@ -79,7 +80,7 @@ record GroupSpec(
     }
 
     /// @throws ApiException if a field is invalid
-    static GroupSpec parse(Fields fields) {
+    static GroupSpec parse(Fields fields, Function<String, RealHosting> findServer) {
         Topology topology = parseTopology(fields, DEFAULT_TIMEOUT);
         if (topology.nodeCount() > MAX_NODES_FOR_SHORT_TIMEOUT)
             topology = parseTopology(fields, LARGE_GROUP_TIMEOUT);
@@ -91,7 +92,7 @@ record GroupSpec(
                                 ? parseOldConnections(fields)
                                 : "close",
                         parseVersion(fields),
-                        parseServer(fields),
+                        parseServer(fields, findServer),
                         parseConfig(fields),
                         parseLines(fields, "users", "app on >secret ~* +@all"),
                         fields.flag("tls", false),
@@ -148,12 +149,13 @@ record GroupSpec(
         return ServerVersion.fromId(id).orElseThrow();
     }
 
-    private static Optional<RealHosting> parseServer(Fields fields) {
+    private static Optional<RealHosting> parseServer(
+            Fields fields, Function<String, RealHosting> findServer) {
         return fields.text("server")
                 .or(() -> Optional.ofNullable(System.getenv("HEARSAY_SERVER")))
                 .map(String::strip)
                 .filter(name -> !name.isEmpty() && !name.equals("model"))
-                .map(name -> ApiException.validate("server", () -> RealHosting.find(name)));
+                .map(name -> ApiException.validate("server", () -> findServer.apply(name)));
     }
 
     /// Returns the version that the nodes emulate, or the real server's release.

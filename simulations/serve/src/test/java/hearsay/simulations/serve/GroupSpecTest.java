@@ -66,6 +66,10 @@ final class GroupSpecTest {
 
     private static GroupSpec parse(String body) {
         byte[] json = body.replace('\'', '"').getBytes(UTF_8);
-        return GroupSpec.parse(new Fields(JsonReader.readObject(json)));
+        return GroupSpec.parse(
+                new Fields(JsonReader.readObject(json)),
+                name -> {
+                    throw new IllegalArgumentException(name + " is not installed");
+                });
     }
 }

@@ -53,8 +53,9 @@ final class HostedWriteLoss implements CountedFaults.WriteLoss, FaultWatch.Watch
         group.awaitReplicated(master.port());
         writes =
                 backend.isRealServer(master.port())
-                        ? ReplicationTap.record(group, master)
-                        : WriteOffsets.record(group, master);
+                        ? ReplicationTap.record(
+                                group.backend(), group.operator(), group::await, master)
+                        : WriteOffsets.record(group.backend(), master);
         // A write from before the recording would be lost without being counted.
         group.awaitReplicated(master.port());
         List<Integer> replicas =

@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +29,9 @@ final class ReplicationTap implements MasterWrites, LinkListener {
     private static final Set<String> NOT_WRITES =
             Set.of("ping", "select", "replconf", "publish", "spublish", "multi", "exec");
 
-    private final Group group;
+    private final Backend backend;
+    private final OperatorConnections operator;
+    private final BiConsumer<BooleanSupplier, String> waiter;
     private final GroupNode master;
     private final Requests input = new Requests(new BufferPool());
     private final List<List<String>> handshake = new ArrayList<>();
@@ -39,10 +43,16 @@ final class ReplicationTap implements MasterWrites, LinkListener {
     private boolean hasWrite;
     private String failure = "";
 
-    private ReplicationTap(Group group, GroupNode master) {
-        this.group = group;
+    private ReplicationTap(
+            Backend backend,
+            OperatorConnections operator,
+            BiConsumer<BooleanSupplier, String> waiter,
+            GroupNode master) {
+        this.backend = backend;
+        this.operator = operator;
+        this.waiter = waiter;
         this.master = master;
-        String info = group.operator().callOrThrow(master, "INFO", "replication").text();
+        String info = operator.callOrThrow(master, "INFO", "replication").text();
         Matcher replica = FIRST_REPLICA.matcher(info);
         Matcher position = POSITION.matcher(info);
         if (!replica.find() || !position.find())
@@ -66,17 +76,22 @@ final class ReplicationTap implements MasterWrites, LinkListener {
         handshake.add(List.of("PSYNC", position.group(1), Long.toString(offset + 1)));
     }
 
-    static ReplicationTap record(Group group, GroupNode master) {
-        var tap = new ReplicationTap(group, master);
-        group.operator().openLink(master, tap);
+    /// @param waiter waits for a condition, which the text describes
+    static ReplicationTap record(
+            Backend backend,
+            OperatorConnections operator,
+            BiConsumer<BooleanSupplier, String> waiter,
+            GroupNode master) {
+        var tap = new ReplicationTap(backend, operator, waiter, master);
+        operator.openLink(master, tap);
         tap.catchUp();
         return tap;
     }
 
     @Override
     public void catchUp() {
-        long target = group.backend().currentOffset(master.port());
-        group.await(() -> hasReached(target), "the writes of " + master + " have been counted");
+        long target = backend.currentOffset(master.port());
+        waiter.accept(() -> hasReached(target), "the writes of " + master + " have been counted");
     }
 
     private synchronized boolean hasReached(long target) {
@@ -93,7 +108,7 @@ final class ReplicationTap implements MasterWrites, LinkListener {
 
     @Override
     public void stop() {
-        group.operator().loop().execute(this::closeLink);
+        operator.loop().execute(this::closeLink);
     }
 
     private synchronized void closeLink() {
@@ -118,7 +133,7 @@ final class ReplicationTap implements MasterWrites, LinkListener {
     @Override
     public void received(Link from, Incoming bytes) {
         read(from, bytes);
-        group.backend().eventLog().signalChange();
+        backend.eventLog().signalChange();
     }
 
     private synchronized void read(Link from, Incoming bytes) {

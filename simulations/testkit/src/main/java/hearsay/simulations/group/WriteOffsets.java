@@ -9,15 +9,15 @@ import java.util.List;
 /// Records the replication offset of each write on a master. A transaction or script is one write.
 /// PUBLISH and the deletion of an expired key also reach the replicas, but are not writes.
 final class WriteOffsets implements Propagation.Sink, MasterWrites {
-    private final Group group;
+    private final Backend backend;
     private final GroupNode node;
 
     private final NodeComponents master;
     private final List<Long> offsets = new ArrayList<>();
     private long changeCount;
 
-    private WriteOffsets(Group group, GroupNode node, NodeComponents master) {
-        this.group = group;
+    private WriteOffsets(Backend backend, GroupNode node, NodeComponents master) {
+        this.backend = backend;
         this.node = node;
         this.master = master;
         changeCount = master.server().changes().count();
@@ -25,28 +25,26 @@ final class WriteOffsets implements Propagation.Sink, MasterWrites {
 
     /// Starts recording. The master must have a replica, so that the replication stream gets each
     /// command first.
-    static WriteOffsets record(Group group, GroupNode node) {
-        return group.backend()
-                .onNode(
-                        node.port(),
-                        master -> {
-                            var sink = new WriteOffsets(group, node, master);
-                            master.server().propagation().add(sink);
-                            return sink;
-                        });
+    static WriteOffsets record(Backend backend, GroupNode node) {
+        return backend.onNode(
+                node.port(),
+                master -> {
+                    var sink = new WriteOffsets(backend, node, master);
+                    master.server().propagation().add(sink);
+                    return sink;
+                });
     }
 
     @Override
     public void stop() {
         if (!node.isResponsive()) return;
         var unused =
-                group.backend()
-                        .onNode(
-                                node.port(),
-                                components -> {
-                                    master.server().propagation().remove(this);
-                                    return true;
-                                });
+                backend.onNode(
+                        node.port(),
+                        components -> {
+                            master.server().propagation().remove(this);
+                            return true;
+                        });
     }
 
     @Override

@@ -112,7 +112,7 @@ public final class HearsayExtension
             if (fixture == null) continue;
             if (context.getTestMethod().isPresent() && fixture.isUsedBy(context)) {
                 doubts.addAll(fixture.nodes().doubts());
-                SeedCampaign.requestedServer()
+                RequestedServer.find()
                         .filter(server -> !server.isEmpty())
                         .ifPresent(server ->
                                 doubts.add(

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
@@ -19,7 +18,6 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 final class SeedCampaign {
 
     private static final String SEED_PROPERTY = "hearsay.seed";
-    private static final String SERVER_PROPERTY = "hearsay.server";
 
     /// @param thrown a copy of the test's exception, or null
     /// @param isSkipped whether the exception is a failed assumption
@@ -59,16 +57,7 @@ final class SeedCampaign {
                         settings.randomFaults(),
                         Duration.ofSeconds(settings.timeLimitSeconds()),
                         test.testClass().getClassLoader(),
-                        requestedServer().orElse(settings.server()));
-    }
-
-    /// Returns the server to which the user has switched all tests.
-    static Optional<String> requestedServer() {
-        return Optional.ofNullable(System.getProperty(SERVER_PROPERTY))
-                .or(() ->
-                        Optional.ofNullable(System.getenv("HEARSAY_SERVER"))
-                                .filter(name -> !name.isBlank()))
-                .map(name -> name.equals("model") ? "" : name);
+                        RequestedServer.find().orElse(settings.server()));
     }
 
     /// Returns the doubts of a seed, if every seed has had some.
@@ -201,7 +190,7 @@ final class SeedCampaign {
                                         ? ""
                                         : " -D%s='%s'"
                                                 .formatted(
-                                                        SERVER_PROPERTY,
+                                                        RequestedServer.PROPERTY,
                                                         plan.server().replace("'", "'\\''")),
                                 file == null ? "" : " (all of it is in " + file + ")",
                                 outcome.excerpt().get().stripTrailing());
