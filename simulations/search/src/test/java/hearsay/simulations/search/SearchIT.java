@@ -28,9 +28,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SearchIT {
 
     private static final String RESET =
-            "{ at = 1s, send = 7003, command = \"CLUSTER RESET SOFT\" }";
+            "{ at = 6s, send = 7003, command = \"CLUSTER RESET SOFT\" }";
     private static final String MEET =
-            "{ at = 2s, send = 7003, command = \"CLUSTER MEET host-of:7006 7006\" }";
+            "{ at = 7s, send = 7003, command = \"CLUSTER MEET host-of:7006 7006\" }";
 
     @Test
     void a_finding_is_repeated_on_real_processes_whose_ports_differ(@TempDir Path directory)
@@ -162,16 +162,28 @@ class SearchIT {
         assertThat(folder.resolve("run.html")).content().contains("did not finish a turn");
     }
 
-    /// On a slow disk, 7001 sends its vote of epoch 65 just after it has logged one for epoch 80,
-    /// and crashes before it has synced or sent that.
+    /// On a slow disk, 7001 sends its vote of epoch 7 just after it has logged one for epoch 8, and
+    /// crashes before it has synced or sent that.
     @Test
     void the_packet_of_an_earlier_vote_does_not_count_as_a_later_vote() {
-        Scenario scenario = onBinary(ScenarioCatalogue.scenario("random-faults"), "valkey-9.1");
+        String text =
+                """
+                about = "A voter crashes while it syncs its second vote."
+                world { node-timeout = 15s }
+                lasts = 6s, settles = 20s
+                faults = [
+                  { at = 1s, slow-disk = 7001, sync = 250ms, for = 3s }
+                  { at = 2s, send = 7003, command = "CLUSTER FAILOVER FORCE" }
+                  { at = 2200ms, send = 7005, command = "CLUSTER FAILOVER FORCE" }
+                  { at = 2600ms, crash = 7001, for = 2s }
+                ]
+                """;
+        Scenario scenario = ScenarioFile.read(text, "votes.conf", new TreeMap<>());
 
-        RunResult result = ScenarioRun.of(scenario, 846504);
+        RunResult result = ScenarioRun.of(onBinary(scenario, "valkey-9.1"), 1);
 
         assertThat(result.eventLog().serverLogs().get("7001"))
-                .containsPattern("Failover auth granted .* for epoch 80");
+                .containsPattern("Failover auth granted .* for epoch 8");
         assertThat(Symptom.of(result.verdicts())).isEmpty();
     }
 
@@ -186,7 +198,7 @@ class SearchIT {
         String text =
                 """
                 about = "A cluster with a spare master."
-                lasts = 3s, settles = 15s
+                lasts = 8s, settles = 15s
                 world { node-timeout = 5s, nodes { 7006 {} } }
                 invariants { members-agree = on }
                 faults = [%s]
