@@ -98,8 +98,10 @@
     <test.jvms>1</test.jvms>
     <it.jvms>2</it.jvms>
     <!-- Netty needs native access and Unsafe; JDK 21 does not know the second option. Simulated threads need
-         java.lang. Most tests end before the C2 compiler would pay off. -->
-    <test.jvm.options>-XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens java.base/java.lang=ALL-UNNAMED -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=128m</test.jvm.options>
+         java.lang. -->
+    <test.jvm.options>-XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens java.base/java.lang=ALL-UNNAMED -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.jit.level} -XX:MetaspaceSize=128m</test.jvm.options>
+    <!-- Outside the soak tier, most tests end before the C2 compiler would pay off. -->
+    <test.jit.level>1</test.jit.level>
     <!-- Which tests Failsafe runs. The soak profile changes both. -->
     <it.tags>!soak &amp; !aot-cache</it.tags>
     <it.classes>**/*IT.java</it.classes>
@@ -721,6 +723,7 @@
       <id>soak</id>
       <properties>
         <it.tags>soak | randomized</it.tags>
+        <test.jit.level>4</test.jit.level>
         <aot.cache.phase>pre-integration-test</aot.cache.phase>
         <it.classes>**/*Test.java,**/*IT.java</it.classes>
       </properties>
