@@ -48,13 +48,16 @@ public final class MetricExplanations {
     /// @return a sentence without its final period; empty if there is nothing to explain
     public static String explain(Metric metric, List<InvariantResult> verdicts) {
         if (metric.value() == 0) return "";
-        for (Explanation explanation : EXPLANATIONS)
-            if (explanation.metric.equals(metric.id())
-                    && verdicts.stream()
-                            .anyMatch(result ->
-                                    result.invariant().equals(explanation.invariant)
-                                            && !result.isFailure()))
-                return explanation.reason + ", so this is no violation";
+        for (Explanation explanation : EXPLANATIONS) {
+            if (!explanation.metric.equals(metric.id())) continue;
+            for (InvariantResult result : verdicts) {
+                if (!result.invariant().equals(explanation.invariant) || result.isFailure())
+                    continue;
+                return result instanceof InvariantResult.NotObservable hidden
+                        ? "cannot tell whether this is a violation: " + hidden.reason()
+                        : explanation.reason + ", so this is no violation";
+            }
+        }
         return "";
     }
 }

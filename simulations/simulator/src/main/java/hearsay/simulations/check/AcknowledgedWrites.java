@@ -35,6 +35,7 @@ final class AcknowledgedWrites extends InvariantCheck {
 
     private @Nullable Operation undecidedWrite;
     private int unreadKeyCount;
+    private boolean hasUntracedLoss;
 
     AcknowledgedWrites(InvariantContext context) {
         super(INVARIANT, EventKind.EVENT_LOG, EventKind.TIME);
@@ -85,6 +86,9 @@ final class AcknowledgedWrites extends InvariantCheck {
                         describeUnexplainedLoss(write, objection));
                 continue;
             }
+            if (!hasUntracedLoss
+                    && custody.hasLostTrackOf(write, history, incidents)
+                    && migratedWrites.findCrash(write, history) == null) hasUntracedLoss = true;
             causes.merge(findCause(incidents, write, masterLoss), 1, Integer::sum);
             long leadNanos = incidents.replacementNanos(masterLoss) - write.completedNanos();
             if (leadNanos >= 0) lostWriteAgesMillis.add(leadNanos / 1e6);
@@ -114,6 +118,10 @@ final class AcknowledgedWrites extends InvariantCheck {
     @Override
     InvariantResult verdict() {
         if (isViolated()) return super.verdict();
+        if (undecidedWrite == null && hasUntracedLoss)
+            return new InvariantResult.NotObservable(
+                    INVARIANT,
+                    "a lost write cannot be followed after its slot or master was reassigned");
         if (undecidedWrite == null)
             return unreadKeyCount == 0
                     ? super.verdict()

@@ -103,7 +103,19 @@ final class WriteCustody {
 
     /// Returns why the failovers and crashes after a write cannot have lost it; empty if one can.
     Optional<String> findObjection(Operation write, History history, Incidents incidents) {
-        if (incidents.mayHaveBeenMoved(write.key())) return Optional.empty();
+        return incidents.mayHaveBeenMoved(write.key())
+                ? Optional.empty()
+                : follow(write, history, incidents);
+    }
+
+    /// Returns whether only a move of the write's slot, which this class does not follow, could
+    /// explain its loss.
+    boolean hasLostTrackOf(Operation write, History history, Incidents incidents) {
+        return incidents.mayHaveBeenMoved(write.key())
+                && follow(write, history, incidents).isPresent();
+    }
+
+    private Optional<String> follow(Operation write, History history, Incidents incidents) {
         String holder = write.node();
         long sinceNanos = write.invokedNanos();
         for (Promotion promotion : promotions) {
@@ -128,6 +140,10 @@ final class WriteCustody {
             return Optional.of(
                     "%s had received it before its promotion, and has been the master since"
                             .formatted(holder));
+        if (isCluster()
+                && demotedNanos == Operation.NEVER
+                && incidents.mayHaveBeenMoved(write.key()))
+            return Optional.of("%s had it when its slot moved".formatted(holder));
         // Sentinels and managed services demote one of two masters, whichever has the write.
         if (!isCluster() || hasRival(holder, write, demotedNanos)) return Optional.empty();
         return Optional.of(

@@ -2,7 +2,9 @@ package hearsay.simulations.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.answer.MetricExplanations;
 import hearsay.simulations.check.InvariantResult;
+import hearsay.simulations.check.MetricId;
 import org.junit.jupiter.api.Test;
 
 /// The race at the handover of an atomic slot migration, valkey#2724, with the manual's seed.
@@ -16,5 +18,17 @@ class HandoverRaceTest {
                 .filteredOn(InvariantResult.Violated.class::isInstance)
                 .extracting(verdict -> verdict.invariant().name())
                 .contains("acknowledged-writes");
+    }
+
+    @Test
+    void failover_does_not_make_the_loss_of_a_moved_slot_count_as_held() {
+        var result = ScenarioRun.of(ScenarioCatalogue.scenario("atomic-migration-race"), 2);
+
+        assertThat(result.verdicts())
+                .filteredOn(verdict -> verdict.invariant().name().equals("acknowledged-writes"))
+                .singleElement()
+                .isInstanceOf(InvariantResult.NotObservable.class);
+        assertThat(MetricExplanations.explain(MetricId.LOST_WRITES.of(1), result.verdicts()))
+                .startsWith("cannot tell");
     }
 }
