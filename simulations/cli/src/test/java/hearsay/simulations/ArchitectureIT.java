@@ -35,6 +35,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -76,6 +77,8 @@ class ArchitectureIT {
 
     private static final Pattern MODULE =
             Pattern.compile("/(" + String.join("|", MODULES) + ")(?=[-./])");
+
+    private static final Map<JavaClass, String> MODULE_BY_CLASS = new HashMap<>();
 
     /// The packages that may use Akka and Netty. Everything else is plain Java that a test or a
     /// simulation can run on its own.
@@ -262,11 +265,18 @@ class ArchitectureIT {
                 resideInAPackage("hearsay..")
                         .and(
                                 DescribedPredicate.describe(
-                                        "", type -> List.of(modules).contains(moduleOf(type)))));
+                                        "",
+                                        type ->
+                                                List.of(modules)
+                                                        .contains(
+                                                                MODULE_BY_CLASS.computeIfAbsent(
+                                                                        type,
+                                                                        ArchitectureIT
+                                                                                ::findModule)))));
     }
 
     /// Returns the last module named in the path of the directory or jar that contains the class.
-    private static String moduleOf(JavaClass type) {
+    private static String findModule(JavaClass type) {
         String location = type.getSource().map(s -> s.getUri().toString()).orElse("");
         int packageStart = location.lastIndexOf(type.getPackageName().replace('.', '/'));
         return MODULE.matcher(location.substring(0, Math.max(0, packageStart)))
