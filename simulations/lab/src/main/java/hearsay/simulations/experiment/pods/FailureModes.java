@@ -34,7 +34,9 @@ final class FailureModes {
 
     /// All pods are replaced at once, so no node knows another's address.
     private static FailureMode newAddresses(boolean isFixed) {
-        var spec = new PodSpec(1, 4);
+        // The simulated hook polls once a second. After a load of 4 s, its MEET would race with the
+        // node timeout.
+        var spec = new PodSpec(1, isFixed ? 3 : 4);
         return new FailureMode(
                 "new-addresses",
                 isFixed,

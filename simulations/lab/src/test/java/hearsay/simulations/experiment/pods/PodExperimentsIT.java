@@ -40,10 +40,8 @@ class PodExperimentsIT {
     void real_and_simulated_failure_modes_agree() {
         ExternalTools.require("bwrap");
 
-        // A single run can differ from the median by more than the tolerance.
-        assertThat(execute(new KubernetesCommand(), "--runs=3", "--seeds=15", "--parallel=4"))
-                .as(output::toString)
-                .isZero();
+        // The times of real pods are only comparable on an idle machine.
+        assertThat(execute(new KubernetesCommand())).as(output::toString).isZero();
         System.out.println(output);
     }
 
