@@ -16,6 +16,9 @@ record Comeback(Event event, boolean hasKeptRole) {
     /// peers.
     private static final long NOTICE_MILLIS = 60_000;
 
+    /// Within this time, a node has read the messages that were waiting for it.
+    private static final long CATCH_UP_MILLIS = 1000;
+
     static Optional<Comeback> of(Failure failure, Timeline timeline, NodeStates states) {
         Optional<Event> started = failure.first(Signal.STARTED);
         if (started.isEmpty()) return Optional.empty();
@@ -31,8 +34,16 @@ record Comeback(Event event, boolean hasKeptRole) {
                 .filter(NodeState::servesAsMaster)
                 .map(NodeState::since)
                 .findFirst()
-                .filter(ready -> !isAlone(ready, timeline))
+                .filter(ready ->
+                        !isAlone(ready, timeline) && !yieldsAtOnce(ready, timeline, states))
                 .map(ready -> new Comeback(ready, hasKeptRole(ready, timeline, states)));
+    }
+
+    /// A master that has stalled may declare itself ready before it reads its successor's claim.
+    private static boolean yieldsAtOnce(Event ready, Timeline timeline, NodeStates states) {
+        return states.from(timeline.writerOf(ready), ready.millis())
+                .takeWhile(state -> state.since().millis() < ready.millis() + CATCH_UP_MILLIS)
+                .anyMatch(state -> state.role() == NodeState.Role.REPLICA);
     }
 
     /// A cluster node serves for a node timeout after its start, even if it never reaches a peer.

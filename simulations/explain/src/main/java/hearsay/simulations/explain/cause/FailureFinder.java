@@ -1,6 +1,7 @@
 package hearsay.simulations.explain.cause;
 
 import static hearsay.simulations.explain.read.Signal.CLUSTER_DOWN;
+import static hearsay.simulations.explain.read.Signal.CLUSTER_OK;
 import static hearsay.simulations.explain.read.Signal.CONNECTING;
 import static hearsay.simulations.explain.read.Signal.CONNECT_FAILED;
 import static hearsay.simulations.explain.read.Signal.CRASHED;
@@ -237,6 +238,13 @@ final class FailureFinder {
     private void addSign(Node node, Event sign, boolean isMaster) {
         Failure failure = latest.get(node);
         boolean isOwn = timeline.writerOf(sign).equals(node);
+        // A restart has not ended the failure if the node is declared failed before it serves.
+        if (failure != null
+                && failure.isMaster
+                && failure.promotion == null
+                && sign.is(DECLARES_FAILED, HEARS_FAILED)
+                && sign.millis() - LATE_SIGN_MILLIS > failure.recoveryMillisOr(Long.MAX_VALUE)
+                && isSilentSinceRestart(failure, sign.millis())) failure.recovery = null;
         long lateMillis = isOwn && !sign.is(STARTED) ? 0 : LATE_SIGN_MILLIS;
         if (failure == null
                 || sign.millis() - lateMillis > failure.recoveryMillisOr(Long.MAX_VALUE)
@@ -247,6 +255,15 @@ final class FailureFinder {
         }
         // After the failover, Sentinels report the old master as a replica.
         failure.isMaster |= isMaster && !isReplaced(node, sign.millis());
+    }
+
+    /// Returns whether a node's log goes on after a time, but shows no service between its restart
+    /// and then.
+    private boolean isSilentSinceRestart(Failure failure, long millis) {
+        return failure.first(STARTED)
+                .flatMap(started -> timeline.firstIn(started.log(), started.millis(), CLUSTER_OK))
+                .filter(ok -> ok.millis() > millis)
+                .isPresent();
     }
 
     private Failure open(Node node, Event sign) {
