@@ -52,7 +52,9 @@ final class HttpListener implements AutoCloseable {
     }
 
     void start(HttpHandler handler) {
-        Thread.ofPlatform().name("hearsay-api").daemon().start(() -> acceptAll(handler));
+        // The JDK opens its pollers when a virtual thread first waits for a socket, and never tries
+        // again. This thread waits at once, before clients can have used up the file descriptors.
+        Thread.ofVirtual().name("hearsay-api").start(() -> acceptAll(handler));
     }
 
     private void acceptAll(HttpHandler handler) {
