@@ -12,6 +12,8 @@ class StalledRestartTest {
 
     private static final List<String> MASTER =
             """
+            1:M 01 Jan 2026 00:00:00.050 * Running mode=cluster, port=7001.
+            1:M 01 Jan 2026 00:00:00.050 * Ready to accept connections tcp
             1:M 01 Jan 2026 00:00:02.057 * Cluster state changed: ok
             2:C 01 Jan 2026 00:00:09.150 * oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo
             2:C 01 Jan 2026 00:00:09.150 * Redis version=7.2.11, bits=64, commit=00000000, modified=0, pid=2, just started
@@ -28,6 +30,8 @@ class StalledRestartTest {
 
     private static final List<String> REPLICA =
             """
+            3:S 01 Jan 2026 00:00:01.000 * Connecting to MASTER 10.0.0.1:7001
+            3:S 01 Jan 2026 00:00:09.150 * Connection with master lost.
             3:S 01 Jan 2026 00:00:12.513 * FAIL message received from %s () about %s ()
             3:S 01 Jan 2026 00:00:13.236 * Failover election won: I'm the new master.
             """
@@ -37,7 +41,7 @@ class StalledRestartTest {
 
     @Test
     void master_that_yields_at_once_has_not_come_back() {
-        assertThat(explain(Map.of("old", MASTER.subList(0, 7))))
+        assertThat(explain(Map.of("old", MASTER.subList(0, 9))))
                 .anyMatch(text -> text.contains("was back as a master"));
         assertThat(explain(Map.of("old", MASTER)))
                 .noneMatch(text -> text.contains("was back as a master"));
@@ -47,6 +51,7 @@ class StalledRestartTest {
     void restart_and_failover_are_one_failure() {
         assertThat(explain(Map.of("old", MASTER, "new", REPLICA)))
                 .anyMatch(text -> text.contains("took over at 00:00:13.236"))
+                .anyMatch(text -> text.matches(".*lost its connection.*heard that it had failed.*"))
                 .noneMatch(text -> text.matches("It (was back|answered again).*"));
     }
 
