@@ -15,6 +15,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 @DisplayName("hearsay serve")
 final class ServeCommandIT {
@@ -53,22 +55,32 @@ final class ServeCommandIT {
         }
     }
 
+    /// The JDK cannot open them once clients have used up the file descriptors, and never tries
+    /// again.
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void socket_pollers_are_opened_before_the_first_client() throws IOException {
+        Process server = startWithFewFileDescriptors();
+        try {
+            assertThat(server.inputReader().readLine()).contains("url");
+            Path threads = Path.of("/proc", Long.toString(server.pid()), "task");
+            Eventually.holdsWithin(
+                    Duration.ofSeconds(30),
+                    () ->
+                            assertThat(threads.toFile().listFiles())
+                                    .anySatisfy(thread ->
+                                            assertThat(thread.toPath().resolve("comm"))
+                                                    .exists()
+                                                    .content()
+                                                    .contains("Poller")));
+        } finally {
+            server.destroyForcibly();
+        }
+    }
+
     @Test
     void it_survives_its_limit_of_file_descriptors() throws IOException {
-        Process server =
-                new ProcessBuilder(
-                                "sh",
-                                "-c",
-                                "ulimit -n 400 && exec \"$@\"",
-                                "sh",
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "-XX:TieredStopAtLevel=1",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                Launcher.class.getName(),
-                                "serve")
-                        .redirectError(ProcessBuilder.Redirect.DISCARD)
-                        .start();
+        Process server = startWithFewFileDescriptors();
         var idleClients = new ArrayList<Socket>();
         try {
             var ready = JsonReader.readObject(server.inputReader().readLine().getBytes(UTF_8));
@@ -95,5 +107,21 @@ final class ServeCommandIT {
             socket.getOutputStream().write(request.getBytes(UTF_8));
             return new String(socket.getInputStream().readAllBytes(), UTF_8);
         }
+    }
+
+    private static Process startWithFewFileDescriptors() throws IOException {
+        return new ProcessBuilder(
+                        "sh",
+                        "-c",
+                        "ulimit -n 400 && exec \"$@\"",
+                        "sh",
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Launcher.class.getName(),
+                        "serve")
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
     }
 }
