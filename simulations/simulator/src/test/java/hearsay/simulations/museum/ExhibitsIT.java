@@ -6,7 +6,6 @@ import static hearsay.simulations.museum.ExhibitsTest.shortName;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.check.InvariantResult;
-import hearsay.tiers.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -16,7 +15,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Runs every known-bug scenario under both the buggy rule and the fixed one.
-@Soak
 class ExhibitsIT {
 
     private static final Pattern TIME_PATTERN = Pattern.compile("\\d+(\\.\\d+)? m?s\\b");

@@ -5,7 +5,6 @@ import static hearsay.simulations.pattern.PatternsDocTest.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.answer.OutcomeReport;
-import hearsay.tiers.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -15,7 +14,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Runs the scenarios in the last column of the tables in patterns.md.
-@Soak
 class PatternsDocIT {
 
     private static final Pattern COMMAND_PATTERN = Pattern.compile("`([^`]+)`");
