@@ -26,11 +26,11 @@ import org.junit.jupiter.api.Test;
 /// A benchmark of the report page. It is not a test, and runs only on request:
 ///
 /// ```
-/// mvn test -pl simulations -am -Dtest=PageSpeed -Dsurefire.failIfNoSpecifiedTests=false
-/// cat simulations/target/surefire-reports/*.PageSpeed-output.txt
+/// mvn test -pl simulations/simulator -am -Dtest=PageSpeed -Dsurefire.failIfNoSpecifiedTests=false
+/// cat simulations/simulator/target/surefire-reports/*.PageSpeed-output.txt
 /// ```
 ///
-/// The measured pages are generated once, into `simulations/target/page-speed`.
+/// The measured pages are generated once, into `simulations/simulator/target/page-speed`.
 @DisplayName("Page performance")
 class PageSpeed {
 
