@@ -87,7 +87,7 @@ class WatchPageIT {
 
     private static void holdAndFinishMigration(Browser browser, int target) {
         int source = target + 2;
-        browser.type(".console select", "" + source);
+        browser.select(".console select", "" + source);
         runCommand(browser, "SET greeting <i>hello</i>", "OK");
         browser.clickText("Hold a migration");
         browser.awaitText("#cluster .will", "slot 12714 move from " + source);

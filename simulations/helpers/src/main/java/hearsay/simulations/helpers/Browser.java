@@ -206,6 +206,13 @@ public final class Browser implements AutoCloseable {
         withElement(By.cssSelector(css), element -> element.sendKeys(text));
     }
 
+    /// Waits for the option of a select element that starts with the text, and selects it. Typing
+    /// would not wait, and the browser forgets what was typed after a pause of a second.
+    public void select(String css, String text) {
+        var option = By.xpath("option[starts-with(.,'%s')]".formatted(text));
+        withElement(By.cssSelector(css), element -> element.findElement(option).click());
+    }
+
     /// Performs the action, retrying if the page replaced the element after it was found.
     private void withElement(By location, Consumer<WebElement> action) {
         while (true) {

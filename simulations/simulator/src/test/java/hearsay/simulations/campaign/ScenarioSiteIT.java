@@ -30,8 +30,7 @@ class ScenarioSiteIT {
         try (Browser browser = Browser.start();
                 var site = new ScenarioSite(run, command, Optional.of(0))) {
             browser.open(URI.create(site.address()));
-            browser.click(".whatif select[aria-label='Fault']");
-            browser.type(".whatif select[aria-label='Fault']", "Pause");
+            browser.select(".whatif select[aria-label='Fault']", "Pause");
             browser.clickText("7003");
             browser.click(".whatif .go");
 
