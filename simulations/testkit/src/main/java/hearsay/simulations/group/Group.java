@@ -44,12 +44,6 @@ public abstract class Group
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    /// Every node saves its configuration for each peer that it discovers, so the work of a start
-    /// grows with at least the square of the size.
-    private static final int LARGE_GROUP_SIZE = 30;
-
-    private static final Duration LARGE_GROUP_START_TIMEOUT = Duration.ofMinutes(5);
-
     /// Matches the commands with which a test can cause a failover.
     private static final Pattern DISRUPTIVE_COMMAND =
             Pattern.compile(
@@ -208,12 +202,6 @@ public abstract class Group
     public void bootstrap() throws IOException {
         forgetBaseline();
         backend.install(this::isHealthy);
-        if (nodes().size() > LARGE_GROUP_SIZE)
-            backend.await(
-                    this::isHealthy,
-                    LARGE_GROUP_START_TIMEOUT,
-                    "all nodes have found each other",
-                    this::describeState);
         awaitHealthy();
         backend.resetEventLog();
     }
