@@ -64,7 +64,7 @@ public final class KubernetesCommand implements Callable<Integer> {
     private ExperimentOptions options =
             new ExperimentOptions()
                     .withOption(RUNS, 1, "Number of runs on real servers")
-                    .withOption(SEEDS, 10)
+                    .withOption(SEEDS, 5)
                     .withOption(AT_ONCE, 2);
 
     @Override

@@ -34,17 +34,7 @@ record ModeComparison(FailureMode mode, List<Timeline> real, List<Timeline> simu
     }
 
     OptionalDouble simulatedMillis() {
-        return medianMillis(mode, comparableRuns());
-    }
-
-    /// Whether a restarted replica needs a full sync can depend on a race, and the sync takes
-    /// seconds. A few real runs may all end that race in one way, so their time is compared with
-    /// the seeds that did too, if any did.
-    private List<Timeline> comparableRuns() {
-        List<Boolean> seen = real.stream().map(Timeline::hasFullSync).toList();
-        List<Timeline> alike =
-                simulated.stream().filter(run -> seen.contains(run.hasFullSync())).toList();
-        return alike.isEmpty() || medianMillis(mode, simulated).isEmpty() ? simulated : alike;
+        return medianMillis(mode, simulated);
     }
 
     /// Returns empty if any run does not reach the milestone.

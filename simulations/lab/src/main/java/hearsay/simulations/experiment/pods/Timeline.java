@@ -41,11 +41,6 @@ record Timeline(List<Moment> moments) {
         return moments.getLast();
     }
 
-    /// Whether any pod has served a full sync since it last started.
-    boolean hasFullSync() {
-        return last().pods().stream().anyMatch(pod -> pod.fullSyncs() > 0);
-    }
-
     OptionalLong first(Predicate<Moment> condition) {
         return moments.stream().filter(condition).mapToLong(Moment::millis).findFirst();
     }

@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.version.ServerVersion;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ModeComparisonTest {
 
-    private static final FailureMode BROKEN = mode("returns-empty", false);
+    private static final FailureMode BROKEN = mode(false);
     private static final Timeline RUN = SimulatedPods.run(BROKEN, ServerVersion.DEFAULT, 1);
 
     @Test
@@ -21,30 +20,13 @@ class ModeComparisonTest {
     @Test
     void different_outcomes_are_both_shown() {
         ModeComparison comparison =
-                compare(SimulatedPods.run(mode("returns-empty", true), ServerVersion.DEFAULT, 1));
+                compare(SimulatedPods.run(mode(true), ServerVersion.DEFAULT, 1));
 
         assertThat(comparison.agrees()).isFalse();
         assertThat(comparison.describeOutcome())
                 .contains(
                         "real: redis-0 knows 6 of 6 nodes",
                         "simulated: redis-0 knows 1 of 6 nodes");
-    }
-
-    @Test
-    void a_run_that_needed_a_full_sync_is_compared_with_seeds_that_did_too() {
-        FailureMode mode = mode("new-addresses", true);
-        List<Timeline> runs =
-                IntStream.rangeClosed(1, 10)
-                        .mapToObj(seed -> SimulatedPods.run(mode, ServerVersion.DEFAULT, seed))
-                        .toList();
-
-        assertThat(runs).extracting(Timeline::hasFullSync).contains(true, false);
-        for (Timeline run : runs) {
-
-            assertThat(new ModeComparison(mode, List.of(run), runs).agrees()).isTrue();
-            assertThat(new ModeComparison(mode, List.of(stretch(run, 1.6)), runs).agrees())
-                    .isFalse();
-        }
     }
 
     private static ModeComparison compare(Timeline real) {
@@ -60,9 +42,9 @@ class ModeComparisonTest {
                         .toList());
     }
 
-    private static FailureMode mode(String name, boolean isFixed) {
+    private static FailureMode mode(boolean isFixed) {
         return FailureModes.ALL.stream()
-                .filter(mode -> mode.name().equals(name) && mode.isFixed() == isFixed)
+                .filter(mode -> mode.name().equals("returns-empty") && mode.isFixed() == isFixed)
                 .findFirst()
                 .orElseThrow();
     }
