@@ -24,20 +24,7 @@ final class ServeCommandIT {
     @Test
     void prints_one_line_and_exits_when_its_parent_is_killed() throws Exception {
         // The second command keeps the shell from replacing itself with the JVM.
-        Process parent =
-                new ProcessBuilder(
-                                "sh",
-                                "-c",
-                                "\"$@\"; true",
-                                "sh",
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "-XX:TieredStopAtLevel=1",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                Launcher.class.getName(),
-                                "serve")
-                        .redirectError(ProcessBuilder.Redirect.DISCARD)
-                        .start();
+        Process parent = startInShell("\"$@\"; true");
         try {
             var ready = JsonReader.readObject(parent.inputReader().readLine().getBytes(UTF_8));
             assertThat(ready).containsOnlyKeys("url", "token", "pid");
@@ -60,7 +47,7 @@ final class ServeCommandIT {
     @Test
     @EnabledOnOs(OS.LINUX)
     void socket_pollers_are_opened_before_the_first_client() throws IOException {
-        Process server = startWithFewFileDescriptors();
+        Process server = startInShell("exec \"$@\"");
         try {
             assertThat(server.inputReader().readLine()).contains("url");
             Path threads = Path.of("/proc", Long.toString(server.pid()), "task");
@@ -80,7 +67,7 @@ final class ServeCommandIT {
 
     @Test
     void it_survives_its_limit_of_file_descriptors() throws IOException {
-        Process server = startWithFewFileDescriptors();
+        Process server = startInShell("ulimit -n 400 && exec \"$@\"");
         var idleClients = new ArrayList<Socket>();
         try {
             var ready = JsonReader.readObject(server.inputReader().readLine().getBytes(UTF_8));
@@ -109,11 +96,12 @@ final class ServeCommandIT {
         }
     }
 
-    private static Process startWithFewFileDescriptors() throws IOException {
+    /// Runs a shell script whose arguments are the command line of `serve`.
+    private static Process startInShell(String script) throws IOException {
         return new ProcessBuilder(
                         "sh",
                         "-c",
-                        "ulimit -n 400 && exec \"$@\"",
+                        script,
                         "sh",
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
