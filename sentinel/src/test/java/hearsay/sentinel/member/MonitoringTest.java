@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.client.connection.Reply;
 import hearsay.sentinel.harness.SentinelHarness;
 import hearsay.sentinel.hello.Hello;
+import hearsay.sentinel.rules.SentinelRules;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -67,6 +68,26 @@ class MonitoringTest {
         var peer = harness.sentinels.get(1);
         var report = peer.core().sentinels(MASTER, peer.now()).getFirst();
         assertThat(Long.parseLong(report.get("last-hello-message"))).isLessThan(2_300);
+    }
+
+    @Test
+    void late_replies_multiply_hellos_unless_they_are_paced() {
+        assertThat(countHellosDuringPause(SentinelRules.REDIS)).isGreaterThan(20);
+        assertThat(countHellosDuringPause(SentinelRules.PACED_HELLOS)).isBetween(2L, 3L);
+    }
+
+    private static long countHellosDuringPause(SentinelRules rules) {
+        var harness = new SentinelHarness(2);
+        harness.rules = rules;
+        harness.addNodes(0);
+        harness.sentinel(harness.newSettings(2)).start();
+        harness.advance(1_000);
+        var master = harness.nodes.getFirst();
+        master.pause();
+        harness.advance(5_000);
+        master.resume();
+        harness.advance(100);
+        return master.countReceived("PUBLISH");
     }
 
     @Test

@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 final class SentinelProcess extends EmbeddedProcess<SentinelActor.Message>
         implements SentinelListener {
 
+    private static final int MAX_NODES_WITH_REDIS_RULES = 30;
+
     /// Sentinels in tests run no scripts.
     private static final ProgramRunner NO_PROGRAMS =
             (args, ended) -> {
@@ -56,7 +58,9 @@ final class SentinelProcess extends EmbeddedProcess<SentinelActor.Message>
                         NO_PROGRAMS,
                         file,
                         () -> InMemoryConfigWriter.of(file),
-                        SentinelRules.REDIS);
+                        context().nodeCount() > MAX_NODES_WITH_REDIS_RULES
+                                ? SentinelRules.PACED_HELLOS
+                                : SentinelRules.REDIS);
         return SentinelActor.create(
                 world, config, SentinelConf.read(config, SentinelMachine.NONE), this);
     }
