@@ -37,6 +37,9 @@ final class FailureModes {
         // The simulated hook polls once a second. After a load of 4 s, its MEET would race with the
         // node timeout.
         var spec = new PodSpec(1, isFixed ? 3 : 4);
+        // A replica that stops before its master's last PING or GETACK arrives needs a full sync.
+        // A single run cannot be compared across that race, so the masters send neither.
+        if (isFixed) spec.set("repl-ping-replica-period", "3600").set("shutdown-timeout", "0");
         return new FailureMode(
                 "new-addresses",
                 isFixed,
