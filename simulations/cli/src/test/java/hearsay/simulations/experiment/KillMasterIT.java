@@ -26,6 +26,7 @@ class KillMasterIT {
     private static final int PORT = FreePorts.reserveRangeWithBuses(6);
 
     @TempDir private Path directory = Path.of("");
+    private String lastOutput = "";
 
     @Test
     void replica_takes_over_and_killed_master_resyncs() throws Exception {
@@ -69,8 +70,11 @@ class KillMasterIT {
                         "--rate=100",
                         "--port=" + FreePorts.reserveRangeWithBuses(6));
         assertThat(numericField(json, "cutBeforeKillSeconds")).isBetween(0.99, 1.5);
-        assertThat(numericField(json, "lostOfVictims")).isBetween(50.0, 160.0);
-        assertThat(numericField(json, "oldestLostMillisBeforeKill")).isBetween(800.0, 1600.0);
+        // The links close at some time after the pause, which a busy machine delays.
+        double pausedSeconds = eventSeconds("crash") - eventSeconds("pause");
+        assertThat(numericField(json, "lostOfVictims")).isBetween(50.0, 100 * pausedSeconds + 50);
+        assertThat(numericField(json, "oldestLostMillisBeforeKill"))
+                .isBetween(800.0, 1000 * pausedSeconds + 100);
         assertThat(numericField(json, "lostOfOthers")).isZero();
         assertThat(numericField(json, "othersErrors")).isPositive();
     }
@@ -114,8 +118,16 @@ class KillMasterIT {
                                 "--runs=1",
                                 "--out=" + file));
         arguments.addAll(List.of(options));
-        assertThat(run(arguments.toArray(String[]::new))).endsWith("exit 0");
+        lastOutput = run(arguments.toArray(String[]::new));
+        assertThat(lastOutput).endsWith("exit 0");
         return Files.readString(file);
+    }
+
+    /// Returns the time of an event in the printed timeline.
+    private double eventSeconds(String event) {
+        Matcher line = Pattern.compile("([0-9.]+) +[0-9]+ +" + event + " ").matcher(lastOutput);
+        assertThat(line.find()).as("%s in %s", event, lastOutput).isTrue();
+        return Double.parseDouble(line.group(1));
     }
 
     /// Returns the first value of a field, or the minimum if the field holds statistics.
