@@ -8,6 +8,7 @@ import hearsay.tiers.Eventually;
 import hearsay.tiers.Soak;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -65,21 +66,25 @@ final class LeakIT {
             for (String type : TYPES) useAndRemove(api, type);
             Usage before = Usage.now();
             for (int i = 0; i < groupCount; i++) useAndRemove(api, TYPES.get(i % TYPES.size()));
-            Eventually.holds(() -> {
-                Usage after = Usage.now();
-                assertThat(after.threads).isSubsetOf(before.threads);
-                assertThat(after.openFiles).isLessThanOrEqualTo(before.openFiles);
-                assertThat(after.memoryBytes - before.memoryBytes).isLessThan(MAX_GROWTH_BYTES);
-                System.out.printf(
-                        "%s groups: threads %s -> %s, open files %s -> %s, memory %s -> %s kB%n",
-                        groupCount,
-                        before.threads.size(),
-                        after.threads.size(),
-                        before.openFiles,
-                        after.openFiles,
-                        before.memoryBytes >> 10,
-                        after.memoryBytes >> 10);
-            });
+            // A pool that was never shut down ends its idle thread after a minute.
+            Eventually.holdsWithin(
+                    Duration.ofSeconds(45),
+                    () -> {
+                        Usage after = Usage.now();
+                        assertThat(after.threads).isSubsetOf(before.threads);
+                        assertThat(after.openFiles).isLessThanOrEqualTo(before.openFiles);
+                        assertThat(after.memoryBytes - before.memoryBytes)
+                                .isLessThan(MAX_GROWTH_BYTES);
+                        System.out.printf(
+                                "%s groups: threads %s -> %s, open files %s -> %s, memory %s -> %s kB%n",
+                                groupCount,
+                                before.threads.size(),
+                                after.threads.size(),
+                                before.openFiles,
+                                after.openFiles,
+                                before.memoryBytes >> 10,
+                                after.memoryBytes >> 10);
+                    });
         }
     }
 

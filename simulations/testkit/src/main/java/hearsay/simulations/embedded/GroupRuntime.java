@@ -1,5 +1,6 @@
 package hearsay.simulations.embedded;
 
+import akka.dispatch.MessageDispatcher;
 import hearsay.node.fault.ClientFaults;
 import hearsay.node.net.EventLoops;
 import hearsay.node.remote.Jvm;
@@ -75,6 +76,9 @@ final class GroupRuntime implements AutoCloseable {
         timer.close();
         try {
             jvm.stop().toCompletableFuture().get(SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            // Otherwise the default dispatcher's thread stays until it has been idle for a minute.
+            if (jvm.system().executionContext() instanceof MessageDispatcher dispatcher)
+                dispatcher.shutdown();
             EventLoops.close(loopNames(), SHUTDOWN_TIMEOUT_SECONDS * 1000);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
