@@ -57,9 +57,7 @@ final class LaunchedProcesses implements Processes {
     /// A process on another machine has no identity here.
     private ProcessIdentity identityOf(int port) {
         var member = testbed.member(port);
-        return member.machine().isEmpty()
-                ? new ProcessIdentity(member.pid(), member.startedMillis())
-                : ProcessIdentity.NONE;
+        return member.machine().isEmpty() ? member.identity() : ProcessIdentity.NONE;
     }
 
     @Override

@@ -148,7 +148,7 @@ public record NetworkPlan(
         List<String> lines = new ArrayList<>();
         lines.add(FORMAT_HEADER);
         lines.add("network " + subnet.number());
-        lines.add("relay %s %s".formatted(relay.pid(), relay.startedMillis()));
+        lines.add("relay %s %s".formatted(relay.pid(), relay.formatStart()));
         octets.forEach((port, octet) -> lines.add("node %s %s".formatted(port, octet)));
         links.forEach((link, conditions) ->
                 lines.add(
@@ -173,10 +173,7 @@ public record NetworkPlan(
             String[] fields = line.split(" ", LINK_FIELDS);
             switch (fields[0] + " " + fields.length) {
                 case "network 2" -> subnet = new Subnet(Integer.parseInt(fields[1]));
-                case "relay 3" ->
-                        relay =
-                                new ProcessIdentity(
-                                        Long.parseLong(fields[1]), Long.parseLong(fields[2]));
+                case "relay 3" -> relay = ProcessIdentity.parse(fields[1], fields[2]);
                 case "node 3" ->
                         octets.put(Integer.parseInt(fields[1]), Integer.parseInt(fields[2]));
                 case "way 6" ->

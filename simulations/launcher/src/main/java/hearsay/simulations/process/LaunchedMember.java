@@ -14,42 +14,51 @@ import java.util.Optional;
 ///
 /// @param machine the name of the node's machine if reported by an agent; empty for the local
 ///   machine
-/// @param pid identifies the process together with startedMillis, as in [ProcessIdentity]
 public record LaunchedMember(
-        String machine, String host, int port, NodeKind kind, long pid, long startedMillis) {
+        String machine, String host, int port, NodeKind kind, ProcessIdentity identity) {
+
+    public LaunchedMember(
+            String machine, String host, int port, NodeKind kind, long pid, long startedMillis) {
+        this(machine, host, port, kind, new ProcessIdentity(pid, startedMillis));
+    }
 
     /// Creates a member on the local machine.
     public LaunchedMember(String host, int port, NodeKind kind, long pid, long startedMillis) {
         this("", host, port, kind, pid, startedMillis);
     }
 
-    /// Returns this member as seen from another machine.
-    public LaunchedMember onMachine(String machineName) {
-        return new LaunchedMember(machineName, host, port, kind, pid, startedMillis);
+    public long pid() {
+        return identity.pid();
     }
 
-    static LaunchedMember of(String host, int port, NodeKind kind, ProcessHandle process) {
-        var known = ProcessIdentity.of(process);
-        return new LaunchedMember(host, port, kind, known.pid(), known.startedMillis());
+    public long startedMillis() {
+        return identity.startedMillis();
+    }
+
+    /// Returns this member as seen from another machine.
+    public LaunchedMember onMachine(String machineName) {
+        return new LaunchedMember(machineName, host, port, kind, identity);
+    }
+
+    public static LaunchedMember of(String host, int port, NodeKind kind, ProcessHandle process) {
+        return new LaunchedMember("", host, port, kind, ProcessIdentity.of(process));
     }
 
     /// Returns a member for another node in the same process.
     LaunchedMember withPort(int otherPort) {
-        return new LaunchedMember(machine, host, otherPort, kind, pid, startedMillis);
+        return new LaunchedMember(machine, host, otherPort, kind, identity);
     }
 
     /// Returns the process if the pid still belongs to the one that was started. Always empty for a
     /// node on another machine.
     public Optional<ProcessHandle> process() {
         if (!machine.isEmpty()) return Optional.empty();
-        return new ProcessIdentity(pid, startedMillis).handle();
+        return identity.handle();
     }
 
     /// Returns whether both nodes run in the same process.
     public boolean sharesProcessWith(LaunchedMember other) {
-        return machine.equals(other.machine)
-                && pid == other.pid
-                && startedMillis == other.startedMillis;
+        return machine.equals(other.machine) && identity.equals(other.identity);
     }
 
     /// Returns the first node of each process.

@@ -60,7 +60,7 @@ public record PrimaryFiles(Path directory) {
         write(
                 stateFile(),
                 state.process().pid(),
-                state.process().startedMillis(),
+                state.process().formatStart(),
                 state.masterPort(),
                 state.isHealthy());
     }
@@ -70,8 +70,7 @@ public record PrimaryFiles(Path directory) {
                 stateFile(),
                 lines ->
                         new State(
-                                new ProcessIdentity(
-                                        Long.parseLong(lines.get(0)), Long.parseLong(lines.get(1))),
+                                ProcessIdentity.parse(lines.get(0), lines.get(1)),
                                 Integer.parseInt(lines.get(2)),
                                 Boolean.parseBoolean(lines.get(3))));
     }

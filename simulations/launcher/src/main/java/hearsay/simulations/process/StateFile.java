@@ -3,6 +3,7 @@ package hearsay.simulations.process;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.program.LocalSystem;
 import hearsay.simulations.program.NodeKind;
+import hearsay.simulations.program.ProcessIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -18,7 +19,7 @@ import java.util.Optional;
 /// hearsay 1
 /// cluster yes
 /// option -Xmx256m
-/// node 127.0.0.1 7000 hearsay 4711 1732096000123
+/// node 127.0.0.1 7000 hearsay 4711 1732096000123@5f1c8a52-7e0b-4c1d-9a36-0d2f6b8e4a17+86012
 /// ```
 ///
 /// @param isClusterMode whether cluster mode is on
@@ -81,7 +82,12 @@ public record StateFile(
         for (LaunchedMember m : members) {
             lines.add(
                     "node %s %s %s %s %s"
-                            .formatted(m.host(), m.port(), m.kind(), m.pid(), m.startedMillis()));
+                            .formatted(
+                                    m.host(),
+                                    m.port(),
+                                    m.kind(),
+                                    m.pid(),
+                                    m.identity().formatStart()));
         }
         return lines;
     }
@@ -112,10 +118,10 @@ public record StateFile(
         if (fields.length != 5)
             throw new IllegalArgumentException("'" + String.join(" ", fields) + "'");
         return new LaunchedMember(
+                "",
                 fields[0],
                 Integer.parseInt(fields[1]),
                 NodeKind.fromLabel(fields[2]),
-                Long.parseLong(fields[3]),
-                Long.parseLong(fields[4]));
+                ProcessIdentity.parse(fields[3], fields[4]));
     }
 }

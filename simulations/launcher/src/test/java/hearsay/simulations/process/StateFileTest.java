@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.program.NodeKind;
+import hearsay.simulations.program.ProcessIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class StateFileTest {
@@ -70,5 +74,33 @@ class StateFileTest {
                         self.pid(),
                         member.startedMillis() - 60_000);
         assertThat(reusedPid.process()).isEmpty();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void process_is_recognized_after_a_clock_step_but_not_after_a_reboot() {
+        var self = ProcessIdentity.of(ProcessHandle.current());
+        String start = self.bootAndTicks();
+
+        assertThat(findAfterSaving(self.startedMillis() - 60_000, start))
+                .contains(ProcessHandle.current());
+        assertThat(findAfterSaving(self.startedMillis(), "other-" + start)).isEmpty();
+        assertThat(findAfterSaving(self.startedMillis(), start + "1")).isEmpty();
+    }
+
+    @Test
+    void process_saved_by_an_earlier_release_is_recognized_by_its_start_time() {
+        long startedMillis = ProcessIdentity.of(ProcessHandle.current()).startedMillis();
+
+        assertThat(findAfterSaving(startedMillis, "")).contains(ProcessHandle.current());
+    }
+
+    private static Optional<ProcessHandle> findAfterSaving(
+            long startedMillis, String bootAndTicks) {
+        var identity =
+                new ProcessIdentity(ProcessHandle.current().pid(), startedMillis, bootAndTicks);
+        var member = new LaunchedMember("", "127.0.0.1", 7000, NodeKind.HEARSAY, identity);
+        var saved = new StateFile(true, List.of(), List.of(member));
+        return StateFile.parse(saved.lines()).members().getFirst().process();
     }
 }

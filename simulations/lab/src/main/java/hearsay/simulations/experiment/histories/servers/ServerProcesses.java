@@ -9,7 +9,6 @@ import hearsay.simulations.process.LaunchedMember;
 import hearsay.simulations.process.ProcessDirectory;
 import hearsay.simulations.process.StateFile;
 import hearsay.simulations.program.NodeKind;
-import hearsay.simulations.program.ProcessIdentity;
 import hearsay.simulations.realtime.ProcessGroup;
 import hearsay.simulations.realtime.WorldKind;
 import java.io.IOException;
@@ -81,10 +80,7 @@ public final class ServerProcesses implements Servers {
                         kind.isHearsay()
                                 ? kind.command(List.of(directory.configFile()), jvmOptions())
                                 : List.of(setup.programOf(node).program(), config));
-        long startedMillis = ProcessIdentity.of(process).startedMillis();
-        members.put(
-                node,
-                new LaunchedMember(host(node), port(node), kind, process.pid(), startedMillis));
+        members.put(node, LaunchedMember.of(host(node), port(node), kind, process));
         // The state file lets the testbed find the processes, and the reaper if this JVM is killed.
         new StateFile(true, List.of(), List.copyOf(members.values())).write(cluster.directory());
     }
