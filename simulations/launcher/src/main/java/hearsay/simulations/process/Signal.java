@@ -23,7 +23,8 @@ public enum Signal {
         switch (this) {
             case TERM -> process.destroy();
             case KILL -> process.destroyForcibly();
-            case STOP, CONT -> run("kill", "-" + name(), Long.toString(process.pid()));
+            // The shell has kill built in. Slim container images lack the program of that name.
+            case STOP, CONT -> run("/bin/sh", "-c", "kill -" + name() + " " + process.pid());
         }
     }
 
