@@ -75,7 +75,8 @@ class ReadmeTest {
                         HashSlot.class,
                         NullMarked.class,
                         SslContext.class)
-                .map(type -> type.getProtectionDomain().getCodeSource().getLocation().getPath())
+                .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
+                .map(url -> Path.of(URI.create(url.toString())).toString())
                 .collect(Collectors.joining(File.pathSeparator));
     }
 }

@@ -84,10 +84,11 @@ class TlsProfileLoaderTest {
                 "Failed to load private key: DIR/node.key: the key does not match DIR/client.crt");
     }
 
-    static void assertRejected(Path directory, String directive, String message) {
+    static void assertRejected(Path directory, String directive, String message)
+            throws IOException {
         assertThatThrownBy(() -> read(directory, directive))
                 .isInstanceOf(TlsConfigException.class)
-                .hasMessage(message.replace("DIR", directory.toString()));
+                .hasMessage(message.replace("DIR", directory.toRealPath().toString()));
     }
 
     static TlsProfile read(Path directory, String directives)
@@ -95,7 +96,7 @@ class TlsProfileLoaderTest {
         Files.writeString(
                 directory.resolve("redis.conf"),
                 """
-                dir %s
+                dir "%s"
                 tls-cert-file node.crt
                 tls-key-file node.key
                 tls-ca-cert-file authority.crt

@@ -9,6 +9,8 @@ import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.workload.Program;
 import java.io.File;
+import java.net.URISyntaxException;
+import java.net.URL;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -124,8 +126,17 @@ public final class VirtualTime {
                 .filter(program -> program.kind().equals("class"))
                 .map(program -> ((Program.Loaded) program.code()).type())
                 .map(type -> type.getProtectionDomain().getCodeSource())
-                .map(source -> source.getLocation().getPath())
+                .map(source -> decodePath(source.getLocation()))
                 .distinct()
                 .collect(Collectors.joining(File.pathSeparator));
+    }
+
+    private static String decodePath(URL location) {
+        try {
+            return Objects.requireNonNullElse(location.toURI().getPath(), location.getPath());
+        } catch (URISyntaxException e) {
+            // Some class loaders do not encode their paths.
+            return location.getPath();
+        }
     }
 }
