@@ -1,5 +1,6 @@
 package hearsay.node.net;
 
+import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.UnresolvedAddressException;
@@ -16,6 +17,9 @@ public final class NetworkErrors {
     private static final Pattern SYSCALL_PREFIX =
             Pattern.compile("^\\w+\\(\\.\\.\\) failed[^:]*: ");
 
+    /// Matches the number of ECONNREFUSED on Linux and macOS, in that prefix.
+    private static final Pattern REFUSED_ERRNO = Pattern.compile("error\\(-?(111|61)\\)");
+
     private NetworkErrors() {}
 
     /// Returns the message of the root cause.
@@ -23,8 +27,19 @@ public final class NetworkErrors {
         Throwable cause = failure;
         while (cause.getCause() != null && cause.getCause() != cause) cause = cause.getCause();
         var description = describe(cause);
+        if (isRefusal(cause, description)) return "Connection refused";
         if (description.contains(ADDRESS_IN_USE)) return ADDRESS_IN_USE;
         return SYSCALL_PREFIX.matcher(description).replaceFirst("");
+    }
+
+    /// Recognizes a refused connection, whose message the C library translates into the user's
+    /// language. The JDK has the same exception for the kernel's timeout of about two minutes, but
+    /// Netty's own timeout, which is a subclass, normally comes first.
+    private static boolean isRefusal(Throwable cause, String description) {
+        if (cause.getClass() != ConnectException.class) return false;
+        return SYSCALL_PREFIX.matcher(description).find()
+                ? REFUSED_ERRNO.matcher(description).find()
+                : !description.contains("timed out");
     }
 
     /// Returns the exception's message, or a description of its type if it has no useful message.
