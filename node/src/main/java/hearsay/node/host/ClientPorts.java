@@ -114,7 +114,7 @@ final class ClientPorts {
     private void openUnixSocket(String file) throws StartupException {
         if (!EventLoops.supportsUnixSockets()) {
             throw new StartupException(
-                    "unixsocket requires Linux with epoll: remove the directive");
+                    "unixsocket requires epoll or kqueue, and neither is available: remove the directive");
         }
         try {
             var socketPath = resolvePath(file);

@@ -10,6 +10,10 @@ import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollEventLoopGroup;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.kqueue.KQueue;
+import io.netty.channel.kqueue.KQueueEventLoopGroup;
+import io.netty.channel.kqueue.KQueueServerSocketChannel;
+import io.netty.channel.kqueue.KQueueSocketChannel;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
@@ -26,7 +30,8 @@ import java.util.function.Consumer;
 
 /// Registry of named event loops: one per node, shared by its connections and its actor.
 ///
-/// Uses Linux epoll where available, and the JDK's selector elsewhere.
+/// Uses Netty's native transport where available, which is epoll on Linux and kqueue on macOS, and
+/// the JDK's selector elsewhere.
 public final class EventLoops {
 
     private static final Map<String, EventLoopGroup> LOOPS = new ConcurrentHashMap<>();
@@ -35,15 +40,17 @@ public final class EventLoops {
     private static final Map<String, Consumer<Throwable>> FATAL_HANDLERS =
             new ConcurrentHashMap<>();
 
-    private static final boolean USE_EPOLL = hasEpoll();
+    private static final boolean IS_MAC = System.getProperty("os.name", "").startsWith("Mac");
+    static final boolean USE_EPOLL = !IS_MAC && hasNativeTransport();
+    private static final boolean USE_KQUEUE = IS_MAC && hasNativeTransport();
 
     private EventLoops() {}
 
-    private static boolean hasEpoll() {
+    private static boolean hasNativeTransport() {
         try {
-            return Epoll.isAvailable();
+            return IS_MAC ? KQueue.isAvailable() : Epoll.isAvailable();
         } catch (NoClassDefFoundError e) {
-            // The test kit omits epoll, because loading native code would require users to enable
+            // The test kit omits both, because loading native code would require users to enable
             // native access.
             return false;
         }
@@ -83,9 +90,10 @@ public final class EventLoops {
     @SuppressWarnings("deprecation")
     private static EventLoopGroup newLoop(String name, boolean daemon) {
         var threadFactory = new DefaultThreadFactory(name, daemon);
-        // Two return statements: a single conditional expression would make the JVM load both
+        // Separate return statements: a conditional expression would make the JVM load all
         // classes, even where epoll is omitted.
         if (USE_EPOLL) return new EpollEventLoopGroup(1, threadFactory);
+        if (USE_KQUEUE) return new KQueueEventLoopGroup(1, threadFactory);
         return new NioEventLoopGroup(1, threadFactory);
     }
 
@@ -132,12 +140,13 @@ public final class EventLoops {
 
     /// Returns the I/O multiplexer's name, for `multiplexing_api` in INFO.
     public static String multiplexingApi() {
+        if (USE_KQUEUE) return "kqueue";
         return USE_EPOLL ? "epoll" : "nio";
     }
 
     /// Returns whether Unix domain sockets are supported.
     public static boolean supportsUnixSockets() {
-        return USE_EPOLL;
+        return USE_EPOLL || USE_KQUEUE;
     }
 
     /// Binds a server channel. May be called on any thread, and never blocks the loop itself.
@@ -150,11 +159,13 @@ public final class EventLoops {
     }
 
     static Class<? extends ServerChannel> serverChannelClass() {
+        if (USE_KQUEUE) return KQueueServerSocketChannel.class;
         return USE_EPOLL ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
     }
 
     /// Returns the socket channel class that matches these loops.
     public static Class<? extends SocketChannel> socketChannelClass() {
+        if (USE_KQUEUE) return KQueueSocketChannel.class;
         return USE_EPOLL ? EpollSocketChannel.class : NioSocketChannel.class;
     }
 }

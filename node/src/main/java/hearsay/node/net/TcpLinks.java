@@ -12,7 +12,6 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.RecvByteBufAllocator;
-import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.socket.SocketChannel;
 import java.io.IOException;
@@ -213,7 +212,7 @@ public final class TcpLinks implements Links {
 
     private static void enableKeepAlive(ChannelConfig config, int seconds) {
         config.setOption(ChannelOption.SO_KEEPALIVE, true);
-        if (!Epoll.isAvailable()) return;
+        if (!EventLoops.USE_EPOLL) return;
         config.setOption(EpollChannelOption.TCP_KEEPIDLE, seconds);
         config.setOption(EpollChannelOption.TCP_KEEPINTVL, Math.max(1, seconds / 3));
         config.setOption(EpollChannelOption.TCP_KEEPCNT, 3);

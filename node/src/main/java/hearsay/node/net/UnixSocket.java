@@ -2,6 +2,7 @@ package hearsay.node.net;
 
 import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.EpollServerDomainSocketChannel;
+import io.netty.channel.kqueue.KQueueServerDomainSocketChannel;
 import io.netty.channel.unix.DomainSocketAddress;
 import java.net.SocketAddress;
 
@@ -12,7 +13,9 @@ final class UnixSocket {
     private UnixSocket() {}
 
     static Class<? extends ServerChannel> serverChannelClass() {
-        return EpollServerDomainSocketChannel.class;
+        return EventLoops.USE_EPOLL
+                ? EpollServerDomainSocketChannel.class
+                : KQueueServerDomainSocketChannel.class;
     }
 
     static SocketAddress address(String file) {
