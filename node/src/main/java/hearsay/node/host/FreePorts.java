@@ -128,7 +128,10 @@ public final class FreePorts {
                 for (int port = startPort; port < startPort + count; port++) {
                     for (int offset : offsets) ports.add(port + offset);
                 }
-                if (tryReserveAll(ports)) return OptionalInt.of(startPort);
+                if (!tryReserveAll(ports)) continue;
+                if (ports.stream().noneMatch(LocalListeners::existOn))
+                    return OptionalInt.of(startPort);
+                ports.forEach(CLAIMS::release);
             }
             return OptionalInt.empty();
         }

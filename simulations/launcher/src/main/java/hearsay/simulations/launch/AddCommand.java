@@ -114,6 +114,8 @@ public final class AddCommand implements Callable<Integer> {
                                             cluster.directory(), state, alive.getFirst().member()));
             boolean overAkka = !AkkaOverview.of(overview).views().isEmpty();
             adder.checkPortsFree(NodeKind.portsOf(port, overAkka));
+            if (adder instanceof LocalNodeAdder)
+                PortInspector.sharedPortWarning(port).ifPresent(out::println);
             LaunchedMember added = join(adder, port, alive, master, new LaunchProgress(out));
             if (master.isPresent()) FailoverBaseline.addReplica(cluster.directory(), port);
             JsonReport.put(out, "port", added.port());

@@ -23,6 +23,11 @@ public final class LaunchProgress {
         T run() throws InterruptedException;
     }
 
+    void warn(String warning) {
+        out.println(warning);
+        out.flush();
+    }
+
     public void step(String label, Step step) throws InterruptedException {
         boolean done =
                 stepWithResult(

@@ -10,7 +10,7 @@ import java.util.Optional;
 /// Checks that a planned cluster's ports are free before anything is started.
 ///
 /// @param dirOption the `--dir` option as the user gave it, for suggested commands
-record PortChecker(String host, String dirOption, ClusterPlan plan) {
+record PortChecker(String host, String dirOption, ClusterPlan plan, LaunchProgress progress) {
 
     /// Reserves consecutive free ports until this process exits, and returns the first. Their bus
     /// ports are free too, and lie below the ephemeral range.
@@ -57,7 +57,10 @@ record PortChecker(String host, String dirOption, ClusterPlan plan) {
 
     /// @param description a description inserted after the port number in the error message
     void checkFree(int port, String description) {
-        if (PortInspector.isFree(host, port)) return;
+        if (PortInspector.isFree(host, port)) {
+            PortInspector.sharedPortWarning(port).ifPresent(progress::warn);
+            return;
+        }
         throw new CommandFailedException(
                 """
                 Port %s%s is taken by %s.

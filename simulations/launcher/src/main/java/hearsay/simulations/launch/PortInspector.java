@@ -1,5 +1,6 @@
 package hearsay.simulations.launch;
 
+import hearsay.node.host.LocalListeners;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -29,6 +30,15 @@ public final class PortInspector {
         } catch (IOException e) {
             return false;
         }
+    }
+
+    /// Returns a warning if a port that [is free][#isFree] has a server at another address.
+    static Optional<String> sharedPortWarning(int port) {
+        if (!LocalListeners.existOn(port)) return Optional.empty();
+        return Optional.of(
+                ("Warning: %s listens on port %s at another address, so a client may reach it instead of the node."
+                                + " Choose another --port to avoid that.")
+                        .formatted(describeOwner(port), port));
     }
 
     /// Describes the port's owner, such as `redis-server (pid 4711)`.

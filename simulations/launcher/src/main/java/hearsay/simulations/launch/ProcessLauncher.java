@@ -84,7 +84,7 @@ final class ProcessLauncher {
         PrimaryProcess.deleteFrom(cluster.directory(), false);
         if (plan.hasOwnNetwork)
             network = Optional.of(PrivateNetwork.reserve(cluster.directory(), ports));
-        else checkPortsFree();
+        else checkPortsFree(progress);
         prepareAccess(ports);
         new ClusterLaunch(
                         cluster,
@@ -151,8 +151,8 @@ final class ProcessLauncher {
         NetworkPrivileges.require();
     }
 
-    private void checkPortsFree() {
-        var ports = new PortChecker(plan.bindAddress, cluster.dirOption(), plan.nodes());
+    private void checkPortsFree(LaunchProgress progress) {
+        var ports = new PortChecker(plan.bindAddress, cluster.dirOption(), plan.nodes(), progress);
         ports.checkFree(assignment);
         for (int port = plan.entryPort(); port < plan.nodes().firstPort(); port++)
             ports.checkFree(port, "");

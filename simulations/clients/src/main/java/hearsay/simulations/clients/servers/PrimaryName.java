@@ -3,7 +3,9 @@ package hearsay.simulations.clients.servers;
 import hearsay.node.host.HostedRelays;
 import hearsay.node.proxy.NodeAddress;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -22,6 +24,7 @@ public final class PrimaryName implements AutoCloseable {
     /// @param nodes the ports at which clients reach the nodes
     PrimaryName(List<Integer> nodes) throws IOException {
         this.nodes = nodes;
+        for (int node : nodes) requireLocal(addressOf(node));
         file = Files.createTempFile("hearsay-address-", "");
         try {
             for (int node : nodes)
@@ -32,6 +35,18 @@ public final class PrimaryName implements AutoCloseable {
         } catch (IOException e) {
             close();
             throw e;
+        }
+    }
+
+    /// macOS configures no loopback address but 127.0.0.1.
+    private static void requireLocal(String address) throws IOException {
+        try (var probe = new Socket()) {
+            probe.bind(new InetSocketAddress(address, 0));
+        } catch (BindException e) {
+            throw new IOException(
+                    "this machine lacks the address %1$s; on macOS, add it with: sudo ifconfig lo0 alias %1$s"
+                            .formatted(address),
+                    e);
         }
     }
 
