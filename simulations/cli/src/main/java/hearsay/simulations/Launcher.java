@@ -144,8 +144,10 @@ public final class Launcher {
             LibraryLog.begin();
             exitCode = commandLineFor(arguments).execute(arguments);
         } catch (OutOfMemoryError e) {
+            // Commands that launch nodes pass HEARSAY_JAVA_OPTS on, and do not use it themselves.
+            String variable = System.getProperty("hearsay.options.variable", "_JAVA_OPTIONS");
             System.err.println(
-                    "Out of memory. Give the simulation more with HEARSAY_JAVA_OPTS=-Xmx8g.");
+                    "Out of memory. Give the command more with " + variable + "=-Xmx8g.");
         } catch (RuntimeException | Error e) {
             e.printStackTrace();
         } finally {

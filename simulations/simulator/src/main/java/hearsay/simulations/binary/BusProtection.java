@@ -3,6 +3,7 @@ package hearsay.simulations.binary;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -12,6 +13,9 @@ import java.util.concurrent.ConcurrentHashMap;
 /// ones refuse that directive.
 public final class BusProtection {
     public static final String DIRECTIVE = "cluster-bus-port-protected-mode";
+
+    /// An executable can be larger than the heap of the launcher, so it is read in chunks.
+    static final int CHUNK_BYTES = 1 << 16;
 
     private static final Map<Path, Boolean> BY_PROGRAM =
             new ConcurrentHashMap<>(); // never iterated
@@ -24,8 +28,16 @@ public final class BusProtection {
     }
 
     private static boolean contains(Path program) {
-        try {
-            return Files.readString(program, ISO_8859_1).contains(DIRECTIVE + "\0");
+        String wanted = DIRECTIVE + "\0";
+        try (InputStream in = Files.newInputStream(program)) {
+            String overlap = "";
+            while (true) {
+                byte[] chunk = in.readNBytes(CHUNK_BYTES);
+                String text = overlap + new String(chunk, ISO_8859_1);
+                if (text.contains(wanted)) return true;
+                if (chunk.length < CHUNK_BYTES) return false;
+                overlap = text.substring(text.length() - wanted.length());
+            }
         } catch (IOException e) {
             throw new ServerException(program + " could not be read: " + e);
         }

@@ -1,0 +1,60 @@
+package hearsay.simulations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.simulations.evidence.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/// Checks the table from which the `hearsay` script takes the JVM options of a command.
+class CommandOptionsTest {
+
+    private static final Path OPTIONS = Checkout.ROOT.resolve("simulations/cli/src/main/options");
+
+    @Test
+    void every_command_has_chosen_its_jvm_options() throws IOException {
+        List<String> patterns = rows().stream().map(row -> row[1]).toList();
+
+        assertThat(commandNames())
+                .contains("protocol", "experiment measure")
+                .allMatch(name -> patterns.contains(name + " *"), "has a line in options/commands");
+    }
+
+    @Test
+    void every_option_file_in_the_table_exists() throws IOException {
+        for (String[] row : rows())
+            for (String file : row[0].split(",", -1))
+                assertThat(OPTIONS.resolve(file + ".options")).exists();
+    }
+
+    /// Returns all commands and their aliases, under the names by which the script looks them up.
+    private static Set<String> commandNames() {
+        Set<String> names = new TreeSet<>();
+        for (var command : Launcher.commandLine().getSubcommands().entrySet()) {
+            Set<String> children = command.getValue().getSubcommands().keySet();
+            switch (command.getKey()) {
+                case "node", "sentinel" -> {}
+                case "cluster", "check" -> names.addAll(children);
+                case "log" -> names.add("commands");
+                case "run", "dev", "experiment" -> {
+                    names.add("experiment");
+                    children.forEach(child -> names.add("experiment " + child));
+                }
+                default -> names.add(command.getKey());
+            }
+        }
+        return names;
+    }
+
+    private static List<String[]> rows() throws IOException {
+        return Files.readAllLines(OPTIONS.resolve("commands")).stream()
+                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                .map(line -> line.split(" +", 2))
+                .toList();
+    }
+}
