@@ -105,6 +105,12 @@
     <!-- Which tests Failsafe runs. The soak profile changes both. -->
     <it.tags>!soak &amp; !aot-cache</it.tags>
     <it.classes>**/*IT.java</it.classes>
+    <!-- CI runs the tier in two parts, which exclude "compute" and "!compute". -->
+    <it.excluded/>
+    <it.jvm.options/>
+    <!-- The jars and the AOT cache from which tests launch nodes. -->
+    <it.node.home>${maven.multiModuleProjectDirectory}/node/target</it.node.home>
+    <it.node.aot>${project.build.directory}/aot/tests-node.aot</it.node.aot>
     <!-- When the cli module records an AOT cache for the nodes of its tests. -->
     <aot.cache.phase>none</aot.cache.phase>
     <shade.skip>false</shade.skip>
@@ -608,10 +614,11 @@
           <configuration>
             <forkCount>${it.jvms}</forkCount>
             <groups>${it.tags}</groups>
+            <excludedGroups>${it.excluded}</excludedGroups>
             <includes>
               <include>${it.classes}</include>
             </includes>
-            <argLine>${test.jvm.options}</argLine>
+            <argLine>${test.jvm.options} ${it.jvm.options}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <systemPropertyVariables>
@@ -773,6 +780,19 @@
         <assembly.skipAssembly>true</assembly.skipAssembly>
       </properties>
     </profile>
+    <!-- Launches nodes and commands from the release that .ci/unpack-release has unpacked and trained. -->
+    <profile>
+      <id>unpacked-release</id>
+      <activation>
+        <property>
+          <name>hearsay.release</name>
+        </property>
+      </activation>
+      <properties>
+        <it.node.home>${hearsay.release}/app</it.node.home>
+        <it.node.aot>${hearsay.release}/cache/tests-node.aot</it.node.aot>
+      </properties>
+    </profile>
     <!-- Formatting, static analysis and API compatibility. `mvn -Plint` runs just these. -->
     <profile>
       <id>lint</id>
@@ -805,7 +825,7 @@
             <version>3.11.0</version>
             <configuration>
               <!-- All files of this commit have passed. Remove the line when the formatter or its options change. -->
-              <ratchetFrom>d8e96002</ratchetFrom>
+              <ratchetFrom>6e5424234</ratchetFrom>
               <java>
                 <googleJavaFormat>
                   <version>2.0.0</version>

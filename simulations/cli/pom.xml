@@ -15,7 +15,7 @@
   <description>The main class and the JVM options of the hearsay command, and the tests that need the whole product.</description>
 
   <properties>
-    <it.jvms>4</it.jvms>
+    <it.jvms>3</it.jvms>
   </properties>
 
   <dependencies>
@@ -150,8 +150,8 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
-            <hearsay.node.home>${maven.multiModuleProjectDirectory}/node/target</hearsay.node.home>
-            <hearsay.node.aot>${project.build.directory}/aot/tests-node.aot</hearsay.node.aot>
+            <hearsay.node.home>${it.node.home}</hearsay.node.home>
+            <hearsay.node.aot>${it.node.aot}</hearsay.node.aot>
           </systemPropertyVariables>
           <!-- Launched nodes exit before the C2 compiler would pay off. -->
           <environmentVariables>

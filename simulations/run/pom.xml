@@ -28,7 +28,8 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
-            <hearsay.node.home>${maven.multiModuleProjectDirectory}/node/target</hearsay.node.home>
+            <hearsay.node.home>${it.node.home}</hearsay.node.home>
+            <hearsay.node.aot>${it.node.aot}</hearsay.node.aot>
           </systemPropertyVariables>
           <!-- Launched nodes exit before the C2 compiler would pay off. -->
           <environmentVariables>

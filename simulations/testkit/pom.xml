@@ -15,7 +15,7 @@
   <description>Redis within a user's test: the annotations, and the nodes behind them.</description>
 
   <properties>
-    <!-- The test kit's nodes run in real time, while the simulator's tests occupy both cores. -->
+    <!-- The test kit's nodes run in real time. -->
     <it.jvms>1</it.jvms>
     <api.check.skip>false</api.check.skip>
     <api.sources>simulations/testkit/src/main/java/hearsay/simulations/junit</api.sources>

@@ -12,7 +12,7 @@
   </parent>
 
   <artifactId>test-tiers</artifactId>
-  <description>Annotations for the test tiers, and the lookup of programs that tests need.</description>
+  <description>Annotations for the test tiers, the lookup of programs that tests need, and the CPU time of tests.</description>
 
   <dependencies>
     <dependency>
@@ -23,6 +23,17 @@
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <version>${junit.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-engine</artifactId>
+      <version>${junit.version}</version>
     </dependency>
   </dependencies>
 

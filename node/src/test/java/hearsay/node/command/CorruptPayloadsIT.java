@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.TestNode;
 import hearsay.node.persistence.Crc64;
+import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Randomized;
 import hearsay.tiers.Soak;
 import java.util.Arrays;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 /// can be dumped and restored, and its memory is accounted for.
 @Timeout(300)
 @Randomized
+@ComputeOnly
 class CorruptPayloadsIT {
 
     /// Length of the checksum in bytes. The version precedes it.

@@ -3,11 +3,13 @@ package hearsay.node.hyperloglog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.tiers.ComputeOnly;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.random.RandomGeneratorFactory;
 import org.junit.jupiter.api.Test;
 
+@ComputeOnly
 class HyperLogLogIT {
 
     private static final long ALWAYS_SPARSE = 1 << 20;

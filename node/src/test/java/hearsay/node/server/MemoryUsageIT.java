@@ -5,6 +5,7 @@ import static org.assertj.core.data.Offset.offset;
 
 import hearsay.node.TestNode;
 import hearsay.node.command.Commands;
+import hearsay.tiers.ComputeOnly;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@ComputeOnly
 class MemoryUsageIT {
 
     private static final int KEY_COUNT = 100_000;

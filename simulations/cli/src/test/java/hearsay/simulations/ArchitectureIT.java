@@ -31,6 +31,7 @@ import hearsay.simulations.testbed.Processes;
 import hearsay.simulations.testbed.ScenarioTestbed;
 import hearsay.simulations.testbed.Testbed;
 import hearsay.simulations.world.Host;
+import hearsay.tiers.ComputeOnly;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -50,6 +51,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Architecture rules")
+@ComputeOnly
 class ArchitectureIT {
 
     /// The modules in dependency order: none may depend on a later one.

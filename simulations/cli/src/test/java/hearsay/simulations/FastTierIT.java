@@ -12,6 +12,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import hearsay.simulations.evidence.Checkout;
 import hearsay.simulations.process.Signal;
+import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Eventually;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /// Checks that the fast test tier (classes named `*Test`) is hermetic. A test that violates one of
 /// these rules belongs in a class named `*IT`.
+@ComputeOnly
 class FastTierIT {
 
     private static final DescribedPredicate<JavaClass> FAST_TIER =

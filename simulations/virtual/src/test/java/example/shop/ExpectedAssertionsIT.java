@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import hearsay.simulations.junit.HearsayRedis;
 import hearsay.simulations.junit.Redis;
 import hearsay.simulations.junit.Simulated;
+import hearsay.tiers.ComputeOnly;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +26,7 @@ import redis.clients.jedis.Jedis;
 @EnabledForJreRange(minVersion = 25, maxVersion = 25)
 @Simulated(seeds = 2)
 @HearsayRedis
+@ComputeOnly
 class ExpectedAssertionsIT {
 
     private final Instant later = Instant.now().plusSeconds(2);

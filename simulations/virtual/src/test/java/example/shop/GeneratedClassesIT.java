@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.simulations.junit.HearsayRedis;
 import hearsay.simulations.junit.Simulated;
+import hearsay.tiers.ComputeOnly;
 import java.lang.invoke.MethodHandles;
 import java.util.function.IntSupplier;
 import net.bytebuddy.ByteBuddy;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EnabledForJreRange(minVersion = 25, maxVersion = 25)
 @Simulated(seeds = 3)
 @HearsayRedis
+@ComputeOnly
 class GeneratedClassesIT {
 
     @Test

@@ -8,6 +8,7 @@ import hearsay.simulations.junit.HearsayCluster;
 import hearsay.simulations.junit.HearsayRedis;
 import hearsay.simulations.junit.Redis;
 import hearsay.simulations.junit.Simulated;
+import hearsay.tiers.ComputeOnly;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Faults in the words of a scenario, injected from the code of a simulated test.
 @Simulated(seeds = 2)
 @EnabledForJreRange(minVersion = 25, maxVersion = 25)
+@ComputeOnly
 class InjectedKeywordsIT {
 
     @ParameterizedTest

@@ -16,6 +16,7 @@ import hearsay.simulations.junit.OldConnections;
 import hearsay.simulations.junit.Redis;
 import hearsay.simulations.junit.Sentinels;
 import hearsay.simulations.junit.Simulated;
+import hearsay.tiers.ComputeOnly;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
@@ -35,6 +36,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 /// The operations of the test kit, in virtual time.
 @Simulated(seeds = 2)
 @EnabledForJreRange(minVersion = 25, maxVersion = 25)
+@ComputeOnly
 class KitOperationsIT {
 
     private static final int SLOT = Cluster.slot("basket");

@@ -7,11 +7,13 @@ import hearsay.simulations.junit.Cluster;
 import hearsay.simulations.junit.HearsayCluster;
 import hearsay.simulations.junit.MessageType;
 import hearsay.simulations.junit.Simulated;
+import hearsay.tiers.ComputeOnly;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 @HearsayCluster(replicas = 1, nodeTimeoutMillis = 10_000)
 @Simulated(seeds = 3)
+@ComputeOnly
 class SimulatedProtocolIT {
     @Test
     void master_votes_once_per_epoch(Cluster cluster) {

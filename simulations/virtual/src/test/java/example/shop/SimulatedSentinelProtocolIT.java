@@ -6,10 +6,12 @@ import hearsay.simulations.junit.HearsaySentinel;
 import hearsay.simulations.junit.MessageType;
 import hearsay.simulations.junit.Sentinels;
 import hearsay.simulations.junit.Simulated;
+import hearsay.tiers.ComputeOnly;
 import org.junit.jupiter.api.Test;
 
 @HearsaySentinel
 @Simulated(seeds = 3)
+@ComputeOnly
 class SimulatedSentinelProtocolIT {
     @Test
     void replica_is_promoted_only_when_its_order_arrives(Sentinels sentinels) {

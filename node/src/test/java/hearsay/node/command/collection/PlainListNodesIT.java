@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.node.DifferentialServers;
 import hearsay.node.InProcessNode;
 import hearsay.node.RealRedis;
+import hearsay.tiers.ComputeOnly;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The cases of [PlainListNodesTest] that need a real server.
 @Timeout(300)
+@ComputeOnly
 class PlainListNodesIT {
 
     private static final String[] DIRECTIVES = {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.Launcher;
 import hearsay.simulations.helpers.Browser;
+import hearsay.tiers.ComputeOnly;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
 /// The cases of [ClaimsReportTest] that need a browser.
+@ComputeOnly
 class ClaimsReportIT {
 
     /// A script that lists the texts with too little contrast to their background, with the

@@ -4,12 +4,14 @@ import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.campaign.ServerOption;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.Scenario;
+import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 
 /// The contract on the testbed of `sim --server`.
+@ComputeOnly
 final class SimulatedBinaryFaultsIT extends SimulatedFaults {
 
     private List<Optional<ServerProgram>> servers;

@@ -6,6 +6,7 @@ import hearsay.simulations.Launcher;
 import hearsay.simulations.eventlog.EventLogFormatter;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Soak;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Checks that the virtual-time output shown in the documentation matches what the commands print
 /// now. The seed determines all of it.
 @DisplayName("Simulation output shown in the manual")
+@ComputeOnly
 class DocumentedOutputIT {
 
     /// Matches a command after `$` and its output, up to the end of the block.

@@ -8,7 +8,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -96,28 +95,12 @@ class GuideCommandsIT {
         runInSandbox(script.toString());
     }
 
-    /// Assembles a release from the build's jars, because the checkout's own script may start a
-    /// build.
     private void installHearsay() throws IOException {
-        Path app = Files.createDirectories(directory.resolve("release/app"));
-        for (String file :
-                List.of(
-                        "node/target/node.jar",
-                        "node/target/jvm.options",
-                        "sentinel/target/sentinel.jar",
-                        "simulations/cli/target/simulations.jar"))
-            Files.copy(Checkout.ROOT.resolve(file), app.resolve(Path.of(file).getFileName()));
-        Files.createSymbolicLink(
-                app.resolve("lib"), Checkout.ROOT.resolve("simulations/cli/target/lib"));
-        Files.createSymbolicLink(
-                app.resolve("options"), Checkout.ROOT.resolve("simulations/cli/src/main/options"));
-        Files.writeString(app.resolve("commit"), "unreleased\n");
-        Path script = Files.createDirectories(directory.resolve("release/bin")).resolve("hearsay");
-        Files.copy(Checkout.ROOT.resolve("hearsay"), script, StandardCopyOption.COPY_ATTRIBUTES);
+        Path script = Release.install(directory.resolve("release"));
         Files.createSymbolicLink(directory.resolve("hearsay"), script);
         // A guide names the jar by its path in a checkout.
         Path cli = Files.createDirectories(directory.resolve("simulations/cli"));
-        Files.createSymbolicLink(cli.resolve("target"), app);
+        Files.createSymbolicLink(cli.resolve("target"), directory.resolve("release/app"));
     }
 
     /// Wraps statements in a main method, and returns the command that runs them.
@@ -173,6 +156,8 @@ class GuideCommandsIT {
         environment.put("HEARSAY_TRAINING_PORT", "0");
         for (String kind : List.of("CACHE", "CONFIG", "STATE"))
             environment.put("XDG_" + kind + "_HOME", directory.resolve(kind).toString());
+        Release.TRAINED.ifPresent(
+                release -> environment.put("XDG_CACHE_HOME", release.resolve("cache").toString()));
         Process process = builder.start();
         try {
             process.getOutputStream().close();

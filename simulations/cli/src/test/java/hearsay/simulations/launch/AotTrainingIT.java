@@ -3,6 +3,7 @@ package hearsay.simulations.launch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import hearsay.simulations.evidence.Release;
 import hearsay.simulations.program.NodeJvm;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,14 +30,23 @@ class AotTrainingIT {
     @Tag("aot-cache")
     void training_writes_node_and_launcher_caches() throws Exception {
         assumeTrue(Runtime.version().feature() >= NodeJvm.MIN_AOT_JDK, "no AOT cache");
-        Path cachePrefix = BUILD_CACHE_PREFIX;
-        for (String suffix : List.of("-node.aot", "-launcher.aot"))
-            Files.deleteIfExists(Path.of(cachePrefix + suffix));
-        assertThat(startTraining(cachePrefix).waitFor(4 * TIMEOUT_SECONDS, TimeUnit.SECONDS))
-                .as(readLog())
-                .isTrue();
+        // CI trains once, before the tests of all modules.
+        Path cachePrefix =
+                Release.TRAINED.isPresent()
+                        ? Release.TRAINED.get().resolve("cache/tests")
+                        : train();
+
         assertThat(Path.of(cachePrefix + "-node.aot")).as(readLog()).isNotEmptyFile();
         assertThat(Path.of(cachePrefix + "-launcher.aot")).as(readLog()).isNotEmptyFile();
+    }
+
+    private Path train() throws Exception {
+        for (String suffix : List.of("-node.aot", "-launcher.aot"))
+            Files.deleteIfExists(Path.of(BUILD_CACHE_PREFIX + suffix));
+        assertThat(startTraining(BUILD_CACHE_PREFIX).waitFor(4 * TIMEOUT_SECONDS, TimeUnit.SECONDS))
+                .as(readLog())
+                .isTrue();
+        return BUILD_CACHE_PREFIX;
     }
 
     private Process startTraining(Path cachePrefix) throws IOException {

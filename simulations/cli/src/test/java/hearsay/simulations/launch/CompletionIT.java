@@ -3,6 +3,7 @@ package hearsay.simulations.launch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.Launcher;
+import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests completion in the real shells. Shells that are not installed are skipped.
 @DisplayName("hearsay completion")
+@ComputeOnly
 class CompletionIT {
 
     @TempDir private Path directory = Path.of("");

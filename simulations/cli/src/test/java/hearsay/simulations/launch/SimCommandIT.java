@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import hearsay.simulations.Launcher;
 import hearsay.simulations.scenario.ScenarioCatalogue;
+import hearsay.tiers.ComputeOnly;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("hearsay sim and hearsay replay")
+@ComputeOnly
 class SimCommandIT {
 
     private static final Pattern HASH = Pattern.compile("hash ([0-9a-f]{16})");

@@ -9,6 +9,7 @@ import hearsay.simulations.helpers.Browser;
 import hearsay.simulations.preload.PreloadedProgram;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import hearsay.tiers.Soak;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /// Explains the logs of incidents on real servers in virtual time, whose cause is known.
+@ComputeOnly
 class ExplainIT {
 
     @Test

@@ -8,6 +8,7 @@ import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.search.DrawnScenarios;
 import hearsay.simulations.story.BadStory;
+import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import hearsay.tiers.Soak;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /// Explains runs that were not written for `explain`. The property `hearsay.seed` chooses another
 /// draw.
+@ComputeOnly
 class OracleIT {
     private static final long FIRST_SEED = Long.getLong("hearsay.seed", 1);
     private static final int MAX_SERVERS = 30;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.simulations.campaign.ServerOption;
 import hearsay.simulations.console.CommandFailedException;
+import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import java.util.List;
 import java.util.OptionalLong;
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
+@ComputeOnly
 class ClaimOnRealServerIT {
 
     private static final String CLAIM =

@@ -3,6 +3,7 @@ package hearsay.simulations.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.world.WorldPlan;
+import hearsay.tiers.ComputeOnly;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 @DisplayName("An idle cluster")
+@ComputeOnly
 class ClusterSizeCommandIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);

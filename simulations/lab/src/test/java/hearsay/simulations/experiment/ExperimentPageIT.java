@@ -15,6 +15,7 @@ import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.tiers.ComputeOnly;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
@@ -32,6 +33,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 @DisplayName("The page of an experiment in two worlds")
+@ComputeOnly
 class ExperimentPageIT {
 
     private static final Map<String, String> SETTINGS = Map.of("rate", "20", "down", "5s");

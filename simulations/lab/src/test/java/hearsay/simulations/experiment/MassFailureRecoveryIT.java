@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.helpers.Browser;
 import hearsay.simulations.world.WorldPlan;
+import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Soak;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /// The cases of [MassFailureRecoveryTest] that need a browser or take seconds.
+@ComputeOnly
 class MassFailureRecoveryIT {
 
     /// With a node timeout of a minute, most pairs of 200 nodes exchange heartbeats too seldom.

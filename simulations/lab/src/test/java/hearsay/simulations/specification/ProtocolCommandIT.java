@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.helpers.Browser;
 import hearsay.simulations.launch.CommandLines;
+import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -15,6 +16,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@ComputeOnly
 class ProtocolCommandIT {
 
     private static final String HEAD =

@@ -10,11 +10,13 @@ import hearsay.simulations.review.verdict.ReviewEffort;
 import hearsay.simulations.review.verdict.ReviewQuery;
 import hearsay.simulations.review.verdict.ReviewVerdict;
 import hearsay.simulations.review.verdict.Reviewer;
+import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Soak;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 @Soak
+@ComputeOnly
 class LargeReviewIT {
 
     @Test

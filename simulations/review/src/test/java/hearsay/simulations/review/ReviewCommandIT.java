@@ -8,6 +8,7 @@ import hearsay.simulations.launch.CommandLines;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.tiers.ComputeOnly;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Reviews files as a user does. `resources/clusters` has layouts that caused problems for users.
+@ComputeOnly
 class ReviewCommandIT {
 
     private static final String HEALTHY = "11-nodes-in-handshake";

@@ -10,6 +10,7 @@ import hearsay.simulations.review.ReviewCommandIT.CommandResult;
 import hearsay.simulations.review.analysis.Failure;
 import hearsay.simulations.review.trial.FailureTrial;
 import hearsay.simulations.review.trial.ScenarioWriter;
+import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the trials of a review on a real server in virtual time.
+@ComputeOnly
 class ReviewOnRealServerIT {
 
     @TempDir private Path directory;

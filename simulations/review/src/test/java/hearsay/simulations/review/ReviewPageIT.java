@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.helpers.Browser;
 import hearsay.simulations.launch.CommandLines;
+import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Eventually;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("The review page")
+@ComputeOnly
 class ReviewPageIT {
 
     @Test

@@ -19,6 +19,7 @@ import hearsay.simulations.scenario.ScenarioFormatter;
 import hearsay.simulations.scenario.ScenarioKeys;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.story.BadStory;
+import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,6 +43,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Changes one key of a scenario at a time: each runtime must apply it or refuse it. The fault
 /// contract does the same for the faults.
 @Timeout(300)
+@ComputeOnly
 class EveryKeyIT {
 
     private static final String BASE =

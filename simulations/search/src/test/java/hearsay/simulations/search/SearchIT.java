@@ -10,6 +10,7 @@ import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import hearsay.tiers.Soak;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Soak
+@ComputeOnly
 class SearchIT {
 
     private static final String RESET =

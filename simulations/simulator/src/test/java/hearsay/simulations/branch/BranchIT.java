@@ -13,6 +13,7 @@ import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioFormatter;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.story.BadStory;
+import hearsay.tiers.ComputeOnly;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("A run that branches with different faults at a given time")
+@ComputeOnly
 class BranchIT {
 
     /// Uses a low request rate, because the number of requests is irrelevant here.

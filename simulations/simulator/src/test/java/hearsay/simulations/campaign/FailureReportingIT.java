@@ -9,11 +9,13 @@ import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.tiers.ComputeOnly;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /// Checks that a summary starts with the worst outcome and never reports success after it.
+@ComputeOnly
 class FailureReportingIT {
 
     @Test

@@ -9,6 +9,7 @@ import hearsay.simulations.page.SavedPage;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.statistics.Distribution;
+import hearsay.tiers.ComputeOnly;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.net.URI;
@@ -33,6 +34,7 @@ import picocli.CommandLine;
 
 @DisplayName("The page for many seeds")
 @TestInstance(Lifecycle.PER_CLASS)
+@ComputeOnly
 class SeedsPageIT {
 
     private static final int SEED_COUNT = 30;

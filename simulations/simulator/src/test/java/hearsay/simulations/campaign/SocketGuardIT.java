@@ -10,6 +10,7 @@ import hearsay.client.demonstration.Worker;
 import hearsay.simulations.runtime.SimulationBlockedException;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.tiers.ComputeOnly;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
+@ComputeOnly
 class SocketGuardIT {
 
     /// Connects as Jedis does, and swallows exceptions as many applications do.

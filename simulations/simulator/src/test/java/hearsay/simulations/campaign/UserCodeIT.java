@@ -9,8 +9,10 @@ import hearsay.simulations.answer.OutcomeReport;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.story.BadStory;
+import hearsay.tiers.ComputeOnly;
 import java.io.File;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.TreeMap;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("User code in virtual time, as shown in the manual")
+@ComputeOnly
 class UserCodeIT {
 
     private static final Path MANUAL_PATH = Path.of("../../docs/guides/simulate-your-code.md");
@@ -163,6 +166,7 @@ class UserCodeIT {
     }
 
     private static String classPathOf(Class<?> type) {
-        return type.getProtectionDomain().getCodeSource().getLocation().getPath();
+        var location = type.getProtectionDomain().getCodeSource().getLocation();
+        return URI.create(location.toString()).getPath();
     }
 }

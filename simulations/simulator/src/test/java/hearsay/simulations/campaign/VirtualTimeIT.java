@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import hearsay.client.demonstration.Demonstration;
 import hearsay.client.demonstration.Worker;
 import hearsay.client.routing.RequestOptions;
+import hearsay.tiers.ComputeOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("An assertion on the command log of a user's code")
+@ComputeOnly
 class VirtualTimeIT {
 
     @TempDir Path directory;

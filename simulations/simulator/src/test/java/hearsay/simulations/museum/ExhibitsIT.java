@@ -6,6 +6,7 @@ import static hearsay.simulations.museum.ExhibitsTest.shortName;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.check.InvariantResult;
+import hearsay.tiers.ComputeOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Runs every known-bug scenario under both the buggy rule and the fixed one.
+@ComputeOnly
 class ExhibitsIT {
 
     private static final Pattern TIME_PATTERN = Pattern.compile("\\d+(\\.\\d+)? m?s\\b");

@@ -13,6 +13,7 @@ import hearsay.simulations.world.Host;
 import hearsay.simulations.world.SimulatedCli;
 import hearsay.simulations.world.World;
 import hearsay.simulations.world.WorldPlan;
+import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Randomized;
 import java.time.Duration;
 import java.util.Objects;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("The bug museum, failover:")
 @Randomized
+@ComputeOnly
 class KnownFailoverBugsIT {
 
     private static final long SECOND = 1_000_000_000L;

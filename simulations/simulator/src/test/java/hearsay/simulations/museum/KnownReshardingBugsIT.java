@@ -12,6 +12,7 @@ import hearsay.simulations.world.Host;
 import hearsay.simulations.world.SimulatedCli;
 import hearsay.simulations.world.World;
 import hearsay.simulations.world.WorldPlan;
+import hearsay.tiers.ComputeOnly;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The bug museum, resharding:")
+@ComputeOnly
 class KnownReshardingBugsIT {
 
     private static final long SECOND = 1_000_000_000L;

@@ -8,6 +8,7 @@ import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.tiers.ComputeOnly;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("The page that compares two histories of one seed")
+@ComputeOnly
 class BranchPageIT {
 
     private static final List<String> FAULTS = List.of("pause = 7001, for = 8s");

@@ -2,12 +2,14 @@ package hearsay.simulations.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.tiers.ComputeOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The example report in the README")
+@ComputeOnly
 class ExampleReportIT {
 
     private static final String REGENERATE_HINT =

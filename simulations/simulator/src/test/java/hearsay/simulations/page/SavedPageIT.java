@@ -8,6 +8,7 @@ import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.tiers.ComputeOnly;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -27,6 +28,7 @@ import org.openqa.selenium.Keys;
 
 @DisplayName("A saved page, opened from disk in a browser")
 @TestInstance(Lifecycle.PER_CLASS)
+@ComputeOnly
 class SavedPageIT {
 
     private static final String XSS_PAYLOAD =

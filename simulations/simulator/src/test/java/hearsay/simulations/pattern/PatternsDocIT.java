@@ -5,6 +5,7 @@ import static hearsay.simulations.pattern.PatternsDocTest.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.answer.OutcomeReport;
+import hearsay.tiers.ComputeOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Runs the scenarios in the last column of the tables in patterns.md.
+@ComputeOnly
 class PatternsDocIT {
 
     private static final Pattern COMMAND_PATTERN = Pattern.compile("`([^`]+)`");

@@ -7,6 +7,7 @@ import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Randomized;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Runs only a few seeds; use `./hearsay sim lock-random-faults --seeds 1000` for more.
 @DisplayName("Patterns keep their promises under random faults")
 @Randomized
+@ComputeOnly
 class RandomFaultsOnPatternsIT {
 
     private static final int SEED_COUNT = Integer.getInteger("hearsay.seeds", 1);

@@ -7,6 +7,7 @@ import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.world.ProcessBehavior;
+import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Randomized;
 import java.util.HashSet;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @DisplayName("A bug planted in a Sentinel")
 @Randomized
+@ComputeOnly
 class PlantedSentinelBugsIT {
 
     /// Number of seeds within which the invariant must be violated.

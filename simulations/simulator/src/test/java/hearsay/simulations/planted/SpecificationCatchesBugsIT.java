@@ -7,6 +7,7 @@ import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.step.StepReport;
 import hearsay.simulations.world.ProcessBehavior;
+import hearsay.tiers.ComputeOnly;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Each planted bug fails a test of the protocol specification, without the help of the invariants.
+@ComputeOnly
 class SpecificationCatchesBugsIT {
 
     static Stream<Arguments> bugs() {

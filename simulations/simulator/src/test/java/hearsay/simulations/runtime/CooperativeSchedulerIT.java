@@ -4,9 +4,11 @@ import static hearsay.simulations.runtime.CooperativeSchedulerTest.SECOND;
 import static hearsay.simulations.runtime.CooperativeSchedulerTest.start;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.tiers.ComputeOnly;
 import org.junit.jupiter.api.Test;
 
 /// A [CooperativeSchedulerTest] case that is an integration test because it sleeps in real time.
+@ComputeOnly
 class CooperativeSchedulerIT {
 
     @Test

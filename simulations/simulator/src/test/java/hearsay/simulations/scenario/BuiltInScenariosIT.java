@@ -3,6 +3,7 @@ package hearsay.simulations.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.answer.Verdict;
+import hearsay.tiers.ComputeOnly;
 import java.io.IOException;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Runs every built-in scenario with its first seed. The soak tier runs the other seeds of
 /// [StoredHashesTest].
+@ComputeOnly
 class BuiltInScenariosIT {
 
     /// The scenarios that violate an invariant on purpose.

@@ -3,6 +3,7 @@ package hearsay.simulations.scenario;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Soak;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 /// Compares run hashes with those of a second JVM, which has different identity hashes and
 /// addresses. That JVM runs the scenarios in reverse order, which exposes state that leaks from one
 /// run to the next.
+@ComputeOnly
 class DeterminismIT {
 
     @Test

@@ -2,11 +2,13 @@ package hearsay.simulations.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.tiers.ComputeOnly;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@ComputeOnly
 class FailoverOnShutdownIT {
 
     /// A PING that is pending in nodes.conf is overdue after a load that outlasts the node timeout.

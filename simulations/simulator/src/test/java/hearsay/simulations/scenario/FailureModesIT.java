@@ -6,10 +6,12 @@ import hearsay.simulations.answer.Mechanism;
 import hearsay.simulations.answer.Mechanisms;
 import hearsay.simulations.answer.RunSummary;
 import hearsay.simulations.check.MetricId;
+import hearsay.tiers.ComputeOnly;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The ten failure modes: each scenario's answer names its mechanism, and its fix removes it.
+@ComputeOnly
 class FailureModesIT {
 
     @ParameterizedTest

@@ -11,11 +11,13 @@ import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.story.BadStory;
+import hearsay.tiers.ComputeOnly;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@ComputeOnly
 class KubernetesScenarioIT {
 
     private static List<Mechanism.Kind> kinds(RunResult result) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Metric;
+import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Randomized;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("CLUSTER FAILOVER under writes")
 @Randomized
+@ComputeOnly
 class ManualFailoverInVirtualTimeIT {
 
     private static final int SEED_COUNT = Integer.getInteger("hearsay.seeds", 1);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.answer.RunSummary;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.tiers.ComputeOnly;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 /// Checks the claim that in a cluster of N masters with a replica each, the second loss is fatal
 /// with probability 1 / (2N - 1).
 @DisplayName("Surviving the loss of a second machine")
+@ComputeOnly
 class SecondLossIT {
 
     private static final int SEED_COUNT = 6;

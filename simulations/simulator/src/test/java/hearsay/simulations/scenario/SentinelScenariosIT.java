@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import hearsay.simulations.check.Metric;
+import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Randomized;
 import hearsay.tiers.Soak;
 import java.util.Map;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The Sentinel scenarios")
 @Randomized
+@ComputeOnly
 class SentinelScenariosIT {
 
     private static final int SEED_COUNT = Integer.getInteger("hearsay.seeds", 1);

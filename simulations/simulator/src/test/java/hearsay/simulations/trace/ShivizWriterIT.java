@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.simulations.eventlog.DeliveredMessage;
 import hearsay.simulations.eventlog.EventLogFixture;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.tiers.ComputeOnly;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The event log for ShiViz")
+@ComputeOnly
 class ShivizWriterIT {
 
     /// The default pattern that ShiViz offers for a pasted log.

@@ -10,6 +10,7 @@ import hearsay.simulations.fault.TargetSelector;
 import hearsay.simulations.fault.When;
 import hearsay.simulations.nemesis.FaultScheduler;
 import hearsay.simulations.simulated.SimulatedTestbed;
+import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Soak;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /// Compares the exact and fast heartbeat modes on the same seeds.
+@ComputeOnly
 class HeartbeatModeIT {
 
     private static final long MILLI = 1_000_000;

@@ -7,6 +7,7 @@ import hearsay.gossip.member.LinkRow;
 import hearsay.gossip.member.Member;
 import hearsay.gossip.model.Slot;
 import hearsay.simulations.network.Tap;
+import hearsay.tiers.ComputeOnly;
 import java.time.Duration;
 import java.util.Objects;
 import org.junit.jupiter.api.DisplayName;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 /// Tests a cluster size at which most heartbeats are exchanged without packets and most ticks are
 /// skipped.
 @DisplayName("A simulated cluster of eighty nodes")
+@ComputeOnly
 class LargeClusterIT {
 
     private static final long SECOND = 1_000_000_000L;

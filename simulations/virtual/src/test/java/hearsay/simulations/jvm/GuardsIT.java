@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.simulations.jvm.thread.SimulationEscapeException;
 import hearsay.simulations.jvm.thread.Watchdog;
+import hearsay.tiers.ComputeOnly;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("Code that reaches outside a simulation")
 @EnabledIf("hearsay.simulations.jvm.VirtualJvm#isSupported")
+@ComputeOnly
 class GuardsIT {
 
     private static final InetSocketAddress ANY_LOOPBACK_PORT =

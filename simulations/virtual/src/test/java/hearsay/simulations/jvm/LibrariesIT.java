@@ -2,6 +2,7 @@ package hearsay.simulations.jvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import hearsay.tiers.Soak;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayName("Client libraries in virtual time")
 @EnabledIf("hearsay.simulations.jvm.VirtualJvm#isSupported")
+@ComputeOnly
 class LibrariesIT {
 
     private static final int SOAK_SEEDS = Integer.getInteger("hearsay.virtual.seeds", 1000);

@@ -3,6 +3,7 @@ package hearsay.simulations.jvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.jvm.rewrite.ApplicationLoader;
+import hearsay.tiers.ComputeOnly;
 import java.io.IOException;
 import java.net.URL;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import org.objectweb.asm.Opcodes;
 
 /// Netty 4.1 is compiled for Java 6, and keeps state in the fields of interfaces.
 @EnabledIf("hearsay.simulations.jvm.VirtualJvm#isSupported")
+@ComputeOnly
 class OldInterfacesIT {
 
     private static final String COUNTER = "example/runtime/OldInterfaces$Counter.class";

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.simulations.jvm.rewrite.ApplicationLoader;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.world.World;
+import hearsay.tiers.ComputeOnly;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("Application code in a virtual JVM")
 @EnabledIf("hearsay.simulations.jvm.VirtualJvm#isSupported")
+@ComputeOnly
 class VirtualJvmIT {
 
     /// Each program runs twice, because the second run finds its classes already loaded.

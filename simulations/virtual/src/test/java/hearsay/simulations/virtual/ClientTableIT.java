@@ -14,6 +14,7 @@ import hearsay.simulations.clients.verdict.CellVerdict;
 import hearsay.simulations.hosting.Hosting;
 import hearsay.simulations.hosting.Simulator;
 import hearsay.simulations.jvm.rewrite.ApplicationLoader;
+import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Soak;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// were measured in real time.
 @Soak
 @EnabledForJreRange(minVersion = 25, maxVersion = 25)
+@ComputeOnly
 class ClientTableIT {
 
     private static final Path PUBLISHED = Path.of("../../docs/results/clients.md");

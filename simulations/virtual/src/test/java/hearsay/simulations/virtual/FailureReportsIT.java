@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import example.shop.Failing;
 import example.shop.LostAssertions;
+import hearsay.tiers.ComputeOnly;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.net.InetAddress;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @EnabledForJreRange(minVersion = 25, maxVersion = 25)
+@ComputeOnly
 class FailureReportsIT {
 
     @Test

@@ -3,6 +3,7 @@ package hearsay.simulations.virtual;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import example.shop.OnRealServer;
+import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @EnabledForJreRange(minVersion = 25, maxVersion = 25)
+@ComputeOnly
 class RealServerIT {
 
     @BeforeAll

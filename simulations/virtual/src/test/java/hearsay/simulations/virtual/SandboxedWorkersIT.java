@@ -10,6 +10,7 @@ import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioFormatter;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.story.BadStory;
+import hearsay.tiers.ComputeOnly;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 
 @EnabledForJreRange(minVersion = 25, maxVersion = 25)
+@ComputeOnly
 class SandboxedWorkersIT {
 
     private static final String LOCK =

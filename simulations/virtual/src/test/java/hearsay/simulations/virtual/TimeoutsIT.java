@@ -5,6 +5,7 @@ import static hearsay.simulations.virtual.Launch.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import example.shop.Slow;
+import hearsay.tiers.ComputeOnly;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @EnabledForJreRange(minVersion = 25, maxVersion = 25)
+@ComputeOnly
 class TimeoutsIT {
 
     private static final String PREFIX = "junit.jupiter.execution.timeout.";

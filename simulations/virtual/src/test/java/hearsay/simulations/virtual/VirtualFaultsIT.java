@@ -16,6 +16,7 @@ import hearsay.simulations.jvm.rewrite.ApplicationLoader;
 import hearsay.simulations.testbed.LiveTestbed;
 import hearsay.simulations.world.LoopbackPlan;
 import hearsay.simulations.world.World;
+import hearsay.tiers.ComputeOnly;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.condition.EnabledForJreRange;
 
 /// The contract on the testbed of `@Simulated`.
 @EnabledForJreRange(minVersion = 25, maxVersion = 25)
+@ComputeOnly
 final class VirtualFaultsIT extends FaultContract {
 
     @Override

@@ -7,11 +7,13 @@ import hearsay.simulations.experiment.histories.runner.HistoryKind;
 import hearsay.simulations.experiment.histories.servers.ServerProgram;
 import hearsay.simulations.experiment.histories.servers.ServerSetup;
 import hearsay.simulations.experiment.histories.servers.VirtualServers;
+import hearsay.tiers.ComputeOnly;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// Runs histories in virtual time. The expected lines are those of the real servers.
+@ComputeOnly
 class VirtualHistoryIT {
 
     @Test

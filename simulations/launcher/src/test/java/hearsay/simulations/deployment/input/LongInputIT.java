@@ -3,6 +3,7 @@ package hearsay.simulations.deployment.input;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.tiers.ComputeOnly;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// A quadratic parser would need hours for these inputs, so the generous timeout is enough to
 /// detect one.
+@ComputeOnly
 class LongInputIT {
 
     @ParameterizedTest

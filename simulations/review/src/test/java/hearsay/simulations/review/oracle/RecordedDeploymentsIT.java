@@ -14,6 +14,7 @@ import hearsay.simulations.review.verdict.ReviewVerdict;
 import hearsay.simulations.review.verdict.Reviewer;
 import hearsay.simulations.text.InputException;
 import hearsay.simulations.text.TextFileReader;
+import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Randomized;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Reviews outputs that [RealDeploymentsIT] recorded, and changed versions of them.
 /// `-Dhearsay.recordings=DIR` uses other recordings than the checked-in ones.
 @Randomized
+@ComputeOnly
 class RecordedDeploymentsIT {
 
     private static final int MUTATION_COUNT = Integer.getInteger("hearsay.fuzz", 200) / 200;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import hearsay.simulations.review.verdict.Review;
 import hearsay.simulations.review.verdict.ReviewVerdict;
+import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Soak;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Compares verdicts with the outcomes that [RealMutantsIT] recorded, without servers.
+@ComputeOnly
 class RecordedMutantsIT {
 
     private final Map<String, MutantRecording> recordings =

@@ -28,6 +28,7 @@ import hearsay.simulations.review.verdict.ReviewVerdict;
 import hearsay.simulations.review.verdict.Reviewer;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Randomized;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,6 +43,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Properties of reviews of random models. `-Dhearsay.seeds=N` tries N times as many.
 @Randomized
+@ComputeOnly
 class ReviewPropertiesIT {
 
     private static final int SCALE = Integer.getInteger("hearsay.seeds", 1);
