@@ -18,7 +18,8 @@ record Trigger(List<String> actions) {
                         .toList());
     }
 
-    /// Returns a trial without the sorts of steps that its symptom does not need.
+    /// Returns a trial without the sorts of steps that its symptom does not need. A sort may be
+    /// needed only as long as another one is there, so the passes repeat until one removes nothing.
     static Trial reduce(Trial trial, Predicate<Trial> hasSymptom) {
         Trial reduced = trial;
         for (String action : of(trial).actions()) {
@@ -31,7 +32,7 @@ record Trigger(List<String> actions) {
                             reduced.seed());
             if (hasSymptom.test(candidate)) reduced = candidate;
         }
-        return reduced;
+        return reduced.equals(trial) ? trial : reduce(reduced, hasSymptom);
     }
 
     /// Tests whether this trigger suffices for a run that has another. Such a run may keep a step

@@ -223,7 +223,7 @@ class ModelSearchIT {
         assertThat(outcome.exitCode()).isEqualTo(1);
         assertThat(outcome.output())
                 .contains("10 runs", "N lists the masters N and N in one shard")
-                .containsPattern("\\d+ s +RESET( \\+ delay)? +\\S+288f/1")
+                .containsPattern("\\d+ s +RESET +\\S+288f/1")
                 .doesNotContain("could not be judged");
         Path finding = directory.resolve("lists-the-masters-and-in-one-shard-288f/1");
         assertThat(finding.resolve("finding.txt"))
@@ -254,6 +254,21 @@ class ModelSearchIT {
                 Trigger.reduce(trial, each -> Symptom.of(each.toScenario()).equals(symptom));
 
         assertThat(Trigger.of(trial)).hasToString("RESET + delay + restart");
+        assertThat(reduced.steps()).containsExactly(rejoin);
+    }
+
+    @Test
+    void a_trigger_loses_a_step_that_only_a_removed_step_made_necessary() {
+        var rejoin = new Step(StepKind.REJOIN, 1000, "", 7003, 7001, 500, 0);
+        var pause = new Step(StepKind.PAUSE, 700, "", 7002, 7001, 100, 0);
+        var crash = new Step(StepKind.CRASH, 5000, "", 7005, 7001, 100, 0);
+        var withSymptom = List.of(List.of(rejoin, pause), List.of(rejoin));
+
+        Trial reduced =
+                Trigger.reduce(
+                        new Trial(THREE_SHARDS, List.of(rejoin, pause, crash), 1),
+                        each -> withSymptom.contains(each.steps()));
+
         assertThat(reduced.steps()).containsExactly(rejoin);
     }
 
