@@ -41,6 +41,14 @@ class ClaimsReportIT {
             return pale.join("\\n");
             """;
 
+    /// A script that lists the nodes that the picture draws as masters: as discs without an
+    /// outline.
+    private static final String MASTERS_SCRIPT =
+            """
+            const discs = document.querySelector("#C10 .picture").querySelectorAll(".node > [stroke-width='0']");
+            return [...discs].map((disc) => disc.parentNode.querySelector("title").textContent).sort().join(" ");
+            """;
+
     @Test
     void report_playback_is_keyboard_accessible(@TempDir Path directory) {
         Path page = directory.resolve("book.html");
@@ -69,10 +77,12 @@ class ClaimsReportIT {
             browser.awaitText("#C06 .transport", "Play");
             browser.executeScript("document.querySelector('#C10').scrollIntoView()");
             browser.awaitText("#C10 .picture", "7000 killed");
+            assertThat(browser.executeScript(MASTERS_SCRIPT)).isEqualTo("7001 7002");
             browser.executeScript("document.querySelector('#C10 .transport button').focus()");
             browser.press(Keys.SPACE);
             browser.awaitText("#C10 .transport", "Pause");
             browser.awaitText("#C10 .picture .now", "serves clients: cluster_state:ok");
+            assertThat(browser.executeScript(MASTERS_SCRIPT)).isEqualTo("7001 7002 7003");
             assertThat(browser.executeScript(LOW_CONTRAST_SCRIPT)).isEmpty();
         }
     }

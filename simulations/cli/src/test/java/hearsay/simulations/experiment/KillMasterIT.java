@@ -2,9 +2,19 @@ package hearsay.simulations.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import hearsay.node.host.FreePorts;
 import hearsay.simulations.Launcher;
+import hearsay.simulations.check.Operation;
+import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.launch.CommandLines;
 import hearsay.simulations.launch.PortInspector;
+import hearsay.simulations.realtime.PortRangeAllocator;
+import hearsay.simulations.realtime.RealRunOutcome;
+import hearsay.simulations.realtime.Recovery;
+import hearsay.simulations.realtime.ScenarioLauncher;
+import hearsay.simulations.realtime.WorldKind;
+import hearsay.simulations.run.ScenarioExperiment;
 import hearsay.tiers.ExternalTools;
 import hearsay.tiers.Soak;
 import java.io.IOException;
@@ -14,6 +24,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -26,7 +38,6 @@ class KillMasterIT {
     private static final int PORT = FreePorts.reserveRangeWithBuses(6);
 
     @TempDir private Path directory = Path.of("");
-    private String lastOutput = "";
 
     @Test
     void replica_takes_over_and_killed_master_resyncs() throws Exception {
@@ -61,20 +72,61 @@ class KillMasterIT {
             assertThat(PortInspector.isFree("127.0.0.1", port)).isTrue();
     }
 
+    /// A busy machine stretches every duration, so `CutReplicationIT` checks those in virtual time.
     @Test
     void writes_are_lost_while_replication_is_cut() throws Exception {
+        ExternalTools.require("redis-server");
+        var command = new KillMasterCommand();
+        CommandLines.of(command).parseArgs("--cut-replication=1000", "--rate=100");
+        var launcher =
+                new ScenarioLauncher(WorldKind.REDIS_SERVER, false, false, 60, Optional.empty());
+        var ports = new PortRangeAllocator(FreePorts.reserveRangeWithBuses(6));
+
+        List<RealRunOutcome> runs =
+                new ScenarioExperiment(
+                                command::scenario,
+                                launcher,
+                                ports,
+                                new PrintWriter(new StringWriter()))
+                        .untilFailover()
+                        .runQuietly(1, 1, 1, (number, outcome) -> {});
+
+        RealRunOutcome run = runs.getFirst();
+        Recovery recovery = run.recovery().orElseThrow();
+        long pauseNanos = nanosOf(WorldEvent.PAUSE, run);
+        long cutNanos = nanosOf(WorldEvent.FAULT, run);
+        long crashNanos = recovery.crashNanos();
+        long resumeNanos = nanosOf(WorldEvent.RESUME, run);
+        assertThat(List.of(pauseNanos, cutNanos, crashNanos, resumeNanos)).isSorted();
+        Recovery.Shard shard = recovery.crashedShard();
+        List<Operation> lost = shard.lostWrites();
+        assertThat(shard.writes())
+                .filteredOn(write ->
+                        write.isOk()
+                                && write.invokedNanos() > cutNanos
+                                && write.completedNanos() < crashNanos)
+                .as("writes that were acknowledged during the cut")
+                .isNotEmpty()
+                .isSubsetOf(lost);
+        long oldestNanos = lost.stream().mapToLong(Operation::completedNanos).min().orElseThrow();
+        assertThat(shard.writes())
+                .filteredOn(write ->
+                        write.isOk()
+                                && write.completedNanos() < crashNanos
+                                && !lost.contains(write))
+                .as("surviving writes of the old master, which must precede all lost ones")
+                .isNotEmpty()
+                .allMatch(write -> write.invokedNanos() < oldestNanos);
+        assertThat(lost).allMatch(write -> write.invokedNanos() < resumeNanos);
+
         String json =
-                runOnRedis(
-                        "kill-master",
-                        "--cut-replication=1000",
-                        "--rate=100",
-                        "--port=" + FreePorts.reserveRangeWithBuses(6));
-        assertThat(numericField(json, "cutBeforeKillSeconds")).isBetween(0.99, 1.5);
-        // The links close at some time after the pause, which a busy machine delays.
-        double pausedSeconds = eventSeconds("crash") - eventSeconds("pause");
-        assertThat(numericField(json, "lostOfVictims")).isBetween(50.0, 100 * pausedSeconds + 50);
+                new ObjectMapper()
+                        .writeValueAsString(command.toJson(Map.of(WorldKind.REDIS_SERVER, runs)));
+        assertThat(numericField(json, "cutBeforeKillSeconds"))
+                .isEqualTo((crashNanos - cutNanos) / 1e9);
+        assertThat(numericField(json, "lostOfVictims")).isEqualTo(lost.size());
         assertThat(numericField(json, "oldestLostMillisBeforeKill"))
-                .isBetween(800.0, 1000 * pausedSeconds + 100);
+                .isEqualTo((crashNanos - oldestNanos) / 1e6);
         assertThat(numericField(json, "lostOfOthers")).isZero();
         assertThat(numericField(json, "othersErrors")).isPositive();
     }
@@ -118,22 +170,23 @@ class KillMasterIT {
                                 "--runs=1",
                                 "--out=" + file));
         arguments.addAll(List.of(options));
-        lastOutput = run(arguments.toArray(String[]::new));
-        assertThat(lastOutput).endsWith("exit 0");
+        assertThat(run(arguments.toArray(String[]::new))).endsWith("exit 0");
         return Files.readString(file);
     }
 
-    /// Returns the time of an event in the printed timeline.
-    private double eventSeconds(String event) {
-        Matcher line = Pattern.compile("([0-9.]+) +[0-9]+ +" + event + " ").matcher(lastOutput);
-        assertThat(line.find()).as("%s in %s", event, lastOutput).isTrue();
-        return Double.parseDouble(line.group(1));
+    private static long nanosOf(String event, RealRunOutcome run) {
+        return run.result().eventLog().entries().stream()
+                .filter(entry -> entry.is(event))
+                .findFirst()
+                .orElseThrow()
+                .nanos();
     }
 
     /// Returns the first value of a field, or the minimum if the field holds statistics.
     private static double numericField(String json, String field) {
         Matcher value =
-                Pattern.compile("\"" + field + "\": (?:\\{\\s*\"min\": )?([-0-9.]+)").matcher(json);
+                Pattern.compile("\"" + field + "\": ?(?:\\{\\s*\"min\": ?)?([-0-9.]+)")
+                        .matcher(json);
         assertThat(value.find()).as("%s in %s", field, json).isTrue();
         return Double.parseDouble(value.group(1));
     }

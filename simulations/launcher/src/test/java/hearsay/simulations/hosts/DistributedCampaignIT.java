@@ -173,20 +173,27 @@ class DistributedCampaignIT {
         }
     }
 
-    /// Commit 6dde047e wrote the journal, which is cut off in its fourth entry.
+    /// Commit 6dde047e wrote the journal, which is cut off in its fourth entry. Its model had other
+    /// timing, so a database with today's results shows that seeds can also match.
     @Test
     void seeds_of_a_released_journal_are_compared_and_never_trusted() throws Exception {
         group.found();
-        Files.createDirectories(group.journals());
+        Path matching =
+                Files.move(writeJournal(3, 5), group.journals().resolve("tiny-ba9876543210.mv.db"));
+        Path released = group.journals().resolve("tiny-0123456789ab.seeds");
         try (var sample = getClass().getResourceAsStream("released/tiny.seeds")) {
-            Files.copy(sample, group.journals().resolve("tiny-0123456789ab.seeds"));
+            Files.copy(sample, released);
         }
 
         assertThat(resume()).isEqualTo(localReport());
 
         assertThat(simulated).hasSize(SEEDS.count());
+        String same = " seeds have the same hash or metrics, and the same verdicts, as in ";
         assertThat(messages.toString())
-                .contains("has 3 readable seeds", " of 3 seeds have the same hash");
+                .contains(
+                        "has 3 readable seeds",
+                        "0 of 3" + same + released,
+                        "2 of 2" + same + matching);
     }
 
     /// Commit f9cae336 wrote the database, with seeds 1, 2 and 4, and was killed. Its model had
