@@ -37,9 +37,11 @@ final class FailureModes {
         // The simulated hook polls once a second. After a load of 4 s, its MEET would race with the
         // node timeout.
         var spec = new PodSpec(1, isFixed ? 3 : 4);
-        // A replica that stops before its master's last PING or GETACK arrives needs a full sync.
-        // A single run cannot be compared across that race, so the masters send neither.
-        if (isFixed) spec.set("repl-ping-replica-period", "3600").set("shutdown-timeout", "0");
+        // For up to a second after each write or PING, a stopping master sends GETACK, and a
+        // replica
+        // that misses it needs a full sync. So both kinds of run must stop in the same phase.
+        // SimultaneousStopIT compares the other phase.
+        if (isFixed) spec.afterPing();
         return new FailureMode(
                 "new-addresses",
                 isFixed,

@@ -49,6 +49,7 @@ final class PodSpec {
     final int loadTime;
     int writeMegabytes;
     int maxUnavailable = 1;
+    boolean awaitsPing;
 
     PodSpec(int snapshotTime, int loadTime) {
         this.snapshotTime = snapshotTime;
@@ -78,6 +79,12 @@ final class PodSpec {
     /// @param megabytes each master's replication traffic per second
     PodSpec writes(int megabytes) {
         writeMegabytes = megabytes;
+        return this;
+    }
+
+    /// Delays the disruption until each replica has acknowledged a PING of its master.
+    PodSpec afterPing() {
+        awaitsPing = true;
         return this;
     }
 

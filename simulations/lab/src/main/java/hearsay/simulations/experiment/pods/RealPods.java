@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 
 /// Runs a failure mode on real servers, in the pods of `review --run-scripts`. Their kubelet shares
 /// no code with the simulator that it checks.
@@ -83,6 +84,29 @@ final class RealPods {
         }
         copy.await(Duration.ofSeconds(1), () -> false);
         awaitSetup(() -> moment(0).isHealthy() && countUnready() == 0);
+        if (spec.awaitsPing) awaitAcknowledgedPing();
+    }
+
+    /// Nothing writes, so only a PING raises a master's offset. The masters have started together,
+    /// so the next PING of each is several seconds away afterwards.
+    private void awaitAcknowledgedPing() {
+        List<String> masters = pods.subList(0, PodSpec.SHARD_COUNT);
+        List<String> offsets =
+                masters.stream().map(pod -> replication(pod).field("master_repl_offset")).toList();
+        awaitSetup(() ->
+                IntStream.range(0, masters.size())
+                        .allMatch(i -> isAcknowledgedPast(masters.get(i), offsets.get(i))));
+    }
+
+    private boolean isAcknowledgedPast(String master, String earlierOffset) {
+        Reply info = replication(master);
+        String offset = info.field("master_repl_offset");
+        return !offset.equals(earlierOffset)
+                && info.field("slave0").contains("offset=" + offset + ",");
+    }
+
+    private Reply replication(String pod) {
+        return copy.call(pod, PORT, TIMEOUT, "INFO", "replication");
     }
 
     private Timeline observe(FailureMode mode) {

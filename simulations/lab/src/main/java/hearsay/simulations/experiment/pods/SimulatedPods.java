@@ -20,6 +20,10 @@ final class SimulatedPods {
     private static final int FIRST_PORT = 7000;
     private static final int WARM_UP_SECONDS = 1;
 
+    /// The default `repl-ping-replica-period`. A scenario starts 3 to 5 s after its servers, so one
+    /// period later they are that far past a PING.
+    private static final int PING_PERIOD_SECONDS = 10;
+
     /// Any size will do, because the rates are derived from the times of the [PodSpec].
     private static final long DATA_BYTES = 1L << 30;
 
@@ -33,7 +37,7 @@ final class SimulatedPods {
     }
 
     private static Timeline observe(World world, FailureMode mode) {
-        world.runFor(TimeUnit.SECONDS.toNanos(WARM_UP_SECONDS));
+        world.runFor(TimeUnit.SECONDS.toNanos(warmUpSeconds(mode)));
         List<Timeline.Moment> moments = new ArrayList<>();
         for (long millis = Timeline.STEP_MILLIS;
                 millis <= 1000L * mode.seconds();
@@ -44,6 +48,10 @@ final class SimulatedPods {
                             millis, world.hosts().stream().map(SimulatedPods::view).toList()));
         }
         return new Timeline(moments);
+    }
+
+    private static int warmUpSeconds(FailureMode mode) {
+        return mode.spec().awaitsPing ? PING_PERIOD_SECONDS : WARM_UP_SECONDS;
     }
 
     private static PodView view(Host host) {
@@ -87,7 +95,7 @@ final class SimulatedPods {
                 """
                         .formatted(
                                 mode.title(),
-                                WARM_UP_SECONDS + mode.seconds() + 1,
+                                warmUpSeconds(mode) + mode.seconds() + 1,
                                 PodSpec.SHARD_COUNT,
                                 PodSpec.NODE_TIMEOUT,
                                 version.id(),
@@ -120,7 +128,7 @@ final class SimulatedPods {
                             .formatted(FIRST_PORT + shard, PodSpec.tagOf(shard)));
         return text.append(
                         "  { at = %ss, %s }\n]\n"
-                                .formatted(WARM_UP_SECONDS, fault(mode.disruption())))
+                                .formatted(warmUpSeconds(mode), fault(mode.disruption())))
                 .toString();
     }
 
