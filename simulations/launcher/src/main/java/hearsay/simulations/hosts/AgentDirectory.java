@@ -11,6 +11,7 @@ import hearsay.node.disk.SecretFile;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.machines.AgentOperations;
+import hearsay.simulations.program.LocalSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -79,17 +80,7 @@ record AgentDirectory(Path path) {
     }
 
     private static Path parent() {
-        return stateDirectory().resolve("hosts");
-    }
-
-    /// Returns the directory for Hearsay's persistent state, excluding caches.
-    static Path stateDirectory() {
-        String xdgStateHome = System.getenv().getOrDefault("XDG_STATE_HOME", "");
-        Path base =
-                xdgStateHome.startsWith("/")
-                        ? Path.of(xdgStateHome)
-                        : Path.of(System.getProperty("user.home"), ".local", "state");
-        return base.resolve("hearsay");
+        return LocalSystem.stateDirectory().resolve("hosts");
     }
 
     boolean exists() {

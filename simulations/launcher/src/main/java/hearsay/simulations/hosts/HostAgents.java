@@ -6,6 +6,7 @@ import hearsay.simulations.machines.AgentRequest;
 import hearsay.simulations.machines.Agents;
 import hearsay.simulations.machines.JsonSerializable;
 import hearsay.simulations.machines.Machine;
+import hearsay.simulations.program.LocalSystem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -62,6 +63,6 @@ public final class HostAgents implements Agents {
 
     @Override
     public Path directory() {
-        return AgentDirectory.stateDirectory().resolve("cluster");
+        return LocalSystem.stateDirectory().resolve("cluster");
     }
 }

@@ -4,6 +4,7 @@ import com.typesafe.config.ConfigFactory;
 import hearsay.simulations.campaign.Machines;
 import hearsay.simulations.campaign.SeedProgressBar;
 import hearsay.simulations.campaign.SeedRunner;
+import hearsay.simulations.program.LocalSystem;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.workers.CampaignSpec;
 import java.io.IOException;
@@ -20,7 +21,7 @@ public final class HostMachines implements Machines {
             throws IOException {
         return new DistributedSeedRunner(
                 AgentDirectory.requireRunning(),
-                AgentDirectory.stateDirectory().resolve("campaigns"),
+                LocalSystem.stateDirectory().resolve("campaigns"),
                 ConfigFactory.empty(),
                 CampaignSpec.of(scenario, threads),
                 resume,

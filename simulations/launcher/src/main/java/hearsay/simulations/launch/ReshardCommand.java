@@ -67,7 +67,8 @@ public final class ReshardCommand extends SlotMoveCommand {
 
     @Option(
             names = "--roll-back",
-            description = "Returns all open slots to their sources, with all their keys.")
+            description =
+                    "Returns all open slots to their sources, with all their keys, or resumes an interrupted rollback.")
     private boolean rollsBack;
 
     @Override
@@ -88,7 +89,7 @@ public final class ReshardCommand extends SlotMoveCommand {
     int execute(ClusterConnections connections) throws Exception {
         var held = new HeldMigrationActions(this, connections);
         if (finishes) return held.finish();
-        if (rollsBack) return held.rollBack();
+        if (rollsBack) return new Rollback(this, connections).run();
         if (slotCount.isPresent() != slotRanges.isEmpty())
             throw CommandFailedException.usage("Use either --slots (how many) or --slot (which).");
         MergedTopology topology = connections.awaitConvergence();

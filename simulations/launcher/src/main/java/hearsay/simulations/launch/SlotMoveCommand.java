@@ -147,6 +147,13 @@ abstract class SlotMoveCommand implements Callable<Integer> {
     /// @return the exit code
     int move(ClusterConnections connections, MergedTopology topology, List<SlotMove> moves)
             throws InterruptedException {
+        new Rollback(this, connections).abandon(topology);
+        return runMoves(connections, topology, moves);
+    }
+
+    /// Like [#move], but keeps the journal of a rollback.
+    int runMoves(ClusterConnections connections, MergedTopology topology, List<SlotMove> moves)
+            throws InterruptedException {
         Optional<MigrationDialect> dialect =
                 method == MigrationMethod.KEY_BY_KEY
                         ? Optional.empty()

@@ -4,7 +4,7 @@ import hearsay.simulations.console.ProgramName;
 import java.util.List;
 import java.util.Map;
 
-/// Plans the end of migrations that are held halfway.
+/// Finds the migrations that are held halfway.
 public final class HeldMigration {
     private HeldMigration() {}
 
@@ -37,24 +37,5 @@ public final class HeldMigration {
         throw new InvalidPlanException(
                 "The nodes disagree about the migration of slot %s, as they do after a failover. %s fix repairs that."
                         .formatted(state.slot(), ProgramName.NAME));
-    }
-
-    /// Returns the moves that undo these once they are finished. Keys cannot simply be sent back:
-    /// the source accepts them only after it has closed the slot, and then clients miss those that
-    /// are still away.
-    ///
-    /// @throws InvalidPlanException if a source would have no slot in between, and so become a
-    ///   replica
-    public static List<SlotMove> reverse(List<SlotMove> moves, MergedTopology topology) {
-        for (var master : topology.masters()) {
-            long count = moves.stream().filter(move -> move.from().equals(master.id())).count();
-            if (count > 0 && count == master.slots().size())
-                throw new InvalidPlanException(
-                        "All slots of %s are open, and it would become a replica during a rollback. Use reshard --finish."
-                                .formatted(master.address()));
-        }
-        return moves.stream()
-                .map(move -> new SlotMove(move.slot(), move.to(), move.from()))
-                .toList();
     }
 }

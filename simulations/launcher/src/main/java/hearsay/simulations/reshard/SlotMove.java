@@ -13,6 +13,10 @@ import java.util.Map;
 /// @param to the target's ID
 public record SlotMove(int slot, String from, String to) {
 
+    public SlotMove reversed() {
+        return new SlotMove(slot, to, from);
+    }
+
     /// Formats a plan as a table, with one row per source and target.
     public static String formatTable(List<SlotMove> moves, MergedTopology topology) {
         Map<List<String>, SlotSet.Builder> pairs = new LinkedHashMap<>();

@@ -39,7 +39,7 @@ public record SlotState(
         return states;
     }
 
-    private static SlotState of(int slot, MergedTopology topology, Map<String, int[]> keys) {
+    static SlotState of(int slot, MergedTopology topology, Map<String, int[]> keys) {
         List<ClusterNodesLine> claimants = new ArrayList<>();
         var migrating = new TreeMap<String, String>();
         var importing = new TreeMap<String, String>();

@@ -15,6 +15,8 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 
 /// Migrates slots and their keys while the cluster keeps serving.
@@ -41,6 +43,9 @@ public final class SlotMover {
     private static final int MIGRATE_ATTEMPTS = 3;
     private static final int TRANSIENT_ERROR_ATTEMPTS = 20;
     private static final int RETRY_DELAY_MILLIS = 500;
+
+    /// Limits the wait after Ctrl-C for a node that does not answer.
+    private static final int OPENING_TIMEOUT_SECONDS = 10;
 
     /// @param slotsPerGroup maximum number of slots per group, for each source
     /// @param keysPerGroup maximum number of keys in a group of several slots
@@ -86,6 +91,7 @@ public final class SlotMover {
     private final AtomicLong slotsMoved = new AtomicLong();
     private final List<String> errors = new ArrayList<>();
     private final List<SlotMove> open = new ArrayList<>();
+    private final Lock opening = new ReentrantLock();
     private volatile boolean stopRequested;
 
     public SlotMover(
@@ -137,7 +143,7 @@ public final class SlotMover {
             var keyCounts = countKeys(queue);
             while (!queue.isEmpty()) {
                 var group = nextGroup(queue, keyCounts);
-                var unused = closeAndOpen(List.of(), group);
+                if (!openUnlessStopped(group)) return migrator.movedKeyCount();
                 for (var move : group)
                     migrator.migrateSome(
                             move.slot(),
@@ -153,6 +159,39 @@ public final class SlotMover {
     /// Stops after the slots in progress are finished.
     public void stop() {
         stopRequested = true;
+    }
+
+    public boolean isStopped() {
+        return stopRequested;
+    }
+
+    /// Keeps [#hold] from opening more slots, and returns the open ones. Waits for a group that is
+    /// being opened, so that the process can exit without leaving a slot open on only one node.
+    public List<SlotMove> stopHolding() {
+        stop();
+        try {
+            if (opening.tryLock(OPENING_TIMEOUT_SECONDS, TimeUnit.SECONDS)) opening.unlock();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        synchronized (errors) {
+            return List.copyOf(open);
+        }
+    }
+
+    private boolean openUnlessStopped(List<SlotMove> group)
+            throws NodeRequestException, InterruptedException {
+        opening.lock();
+        try {
+            if (stopRequested) return false;
+            synchronized (errors) {
+                open.addAll(group);
+            }
+            var unused = closeAndOpen(List.of(), group);
+            return true;
+        } finally {
+            opening.unlock();
+        }
     }
 
     private void run(Deque<SlotMove> queue) {
