@@ -24,8 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Runs the scenarios, claims, places and searches that releases have stored, and checks that the
-/// output still has the files and JSON fields of those releases.
+/// Runs the scenarios, claims, places, searches and sweeps that releases have stored, and checks
+/// that the output still has the files and JSON fields of those releases.
 class ReleasedInterfaceIT {
 
     /// Scenarios that violate an invariant on purpose. In the released `outdated-replica`, nobody
@@ -143,10 +143,7 @@ class ReleasedInterfaceIT {
             throws IOException {
         Path saved = RELEASED_DIR.resolve("d8e96002/search");
         Path search = directory.resolve("search");
-        try (var files = Files.walk(saved)) {
-            for (Path file : files.toList())
-                Files.copy(file, search.resolve(saved.relativize(file)));
-        }
+        copyFolder(saved, search);
         String finding = "lists-the-masters-and-in-one-shard-288f/1";
 
         assertThat(CliResult.run("search", "--runs=1", "--seed=3", "--out=" + search).output())
@@ -159,6 +156,42 @@ class ReleasedInterfaceIT {
                         "Another version of Hearsay recorded this run",
                         "metrics are the same",
                         "7000 lists the masters 7000 and 7001 in one shard");
+    }
+
+    /// The release ran the seeds 1 and 2. Another version may repeat them, because its results can
+    /// differ.
+    @Test
+    void sweep_of_6e5424234_continues_with_its_columns_and_json_fields(@TempDir Path directory)
+            throws IOException {
+        Path release = RELEASED_DIR.resolve("6e5424234");
+        Path saved = release.resolve("sweep");
+        Path sweep = directory.resolve("sweep");
+        copyFolder(saved, sweep);
+
+        var json =
+                JsonResult.run(
+                                "sim",
+                                release.resolve("study.conf").toString(),
+                                "--sweep=timeout=500ms,1s",
+                                "--seeds=3",
+                                "--out=" + sweep)
+                        .assertSuccess();
+
+        assertThat(fieldPaths(json.toString()))
+                .containsAll(fieldPaths(Files.readString(release.resolve("sweep.json"))));
+        List<String> rows = Files.readAllLines(sweep.resolve("runs.csv"));
+        assertThat(rows).hasSize(1 + 2 * 3);
+        assertThat(rows.getFirst().split(",", -1))
+                .contains(Files.readAllLines(saved.resolve("runs.csv")).getFirst().split(",", -1));
+        assertThat(sweep.resolve("sweep.journal"))
+                .content()
+                .startsWith(Files.readString(saved.resolve("sweep.journal")));
+    }
+
+    private static void copyFolder(Path from, Path to) throws IOException {
+        try (var files = Files.walk(from)) {
+            for (Path file : files.toList()) Files.copy(file, to.resolve(from.relativize(file)));
+        }
     }
 
     /// Returns the paths of all JSON fields, without array indexes, for example `/failures/kind`.

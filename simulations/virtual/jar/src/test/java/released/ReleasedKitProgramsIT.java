@@ -57,6 +57,20 @@ class ReleasedKitProgramsIT {
     }
 
     @Test
+    void program_of_6e5424234_keeps_its_output() throws Exception {
+        run(KitOf6e5424234.class)
+                .assertPrinted(
+                        "master: true, slots: 5461",
+                        "dropped: first",
+                        "held: second",
+                        "route: true",
+                        "after clear: 0",
+                        "reply: :1",
+                        "connections: 1, commands: 1",
+                        "promoted: true");
+    }
+
+    @Test
     void strict_option_turns_the_warning_into_an_error() throws Exception {
         var result = run(KitOfF9cae336.class, "-Dhearsay.strict=true");
 
