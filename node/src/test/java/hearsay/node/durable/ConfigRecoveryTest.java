@@ -2,6 +2,7 @@ package hearsay.node.durable;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchIOException;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.Props;
@@ -56,11 +57,13 @@ class ConfigRecoveryTest {
     /// An empty state would give the node a new identity and let it vote twice in one epoch.
     @Test
     void unreadable_file_fails_with_os_error_message() throws IOException {
-        Files.createDirectory(directory.resolve("conf"));
+        Path conf = Files.createDirectory(directory.resolve("conf"));
+        // "Is a directory", in the language of this machine.
+        String message = catchIOException(() -> Files.readAllBytes(conf)).getMessage();
 
         assertThatThrownBy(() -> ConfigRecovery.recover(JVM, configFile()))
                 .isInstanceOf(IOException.class)
-                .hasMessage("Is a directory");
+                .hasMessage(message);
     }
 
     private AtomicFile configFile() {
