@@ -43,7 +43,7 @@ class JvmStartIT {
     @Test
     void warning_of_the_jvm_stays_out_of_the_json() throws Exception {
         Result result =
-                run("sim --list --json", "HEARSAY_JAVA_OPTS", "-XX:NewSize=64m -XX:MaxNewSize=32m");
+                run("sim --list --json", "HEARSAY_JAVA_OPTS", "-Xms64m -Xmn64m");
 
         assertThat(result.errors()).contains("[warning]");
         assertThat(result.output()).startsWith("{");
