@@ -60,6 +60,19 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- PreloadLibrary compiles these sources on the user's machine. -->
+      <resource>
+        <directory>src/main/c</directory>
+        <targetPath>hearsay/simulations/preload</targetPath>
+      </resource>
+    </resources>
+  </build>
+
   <profiles>
     <profile>
       <id>tests</id>
