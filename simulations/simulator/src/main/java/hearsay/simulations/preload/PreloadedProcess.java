@@ -1,9 +1,11 @@
 package hearsay.simulations.preload;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.binary.ServerProcess;
+import hearsay.simulations.binary.Workspace;
 import hearsay.simulations.text.Durations;
 import java.io.Closeable;
 import java.io.IOException;
@@ -18,6 +20,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
@@ -33,6 +36,10 @@ final class PreloadedProcess implements ServerProcess {
 
     private static final int OUTPUT_BUFFER_BYTES = 16 * 1024;
     private static final int CHECKS_PER_TIMEOUT = 10;
+    private static final String SOCKET_NAME = "channel";
+
+    /// The JDK's limit, which is two bytes less than the size of `sun_path`.
+    private static final int MAX_SOCKET_PATH_BYTES = 106;
 
     private static final ScheduledExecutorService WATCHDOG =
             Executors.newSingleThreadScheduledExecutor(
@@ -57,14 +64,12 @@ final class PreloadedProcess implements ServerProcess {
     PreloadedProcess(ProcessBuilder command, Path workspace, Duration turnTimeout)
             throws IOException {
         this.turnTimeout = turnTimeout;
-        Path socket = workspace.resolve("channel");
         Path outputFile = Files.createFile(workspace.resolve("output"));
-        command.environment().put("HEARSAY_CHANNEL", socket.toString());
         command.redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(outputFile.toFile()));
         listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         try {
-            listener.bind(UnixDomainSocketAddress.of(socket));
+            command.environment().put("HEARSAY_CHANNEL", bind(listener, workspace).toString());
             output = FileChannel.open(outputFile);
             process = command.start();
         } catch (IOException e) {
@@ -76,6 +81,35 @@ final class PreloadedProcess implements ServerProcess {
         watch =
                 WATCHDOG.scheduleWithFixedDelay(
                         this::checkProgress, periodMillis, periodMillis, TimeUnit.MILLISECONDS);
+    }
+
+    /// Binds the socket in the workspace, and returns the path at which the server finds it. If the
+    /// absolute path is too long for a socket's address, each side uses a shorter one.
+    @SuppressWarnings("try") // The directory is opened only to give it a name in /proc.
+    private static Path bind(ServerSocketChannel listener, Path workspace) throws IOException {
+        Path socket = workspace.resolve(SOCKET_NAME);
+        if (socket.toString().getBytes(UTF_8).length <= MAX_SOCKET_PATH_BYTES) {
+            listener.bind(UnixDomainSocketAddress.of(socket));
+            return socket;
+        }
+        try (var unused = FileChannel.open(workspace)) {
+            listener.bind(UnixDomainSocketAddress.of(descriptorOf(workspace).resolve(SOCKET_NAME)));
+        }
+        return new Workspace(workspace).dataDirectory().relativize(socket);
+    }
+
+    /// Returns the path in /proc of a directory that this JVM has open.
+    private static Path descriptorOf(Path directory) throws IOException {
+        try (var descriptors = Files.newDirectoryStream(Path.of("/proc/self/fd"))) {
+            for (Path descriptor : descriptors) {
+                try {
+                    if (Files.readSymbolicLink(descriptor).equals(directory)) return descriptor;
+                } catch (NoSuchFileException closed) {
+                    // Another thread has closed this descriptor since it was listed.
+                }
+            }
+        }
+        throw new IOException(directory + " is not listed in /proc/self/fd");
     }
 
     private void checkProgress() {

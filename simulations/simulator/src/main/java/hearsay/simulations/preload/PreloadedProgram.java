@@ -74,9 +74,11 @@ public final class PreloadedProgram implements ServerProgram {
                     "%s has version %s; the oldest that can be simulated is Redis 6.2."
                             .formatted(path, found.number()));
         // With this variable, the dynamic loader lists the libraries and exits.
-        var trace = command(List.of("--version"));
+        Path library = PreloadLibrary.path();
+        String name = "./" + library.getFileName();
+        var trace = command(name, List.of("--version")).directory(library.getParent().toFile());
         trace.environment().put("LD_TRACE_LOADED_OBJECTS", "1");
-        if (!CommandResult.of(trace).output().contains(PreloadLibrary.path() + " (0x"))
+        if (!CommandResult.of(trace).output().contains(name + " (0x"))
             throw new ServerException(
                     path
                             + " does not load the simulator's library. It must be linked dynamically with glibc, and not be setuid.");
@@ -86,20 +88,26 @@ public final class PreloadedProgram implements ServerProgram {
     @Override
     public ServerProcess start(Path workspace, List<String> arguments, int pid, long seed)
             throws IOException {
-        var command =
-                command(arguments).directory(new Workspace(workspace).dataDirectory().toFile());
+        Path directory = new Workspace(workspace).dataDirectory();
+        Path link = workspace.resolve("preload.so");
+        Files.createSymbolicLink(link, PreloadLibrary.path());
+        String library = directory.relativize(link).toString();
+        var command = command(library, arguments).directory(directory.toFile());
         command.environment().put("HEARSAY_PID", Integer.toString(pid));
         command.environment().put("HEARSAY_SEED", "%016x".formatted(seed));
         return new PreloadedProcess(command, workspace, turnTimeout);
     }
 
     /// The environment is fixed, so that a run does not depend on its user.
-    private ProcessBuilder command(List<String> arguments) {
+    ///
+    /// @param library a path from the working directory. An absolute one may contain a space or a
+    ///     colon, at which the loader splits LD_PRELOAD; there is no way to escape them
+    private ProcessBuilder command(String library, List<String> arguments) {
         var command =
                 new ProcessBuilder(
                         Stream.concat(Stream.of(path.toString()), arguments.stream()).toList());
         command.environment().keySet().retainAll(List.of("LD_LIBRARY_PATH"));
-        command.environment().put("LD_PRELOAD", PreloadLibrary.path().toString());
+        command.environment().put("LD_PRELOAD", library);
         command.environment().put("TZ", "UTC0");
         return command;
     }

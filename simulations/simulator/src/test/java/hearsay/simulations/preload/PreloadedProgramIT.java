@@ -93,13 +93,7 @@ class PreloadedProgramIT {
                                         .formatted(spinning))
                         .path();
         Process simulator =
-                new ProcessBuilder(
-                                ProcessHandle.current().info().command().orElseThrow(),
-                                "-Djava.io.tmpdir=" + Files.createDirectory(directory.resolve("t")),
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                Simulator.class.getName(),
-                                program.toString())
+                simulator(program, Files.createDirectory(directory.resolve("t")))
                         .redirectErrorStream(true)
                         .redirectOutput(directory.resolve("simulator.log").toFile())
                         .start();
@@ -114,6 +108,30 @@ class PreloadedProgramIT {
             simulator.destroyForcibly();
             processesOf(program).forEach(ProcessHandle::destroyForcibly);
         }
+    }
+
+    @Test
+    void paths_may_contain_the_separators_of_ld_preload_and_exceed_a_socket_address()
+            throws IOException {
+        Path folder = Files.createDirectory(directory.resolve("a b:c" + "d".repeat(108)));
+        Path link = Files.createSymbolicLink(directory.resolve("link"), folder);
+        Path compiled = compile("if (fork() != 0) sleep(100); select(1, 0, 0, 0, 0);").path();
+        var simulator = simulator(Files.move(compiled, folder.resolve("my server")), link);
+        simulator.environment().put("XDG_CACHE_HOME", folder.toString());
+
+        // Only a child that has the library, and has reached the simulator, can cause this message.
+        assertThat(CommandResult.of(simulator).output()).contains("not simulated: select");
+    }
+
+    private static ProcessBuilder simulator(Path program, Path temporaryDirectory) {
+        return new ProcessBuilder(
+                ProcessHandle.current().info().command().orElseThrow(),
+                "-XX:TieredStopAtLevel=1",
+                "-Djava.io.tmpdir=" + temporaryDirectory,
+                "-cp",
+                System.getProperty("java.class.path"),
+                Simulator.class.getName(),
+                program.toString());
     }
 
     static final class Simulator {
