@@ -124,6 +124,7 @@ void channel_flush(void) {
 }
 
 void channel_exchange(int64_t deadline) {
+    counter_check(); // The turn may have loaded a module.
     channel_emit((struct message){.kind = WAIT, .first = deadline}, NULL);
     channel_flush();
     receive_events();

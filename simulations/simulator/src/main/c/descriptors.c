@@ -155,7 +155,8 @@ int dup(int descriptor) {
 int dup2(int from, int to) {
     if (socket_of(from) != NULL || socket_of(to) != NULL || is_pipe(from) || is_pipe(to))
         unsupported("dup2 of a connection");
-    return (int)syscall(SYS_dup2, from, to);
+    if (from == to) return fcntl(from, F_GETFD) < 0 ? -1 : to;
+    return (int)syscall(SYS_dup3, from, to, 0);
 }
 
 int ioctl(int descriptor, unsigned long request, ...) {

@@ -11,14 +11,22 @@
 #include <sys/utsname.h>
 #include <unistd.h>
 
-enum { PROCESSORS = 2, MEMORY_PAGES = 4 * 1024 * 1024, OPEN_FILES = 1024 * 1024 };
+enum { PROCESSORS = 2, OPEN_FILES = 1024 * 1024 };
+
+#define MEMORY_BYTES (16L * 1024 * 1024 * 1024)
+
+#if defined(__aarch64__)
+#define ARCHITECTURE "aarch64"
+#else
+#define ARCHITECTURE "x86_64"
+#endif
 
 // The C library's second name for sysconf. The allocator calls it before dlsym can work.
 long __sysconf(int name);
 
 long sysconf(int name) {
     if (name == _SC_NPROCESSORS_CONF || name == _SC_NPROCESSORS_ONLN) return PROCESSORS;
-    return name == _SC_PHYS_PAGES ? MEMORY_PAGES : __sysconf(name);
+    return name == _SC_PHYS_PAGES ? MEMORY_BYTES / __sysconf(_SC_PAGESIZE) : __sysconf(name);
 }
 
 int sched_getaffinity(pid_t pid, size_t size, cpu_set_t *processors) {
@@ -34,7 +42,7 @@ int sched_getcpu(void) {
 
 int uname(struct utsname *system) {
     *system = (struct utsname){
-        .sysname = "Linux", .nodename = "simulated", .release = "6.1.0", .machine = "x86_64"};
+        .sysname = "Linux", .nodename = "simulated", .release = "6.1.0", .machine = ARCHITECTURE};
     return 0;
 }
 

@@ -42,6 +42,11 @@ static void limit_spinning(void) {
     if (++spins > MAX_SPINS) sleep_for(SPIN_SLEEP_NANOS);
 }
 
+// Asks the kernel without waiting. arm64 has no system calls named poll and epoll_wait.
+static bool poll_kernel(struct pollfd *entry) {
+    return syscall(SYS_ppoll, entry, 1, &(struct timespec){0}, NULL, 0) > 0;
+}
+
 struct poll_call {
     struct pollfd *entries;
     nfds_t entry_count;
@@ -54,7 +59,7 @@ static bool collect_poll_events(void *argument) {
     for (nfds_t i = 0; i < call->entry_count; i++) {
         struct pollfd *entry = &call->entries[i];
         struct socket *socket = socket_of(entry->fd);
-        if (socket == NULL) syscall(SYS_poll, entry, 1, 0);
+        if (socket == NULL) poll_kernel(entry);
         else entry->revents = (short)events_among(socket, (uint16_t)entry->events);
         if (entry->revents != 0) call->ready_count++;
     }
@@ -105,8 +110,7 @@ int epoll_ctl(int epoll, int operation, int descriptor, struct epoll_event *even
 
 static bool has_epoll_events(void *argument) {
     int epoll = *(int *)argument;
-    bool has_events =
-        pipes_may_be_ready && syscall(SYS_poll, &(struct pollfd){epoll, POLLIN, 0}, 1, 0) > 0;
+    bool has_events = pipes_may_be_ready && poll_kernel(&(struct pollfd){epoll, POLLIN, 0});
     pipes_may_be_ready = has_events || has_child();
     for (struct socket *socket = sockets; socket != NULL; socket = socket->next) {
         if (socket->epoll != epoll || socket->ready_rank == 0) continue;
@@ -139,7 +143,8 @@ static int report_sockets(int epoll, struct epoll_event *events, int capacity) {
 }
 
 static int report_pipes(int epoll, struct epoll_event *events, int capacity) {
-    long count = pipes_may_be_ready ? syscall(SYS_epoll_wait, epoll, events, capacity, 0) : 0;
+    if (!pipes_may_be_ready) return 0;
+    long count = syscall(SYS_epoll_pwait, epoll, events, capacity, 0, NULL, 0);
     return count < 0 ? 0 : (int)count;
 }
 

@@ -13,6 +13,8 @@
 //   threads.c      one thread at a time
 //   locks.c        mutexes, read-write locks and semaphores
 //   clock.c        time and sleeping
+//   counter.c      the processor's counter
+//   signals.c      SIGSEGV, which both counter.c and the server handle
 //   sockets.c      TCP and names
 //   descriptors.c  read, write and close, for sockets, pipes and files
 //   polling.c      poll and epoll
@@ -28,6 +30,7 @@
 #include <stdint.h>
 #include <sys/epoll.h>
 #include <sys/types.h>
+#include <sys/ucontext.h>
 
 // Only the functions that replace those of the C library are visible to the server.
 #pragma GCC visibility push(hidden)
@@ -125,6 +128,19 @@ extern int64_t wall_nanos;
 void sleep_for(int64_t nanos);
 // Returns the monotonic time of an absolute timeout on either clock.
 int64_t deadline_at(const struct timespec *time);
+
+// ---- counter.c ----
+
+// Executes the interrupted instruction if it reads the counter, and returns whether it does.
+bool counter_emulate(mcontext_t *processor);
+// Ends the run if the code that has been loaded so far could read the real counter.
+void counter_check(void);
+// The trap outlasts execve but its handler does not, and the loader reads the counter.
+void counter_remove_trap(void);
+
+// ---- signals.c ----
+
+void signals_install_handler(void);
 
 // ---- sockets.c ----
 

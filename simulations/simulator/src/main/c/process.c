@@ -43,6 +43,7 @@ static void restart_reproducibly(char **arguments, char **environment) {
     personality((unsigned)personality(0xffffffff) | ADDR_NO_RANDOMIZE);
     const char *program = arguments[0];
     arguments[0] = name;
+    counter_remove_trap();
     syscall(SYS_execve, program, arguments, environment);
     abort();
 }
@@ -93,6 +94,7 @@ __attribute__((constructor)) static void start(int count, char **arguments, char
     channel_open(channel_path);
     die_with_simulator();
     forbid_real_network();
+    counter_check();
 }
 
 // ---- Children. ----

@@ -159,12 +159,11 @@ void freeaddrinfo(struct addrinfo *info) {
 static struct sockaddr_un unix_address;
 
 int chmod(const char *path, mode_t mode) {
-    return strcmp(path, unix_address.sun_path) == 0 ? 0 : (int)syscall(SYS_chmod, path, mode);
+    return strcmp(path, unix_address.sun_path) == 0 ? 0 : fchmodat(AT_FDCWD, path, mode, 0);
 }
 
 int chown(const char *path, uid_t owner, gid_t group) {
-    return strcmp(path, unix_address.sun_path) == 0 ? 0
-                                                    : (int)syscall(SYS_chown, path, owner, group);
+    return strcmp(path, unix_address.sun_path) == 0 ? 0 : fchownat(AT_FDCWD, path, owner, group, 0);
 }
 
 int socket(int domain, int type, int protocol) {

@@ -47,6 +47,10 @@ final class ServerConfiguration {
 
     /// Returns the command-line arguments. They override the configuration file.
     List<String> arguments(Path file, boolean isSentinel) {
+        return arguments(file, isSentinel, System.getProperty("os.arch"));
+    }
+
+    List<String> arguments(Path file, boolean isSentinel, String architecture) {
         var arguments = new ArrayList<>(List.of(file.toString()));
         if (isSentinel) arguments.add("--sentinel");
         arguments.addAll(List.of("--dir", ".", "--logfile", "", "--loglevel", "debug"));
@@ -56,6 +60,9 @@ final class ServerConfiguration {
         // The allocator's thread wakes in real time.
         arguments.addAll(List.of("--jemalloc-bg-thread", "no"));
         if (release.isIn("7.0", "7.2")) arguments.addAll(List.of("--enable-debug-command", "yes"));
+        // On arm64, a server looks in /proc for a bug of old kernels, and exits if it cannot.
+        if (architecture.equals("aarch64"))
+            arguments.addAll(List.of("--ignore-warnings", "ARM64-COW-BUG"));
         return arguments;
     }
 

@@ -26,18 +26,31 @@ public final class PreloadLibrary {
                     "preload.h",
                     "channel.c",
                     "clock.c",
+                    "counter.c",
                     "descriptors.c",
                     "files.c",
                     "locks.c",
                     "machine.c",
                     "polling.c",
                     "process.c",
+                    "signals.c",
                     "sockets.c",
                     "threads.c",
                     "unsupported.c");
 
+    /// counter.c calls the C library while the loader is still relocating. With some linkers, the
+    /// procedure linkage table is not ready by then.
     private static final List<String> OPTIONS =
-            List.of("-std=gnu11", "-D_GNU_SOURCE", "-U_FORTIFY_SOURCE", "-O2", "-shared", "-fPIC");
+            List.of(
+                    "-std=gnu11",
+                    "-D_GNU_SOURCE",
+                    "-U_FORTIFY_SOURCE",
+                    "-O2",
+                    "-shared",
+                    "-fPIC",
+                    "-fno-plt");
+
+    private static final List<String> ARCHITECTURES = List.of("amd64", "aarch64");
 
     private static @Nullable Path library;
 
@@ -51,12 +64,7 @@ public final class PreloadLibrary {
     /// @throws ServerException if this machine cannot run or compile the library
     static synchronized Path path() {
         if (library != null) return library;
-        String system = System.getProperty("os.name") + " on " + System.getProperty("os.arch");
-        if (!system.equals("Linux on amd64"))
-            throw new ServerException(
-                    "Real servers can be simulated only by Linux on amd64, but this is "
-                            + system
-                            + ".");
+        requireSupported();
         try {
             Path file = cacheDirectory().resolve(fileName());
             if (!Files.exists(file)) compileOrCopy(file);
@@ -69,8 +77,25 @@ public final class PreloadLibrary {
         }
     }
 
+    /// @throws ServerException if the library cannot run on this machine
+    static void requireSupported() {
+        requireSupported(System.getProperty("os.name"), System.getProperty("os.arch"));
+    }
+
+    static void requireSupported(String system, String architecture) {
+        if (system.equals("Linux") && ARCHITECTURES.contains(architecture)) return;
+        String advice =
+                system.startsWith("Mac")
+                        ? "Run Hearsay in a Linux container (see \"On a Mac\" in docs/guides/real-servers.md)"
+                        : "Use such a machine";
+        throw new ServerException(
+                "Real servers can be simulated only by Linux on x86-64 or arm64, but this is %s on %s. %s, or name no server to simulate the model."
+                        .formatted(system, architecture, advice));
+    }
+
+    /// The name includes the architecture, because different machines may share a home directory.
     private static String fileName() throws IOException {
-        return "preload-" + digestOfSources() + ".so";
+        return "preload-%s-%s.so".formatted(System.getProperty("os.arch"), digestOfSources());
     }
 
     private static String compiler() {
@@ -100,12 +125,13 @@ public final class PreloadLibrary {
     }
 
     /// Compiles in a directory of its own, so that concurrent runs never see a partial file.
-    static void compile(String compiler, Path target) throws IOException {
+    static void compile(String compiler, Path target, String... moreOptions) throws IOException {
         Path directory = Files.createTempDirectory(target.getParent(), "preload");
         Path output = directory.resolve("preload.so");
         try {
             var command = new ArrayList<>(List.of(compiler, "-o", output.toString()));
             command.addAll(OPTIONS);
+            command.addAll(List.of(moreOptions));
             for (String name : SOURCES) {
                 Path source = Files.write(directory.resolve(name), read(name));
                 if (name.endsWith(".c")) command.add(source.toString());

@@ -62,6 +62,7 @@ public final class PreloadedProgram implements ServerProgram {
     /// Makes sure that the library will be loaded, because a server without it would open real
     /// sockets.
     private Release probe() throws IOException {
+        PreloadLibrary.requireSupported();
         try (InputStream file = Files.newInputStream(path)) {
             if (!Arrays.equals(file.readNBytes(ELF_MAGIC.length), ELF_MAGIC))
                 throw new ServerException(
@@ -101,7 +102,7 @@ public final class PreloadedProgram implements ServerProgram {
     /// The environment is fixed, so that a run does not depend on its user.
     ///
     /// @param library a path from the working directory. An absolute one may contain a space or a
-    ///     colon, at which the loader splits LD_PRELOAD; there is no way to escape them
+    ///   colon, at which the loader splits LD_PRELOAD; there is no way to escape them
     private ProcessBuilder command(String library, List<String> arguments) {
         var command =
                 new ProcessBuilder(

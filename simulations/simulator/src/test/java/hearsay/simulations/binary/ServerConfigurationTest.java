@@ -21,6 +21,17 @@ class ServerConfigurationTest {
         assertThat(adaptFor("older", "protected-mode")).isEqualTo("cluster-enabled yes\n");
     }
 
+    @Test
+    void server_on_arm64_starts_although_it_cannot_test_the_kernel() throws IOException {
+        Path file = Files.createFile(directory.resolve("server"));
+        var configuration = new ServerConfiguration(new Program(file, Release.redis("7.2.0")));
+
+        assertThat(configuration.arguments(Path.of("redis.conf"), false, "aarch64"))
+                .containsSequence("--ignore-warnings", "ARM64-COW-BUG");
+        assertThat(configuration.arguments(Path.of("redis.conf"), false, "amd64"))
+                .doesNotContain("--ignore-warnings");
+    }
+
     private String adaptFor(String name, String knownDirective) throws IOException {
         var program =
                 new Program(

@@ -1,6 +1,7 @@
 package hearsay.simulations.preload;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.gossip.model.Address;
 import hearsay.gossip.model.NodeId;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -41,12 +43,16 @@ class KernelContractIT {
     private static Path program;
 
     @BeforeAll
-    static void compile() throws IOException {
-        Path source = directory.resolve("contract.c");
-        try (var text = KernelContractIT.class.getResourceAsStream("contract.c")) {
+    static void compileContract() throws IOException {
+        program = compile("contract");
+    }
+
+    private static Path compile(String name) throws IOException {
+        Path source = directory.resolve(name + ".c");
+        try (var text = KernelContractIT.class.getResourceAsStream(name + ".c")) {
             Files.copy(text, source);
         }
-        program = directory.resolve("contract");
+        Path executable = directory.resolve(name);
         outputOf(
                 ExternalTools.require("cc").toString(),
                 "-O2",
@@ -57,9 +63,10 @@ class KernelContractIT {
                 "-Wextra",
                 "-Werror",
                 "-o",
-                program.toString(),
+                executable.toString(),
                 source.toString(),
                 "-lpthread");
+        return executable;
     }
 
     @ParameterizedTest
@@ -74,7 +81,9 @@ class KernelContractIT {
                 "refusal",
                 "timeouts",
                 "child_process",
-                "locks"
+                "locks",
+                "file_calls",
+                "crash_handler"
             })
     void program_sees_the_same_as_on_linux(String name) throws IOException {
         String onLinux = outputOf(program.toString(), name, "0");
@@ -93,6 +102,35 @@ class KernelContractIT {
             assertThat(simulate("racing_threads", seed)).isEqualTo(outputs.get(seed));
     }
 
+    @Test
+    void hardware_clock_shows_virtual_time_or_is_refused() throws IOException {
+        var reader = new Case(compile("hardware-clock"), "reader");
+
+        if (!kernelTrapsCounter()) {
+            assertThatThrownBy(() -> simulate(reader, 1))
+                    .hasMessageContainingAll("not simulated: the hardware clock", "Linux 6.12");
+            return;
+        }
+        assertThat(simulate(reader, 1))
+                .isEqualTo(
+                        """
+                        before constructors: 0
+                        frequency: 1000000000
+                        with a crash handler: 1000000000
+                        in a handler: 1000000000
+                        in a thread that blocks signals: 1000000000
+                        in a child: 1000000000
+                        while crashing: 1000000000
+                        """);
+    }
+
+    private static boolean kernelTrapsCounter() {
+        String[] parts = System.getProperty("os.version").split("\\D", -1);
+        int[] version = {Integer.parseInt(parts[0]), Integer.parseInt(parts[1])};
+        return System.getProperty("os.arch").equals("amd64")
+                || Arrays.compare(version, new int[] {6, 12}) >= 0;
+    }
+
     private static String outputOf(String... command) throws IOException {
         var result = CommandResult.of(new ProcessBuilder(command));
         assertThat(result.status()).as(result.output()).isZero();
@@ -100,6 +138,11 @@ class KernelContractIT {
     }
 
     private static String simulate(String name, long seed) {
+        return simulate(new Case(program, name), seed);
+    }
+
+    private static String simulate(Case testCase, long seed) {
+        String name = testCase.name();
         try (var simulation = new Simulation(seed)) {
             var queue = simulation.eventQueue();
             var log = new EventLog(queue::nanos);
@@ -108,7 +151,7 @@ class KernelContractIT {
             var server =
                     new BinaryServer(
                             new ServerLaunch(
-                                    new Case(name),
+                                    testCase,
                                     name,
                                     "/data",
                                     Optional.empty(),
@@ -130,12 +173,7 @@ class KernelContractIT {
         }
     }
 
-    private record Case(String name) implements ServerProgram {
-        @Override
-        public Path path() {
-            return program;
-        }
-
+    private record Case(Path path, String name) implements ServerProgram {
         @Override
         public Release release() {
             return Release.redis("7.2.0");
@@ -144,7 +182,7 @@ class KernelContractIT {
         @Override
         public ServerProcess start(Path workspace, List<String> arguments, int pid, long seed)
                 throws IOException {
-            return PreloadedProgram.find(program.toString())
+            return PreloadedProgram.find(path.toString())
                     .start(workspace, List.of(name, "" + ADDRESS.port()), pid, seed);
         }
     }

@@ -60,6 +60,24 @@ class PreloadedProgramIT {
     }
 
     @Test
+    void library_compiles_for_arm64_without_warnings() throws IOException {
+        Path library = directory.resolve("library.so");
+
+        PreloadLibrary.compile(
+                ExternalTools.require("aarch64-linux-gnu-gcc").toString(),
+                library,
+                "-Wall",
+                "-Wextra",
+                "-Wconversion",
+                "-Wformat=2",
+                "-Wundef",
+                "-Werror",
+                "-Wl,--no-undefined");
+
+        assertThat(library).isNotEmptyFile();
+    }
+
+    @Test
     void call_that_is_not_simulated_ends_the_run_with_its_name() throws IOException {
         ServerProgram program = compile("select(1, 0, 0, 0, 0);");
 
@@ -114,24 +132,27 @@ class PreloadedProgramIT {
     void paths_may_contain_the_separators_of_ld_preload_and_exceed_a_socket_address()
             throws IOException {
         Path folder = Files.createDirectory(directory.resolve("a b:c" + "d".repeat(108)));
-        Path link = Files.createSymbolicLink(directory.resolve("link"), folder);
+        Path link = Files.createSymbolicLink(directory.resolve("my link:1"), folder);
         Path compiled = compile("if (fork() != 0) sleep(100); select(1, 0, 0, 0, 0);").path();
         var simulator = simulator(Files.move(compiled, folder.resolve("my server")), link);
-        simulator.environment().put("XDG_CACHE_HOME", folder.toString());
 
         // Only a child that has the library, and has reached the simulator, can cause this message.
         assertThat(CommandResult.of(simulator).output()).contains("not simulated: select");
     }
 
-    private static ProcessBuilder simulator(Path program, Path temporaryDirectory) {
-        return new ProcessBuilder(
-                ProcessHandle.current().info().command().orElseThrow(),
-                "-XX:TieredStopAtLevel=1",
-                "-Djava.io.tmpdir=" + temporaryDirectory,
-                "-cp",
-                System.getProperty("java.class.path"),
-                Simulator.class.getName(),
-                program.toString());
+    /// @param folder both the temporary directory and the cache
+    private static ProcessBuilder simulator(Path program, Path folder) {
+        var simulator =
+                new ProcessBuilder(
+                        ProcessHandle.current().info().command().orElseThrow(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-Djava.io.tmpdir=" + folder,
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Simulator.class.getName(),
+                        program.toString());
+        simulator.environment().put("XDG_CACHE_HOME", folder.toString());
+        return simulator;
     }
 
     static final class Simulator {

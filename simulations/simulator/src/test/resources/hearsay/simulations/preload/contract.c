@@ -12,6 +12,9 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/epoll.h>
+#include <sys/mman.h>
+#include <sys/prctl.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
@@ -287,6 +290,43 @@ static void locks(void) {
     SHOW(pthread_join(thread, NULL));
 }
 
+static void file_calls(void) {
+    int file = memfd_create("file", 0);
+    char path[32];
+    struct stat status;
+    snprintf(path, sizeof path, "/proc/self/fd/%d", file);
+    SHOW(chmod(path, 0640));
+    SHOW(chown(path, getuid(), getgid()));
+    SHOW(chown("/dev/null/absent", getuid(), getgid()));
+    SHOW(dup2(file, 100));
+    SHOW(dup2(100, 100));
+    SHOW(dup2(101, 101));
+    require(fstat(100, &status) == 0);
+    SHOW(status.st_mode);
+}
+
+static void report_fault(int number, siginfo_t *info, void *context) {
+    printf("signal %d at %p, with context: %d\n", number, info->si_addr, context != NULL);
+    fflush(stdout);
+}
+
+// The handler runs once. The repeated instruction then kills the child.
+static void crash_handler(void) {
+    struct sigaction action = {.sa_sigaction = report_fault, .sa_flags = SA_SIGINFO | SA_RESETHAND};
+    struct sigaction previous;
+    int *volatile invalid = (int *)8, status;
+    sigaction(SIGSEGV, &action, &previous);
+    if (fork() == 0) {
+        prctl(PR_SET_DUMPABLE, 0);
+        _exit(*invalid);
+    }
+    require(waitpid(-1, &status, 0) > 0);
+    SHOW(WTERMSIG(status));
+    SHOW(previous.sa_handler == SIG_DFL);
+    sigaction(SIGSEGV, NULL, &previous);
+    SHOW(previous.sa_sigaction == report_fault);
+}
+
 // Linux allows both orders.
 static void racing_threads(void) {
     pthread_t first, second;
@@ -320,5 +360,7 @@ int main(int count, char **arguments) {
     CASE(timeouts);
     CASE(child_process);
     CASE(locks);
+    CASE(file_calls);
+    CASE(crash_handler);
     CASE(racing_threads);
 }
