@@ -22,6 +22,11 @@ final class ServerLog {
     private static final Pattern CRASH_CAUSE =
             Pattern.compile("crashed by signal|==> |Guru Meditation");
 
+    /// The clocks that show virtual time. The counter of counter.c runs at 1 GHz, which a server's
+    /// calibration may round.
+    private static final Pattern VIRTUAL_CLOCK =
+            Pattern.compile("clock_gettime|@ 1000(\\.0\\d)? ticks/us");
+
     private static final int TAIL_LINES = 8;
 
     private final Log log;
@@ -90,9 +95,9 @@ final class ServerLog {
             if (CRASH_CAUSE.matcher(line.text()).find()) crashCauses.add(line.text());
             return;
         }
-        if (line.text().startsWith("monotonic clock: ") && !line.text().contains("clock_gettime"))
+        if (reportsWrongClock(line.text()))
             throw new ServerException(
-                    "The server reads the processor's clock, which cannot be simulated (%s). Build it without USE_PROCESSOR_CLOCK."
+                    "The server reads the processor's clock, but not at the simulated 1000 ticks/us (%s). Use a build that calls clock_gettime."
                             .formatted(line.text()));
         if (line.role() == 'M' || line.role() == 'S') log.setRole(line.role());
         var event = ClusterLogParser.parse(line.text());
@@ -127,6 +132,10 @@ final class ServerLog {
     /// Returns whether the server or its child has begun a bug report.
     boolean hasCrashed() {
         return hasCrashed;
+    }
+
+    static boolean reportsWrongClock(String message) {
+        return message.startsWith("monotonic clock: ") && !VIRTUAL_CLOCK.matcher(message).find();
     }
 
     /// Returns the failed assertion or the signal from the bug report.
