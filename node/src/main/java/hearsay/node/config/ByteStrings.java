@@ -14,6 +14,7 @@ public final class ByteStrings {
     /// Decodes the bytes as UTF-8 or, if they are not valid UTF-8, as ISO 8859-1, which old files
     /// use.
     public static String toText(String byteString) {
+        if (isAscii(byteString)) return byteString;
         try {
             return decodeUtf8(byteString);
         } catch (CharacterCodingException notUtf8) {
@@ -40,6 +41,11 @@ public final class ByteStrings {
 
     public static byte[] toBytes(String byteString) {
         return byteString.getBytes(ISO_8859_1);
+    }
+
+    private static boolean isAscii(String text) {
+        for (int i = 0; i < text.length(); i++) if (text.charAt(i) >= 0x80) return false;
+        return true;
     }
 
     private static String decodeUtf8(String byteString) throws CharacterCodingException {

@@ -74,12 +74,14 @@ public final class ConfigTokenizer {
     }
 
     static String toLowerCase(String word) {
-        StringBuilder lower = new StringBuilder(word);
+        StringBuilder lower = null;
         for (int i = 0; i < word.length(); i++) {
             char c = word.charAt(i);
-            if (c >= 'A' && c <= 'Z') lower.setCharAt(i, (char) (c + 32));
+            if (c < 'A' || c > 'Z') continue;
+            if (lower == null) lower = new StringBuilder(word);
+            lower.setCharAt(i, (char) (c + 32));
         }
-        return lower.toString();
+        return lower == null ? word : lower.toString();
     }
 
     /// Splits at each separator, keeping empty parts. Empty text gives an empty list.

@@ -1,13 +1,12 @@
 package hearsay.node.config;
 
 import hearsay.node.version.ServerVersion;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -24,13 +23,17 @@ final class DirectiveTable {
     }
 
     private final List<Directive<?>> all;
-    private final Map<String, Directive<?>> byName = new TreeMap<>();
+    private final Map<String, Directive<?>> byName = new LinkedHashMap<>();
+    private final Map<String, Directive<?>> visible = new LinkedHashMap<>();
 
     private DirectiveTable(List<Directive<?>> all) {
         this.all = List.copyOf(all);
         for (Directive<?> directive : all) {
             byName.put(directive.name(), directive);
             if (!directive.alias().isEmpty()) byName.put(directive.alias(), directive);
+            if (directive.is(Directive.Trait.HIDDEN)) continue;
+            visible.put(directive.name(), directive);
+            if (!directive.alias().isEmpty()) visible.put(directive.alias(), directive);
         }
     }
 
@@ -54,15 +57,9 @@ final class DirectiveTable {
         return directive;
     }
 
-    /// Returns every name and alias that a pattern may match, in table order.
-    List<String> visibleNames() {
-        List<String> names = new ArrayList<>();
-        for (Directive<?> directive : all) {
-            if (directive.is(Directive.Trait.HIDDEN)) continue;
-            names.add(directive.name());
-            if (!directive.alias().isEmpty()) names.add(directive.alias());
-        }
-        return names;
+    /// Returns the directives by every name and alias that a pattern may match, in table order.
+    Map<String, Directive<?>> visible() {
+        return Collections.unmodifiableMap(visible);
     }
 
     /// Returns the directive with this name from the oldest version that has it, or null.

@@ -1,5 +1,6 @@
 package hearsay.node.config;
 
+import hearsay.node.resp.ReplyCache;
 import hearsay.node.version.ServerVersion;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -9,9 +10,11 @@ import org.jspecify.annotations.Nullable;
 final class DirectiveValues {
 
     private final Map<String, Object> values = new LinkedHashMap<>();
+    final ReplyCache replyCache = new ReplyCache();
 
     /// @return the previous value
     @Nullable Object put(String name, Object value) {
+        replyCache.clear();
         return values.put(name, value);
     }
 
@@ -20,6 +23,7 @@ final class DirectiveValues {
     }
 
     void restore(Map<String, Object> previous) {
+        replyCache.clear();
         values.putAll(previous);
     }
 

@@ -7,6 +7,7 @@ import hearsay.node.config.Directive.Trait;
 import hearsay.node.encoding.PackedThreshold;
 import hearsay.node.keyspace.Glob;
 import hearsay.node.keyspace.ValueSettings;
+import hearsay.node.resp.ReplyCache;
 import hearsay.node.version.ServerVersion;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -116,17 +117,18 @@ public final class Settings {
     /// are omitted. Hearsay's own directives match `hearsay*` but not `*`.
     public Map<String, String> get(List<String> patterns) {
         Map<String, String> matches = new LinkedHashMap<>();
-        Set<String> seen = new TreeSet<>();
+        Set<String> seen = new LinkedHashSet<>();
         for (String pattern : patterns) {
             if (isPattern(pattern)) {
                 boolean includeHearsay =
                         ConfigTokenizer.toLowerCase(pattern).startsWith(HEARSAY_PREFIX);
-                for (String name : table.visibleNames()) {
+                for (var entry : table.visible().entrySet()) {
+                    String name = entry.getKey();
                     // A tool may copy these settings to a redis-server, which would reject
                     // Hearsay's own.
                     if (name.startsWith(HEARSAY_PREFIX) && !includeHearsay) continue;
                     if (matches(pattern, name) && seen.add(name))
-                        matches.put(name, format(table.require(name)));
+                        matches.put(name, format(entry.getValue()));
                 }
                 continue;
             }
@@ -135,6 +137,11 @@ public final class Settings {
                 matches.put(pattern, format(directive));
         }
         return matches;
+    }
+
+    /// Returns the cache for replies that depend only on the settings. Every change clears it.
+    public ReplyCache replyCache() {
+        return values.replyCache;
     }
 
     /// `CONFIG SET`: applies all pairs or none.

@@ -4,6 +4,7 @@ import hearsay.gossip.version.Difference;
 import hearsay.node.acl.AclCommandInfo;
 import hearsay.node.acl.AclCommandTable;
 import hearsay.node.resp.Arguments;
+import hearsay.node.resp.ReplyCache;
 import hearsay.node.version.ServerVersion;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,6 +22,7 @@ public final class CommandTable {
 
     private final List<Command> commands = new ArrayList<>();
     private final @Nullable Command[] slots = new Command[CAPACITY];
+    private final ReplyCache replyCache = new ReplyCache();
     private int commandCount;
     private final byte[] @Nullable [] names = new byte[CAPACITY][];
 
@@ -86,6 +88,11 @@ public final class CommandTable {
     /// Returns the number of commands and subcommands: one more than the highest [Command#number].
     public int commandCount() {
         return commandCount;
+    }
+
+    /// Returns the cache for replies that depend only on [#all] and the version.
+    public ReplyCache replyCache() {
+        return replyCache;
     }
 
     /// Returns all commands in table order, so that COMMAND LIST is deterministic.
@@ -165,6 +172,7 @@ public final class CommandTable {
     /// @param group the group name shown by COMMAND DOCS
     /// @param categories ACL categories shared by all commands of the group
     public void addAll(String group, String categories, List<Command> rows) {
+        replyCache.clear();
         for (var command : rows) {
             // A container is called only through its subcommands, so it has no category of its own.
             command.categorize(group, command.isContainer() ? "" : categories);

@@ -1,11 +1,13 @@
 package hearsay.node.info;
 
+import hearsay.node.resp.Bytes;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
 /// The registry of INFO sections, which selects the sections for an `INFO …` request.
@@ -13,7 +15,10 @@ import java.util.function.LongSupplier;
 /// Source: Redis documentation of INFO.
 public final class InfoSections {
 
-    private record Registration(String title, boolean byDefault, InfoSection writer) {}
+    private record Registration(
+            String title, boolean byDefault, InfoSection writer, Bytes heading, InfoText text) {}
+
+    private static final byte[] CRLF = {'\r', '\n'};
 
     private final Map<String, Registration> sections = new LinkedHashMap<>();
     private final Map<String, LongSupplier> gauges = new LinkedHashMap<>();
@@ -23,7 +28,10 @@ public final class InfoSections {
     /// @param title the heading, such as `Replication`
     /// @param byDefault whether INFO without arguments includes it
     public void register(String title, boolean byDefault, InfoSection section) {
-        sections.put(title.toLowerCase(Locale.ROOT), new Registration(title, byDefault, section));
+        var heading = Bytes.of("# " + title + "\r\n");
+        sections.put(
+                title.toLowerCase(Locale.ROOT),
+                new Registration(title, byDefault, section, heading, new InfoText(gauges)));
     }
 
     /// Replaces an existing section.
@@ -41,29 +49,25 @@ public final class InfoSections {
     /// Returns the INFO reply for the given arguments: section names, `default`, `all` or
     /// `everything`, ignoring case. Unknown names are ignored.
     public String render(List<String> args) {
-        var selected = selectSections(args);
-        var text = new InfoText(gauges);
-        sections.forEach((name, section) -> {
-            if (!selected.contains(name)) return;
-            text.heading(section.title());
-            section.writer().write(text);
-        });
-        return text.toString();
+        return new String(renderBytes(args), StandardCharsets.UTF_8);
     }
 
-    private Set<String> selectSections(List<String> args) {
-        var selected = new TreeSet<String>();
-        for (var arg : args.isEmpty() ? List.of("default") : args) {
-            switch (arg.toLowerCase(Locale.ROOT)) {
-                case "all", "everything" -> selected.addAll(sections.keySet());
-                case "default" ->
-                        sections.forEach((name, section) -> {
-                            if (section.byDefault()) selected.add(name);
-                        });
-                case "module_list" -> selected.add("modules");
-                default -> selected.add(arg.toLowerCase(Locale.ROOT));
+    /// Like [#render], in UTF-8.
+    public byte[] renderBytes(List<String> args) {
+        var names = new ArrayList<String>(args.size());
+        for (var arg : args) names.add(arg.toLowerCase(Locale.ROOT));
+        if (names.contains("module_list")) names.add("modules");
+        boolean all = names.contains("all") || names.contains("everything");
+        boolean defaults = names.isEmpty() || names.contains("default");
+        var out = new ByteArrayOutputStream(all || defaults ? 8192 : 512);
+        for (var entry : sections.entrySet()) {
+            var section = entry.getValue();
+            if (all || (defaults && section.byDefault) || names.contains(entry.getKey())) {
+                if (out.size() > 0) out.writeBytes(CRLF);
+                out.writeBytes(section.heading.array());
+                out.writeBytes(section.text.render(section.writer));
             }
         }
-        return selected;
+        return out.toByteArray();
     }
 }

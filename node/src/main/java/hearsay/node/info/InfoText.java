@@ -1,5 +1,9 @@
 package hearsay.node.info;
 
+import static java.lang.Double.doubleToRawLongBits;
+import static java.lang.Double.longBitsToDouble;
+
+import hearsay.node.resp.FieldText;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.LongSupplier;
@@ -9,24 +13,26 @@ public final class InfoText {
 
     private static final String UNITS = "KMGTP";
 
-    private final StringBuilder text = new StringBuilder();
+    private final FieldText text = new FieldText(":", "\r\n");
     private final Map<String, LongSupplier> gauges;
 
     InfoText(Map<String, LongSupplier> gauges) {
         this.gauges = gauges;
     }
 
-    void heading(String title) {
-        if (!text.isEmpty()) text.append("\r\n");
-        text.append("# ").append(title).append("\r\n");
+    /// Returns the current lines of a section, in UTF-8.
+    byte[] render(InfoSection section) {
+        text.clear();
+        section.write(this);
+        return text.toBytes();
     }
 
     public void line(String name, String value) {
-        text.append(name).append(':').append(value).append("\r\n");
+        text.add(name, value);
     }
 
     public void line(String name, long value) {
-        text.append(name).append(':').append(value).append("\r\n");
+        text.add(name, value);
     }
 
     /// Writes a boolean as 1 or 0.
@@ -36,23 +42,23 @@ public final class InfoText {
 
     /// Writes a number with two decimal places.
     public void decimal(String name, double value) {
-        line(name, decimal(value));
+        text.add(name, doubleToRawLongBits(value), bits -> decimal(longBitsToDouble(bits)));
     }
 
     public void percent(String name, double value) {
-        line(name, decimal(value) + "%");
+        text.add(name, doubleToRawLongBits(value), bits -> decimal(longBitsToDouble(bits)) + "%");
     }
 
     /// Writes microseconds as seconds.
     public void seconds(String name, long micros) {
-        line(name, String.format(Locale.ROOT, "%s.%06d", micros / 1_000_000, micros % 1_000_000));
+        text.add(name, micros, value -> formatScaled(value, 1_000_000));
     }
 
     /// Writes a memory size in bytes and in human-readable form: `used_memory:2048`
     /// `used_memory_human:2.00K`.
     public void memory(String name, long bytes) {
         line(name, bytes);
-        line(name + "_human", formatBytes(bytes));
+        text.add(name.concat("_human"), bytes, InfoText::formatBytes);
     }
 
     /// Writes a metric registered with [InfoSections#registerGauge]. Writes 0 if none is
@@ -81,11 +87,24 @@ public final class InfoText {
     }
 
     private static String decimal(double value) {
-        return String.format(Locale.ROOT, "%.2f", value);
+        return formatDecimal(value, 2);
     }
 
-    @Override
-    public String toString() {
-        return text.toString();
+    /// Formats a number like `%.2f`, with one to six decimal places. [String#format] costs as much
+    /// as dozens of other lines, so it gets only the unusual values and those near a rounding tie.
+    public static String formatDecimal(double value, int places) {
+        long scale = 1;
+        for (int i = 0; i < places; i++) scale *= 10;
+        double scaled = value * scale;
+        long rounded = Math.round(scaled);
+        boolean isInRange = Double.compare(scaled, 0.0) >= 0 && scaled < 1e11;
+        if (isInRange && Math.abs(scaled - rounded) < 0.499) return formatScaled(rounded, scale);
+        return String.format(Locale.ROOT, "%." + places + "f", value);
+    }
+
+    /// Formats `units / scale`, where `scale` is a power of ten.
+    private static String formatScaled(long units, long scale) {
+        // Adding the scale keeps the leading zeros of the fraction.
+        return units / scale + "." + Long.toString(scale + units % scale).substring(1);
     }
 }

@@ -1,12 +1,13 @@
 package hearsay.node.machine;
 
 import hearsay.node.port.Machine;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
 import java.lang.management.ThreadMXBean;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.concurrent.TimeUnit;
@@ -41,11 +42,24 @@ public final class LocalMachine implements Machine {
 
     private final MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
     private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    private final Sampled<Long> resident =
+            new Sampled<>(LocalMachine::residentBytes, System::nanoTime);
+    private final Sampled<CpuTime> processCpu =
+            new Sampled<>(LocalMachine::readProcessCpuTime, System::nanoTime);
+    private final Sampled<CpuTime> threadCpu =
+            new Sampled<>(this::readThreadCpuTime, System::nanoTime);
     private final String multiplexing;
     private final int nodeCount;
     private final boolean reportsFileLimit;
     private @Nullable AvailableMemory availableMemory;
     private @Nullable ConcurrentGcTrigger collector;
+
+    /// Facts that are read once, as in Redis.
+    private static final class Constants {
+        static final long PHYSICAL_BYTES = physicalMemoryBytes();
+        static final String OPERATING_SYSTEM = describeOperatingSystem();
+        static final String EXECUTABLE = ProcessHandle.current().info().command().orElse("");
+    }
 
     /// @param multiplexing see [Machine#multiplexingApi]
     /// @param nodeCount the number of nodes in this JVM; each gets an equal share of the heap
@@ -67,8 +81,8 @@ public final class LocalMachine implements Machine {
                 heap.getUsed(),
                 heap.getCommitted(),
                 Runtime.getRuntime().maxMemory() / nodeCount,
-                residentBytes(),
-                physicalMemoryBytes());
+                resident.get(),
+                Constants.PHYSICAL_BYTES);
     }
 
     /// Considers the system's available memory only once the heap has grown, because a small heap
@@ -164,6 +178,10 @@ public final class LocalMachine implements Machine {
 
     @Override
     public CpuTime processCpuTime() {
+        return processCpu.get();
+    }
+
+    private static CpuTime readProcessCpuTime() {
         var stat = findLine(STAT_FILE, "");
         if (stat == null) {
             var system = operatingSystemBean();
@@ -171,7 +189,7 @@ public final class LocalMachine implements Machine {
             return new CpuTime(0, micros);
         }
         // The program name may contain spaces; it ends at the last parenthesis.
-        var fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+        var fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", SYSTEM_TICKS_INDEX + 2);
         return new CpuTime(
                 Long.parseLong(fields[SYSTEM_TICKS_INDEX]) * TICK_MICROS,
                 Long.parseLong(fields[USER_TICKS_INDEX]) * TICK_MICROS);
@@ -179,6 +197,10 @@ public final class LocalMachine implements Machine {
 
     @Override
     public CpuTime threadCpuTime() {
+        return threadCpu.get();
+    }
+
+    private CpuTime readThreadCpuTime() {
         if (!threads.isCurrentThreadCpuTimeSupported()) return CpuTime.NONE;
         long total = threads.getCurrentThreadCpuTime() / 1000;
         long user = threads.getCurrentThreadUserTime() / 1000;
@@ -197,6 +219,10 @@ public final class LocalMachine implements Machine {
 
     @Override
     public String operatingSystem() {
+        return Constants.OPERATING_SYSTEM;
+    }
+
+    private static String describeOperatingSystem() {
         var architecture = System.getProperty("os.arch");
         return System.getProperty("os.name")
                 + " "
@@ -212,7 +238,7 @@ public final class LocalMachine implements Machine {
 
     @Override
     public String executable() {
-        return ProcessHandle.current().info().command().orElse("");
+        return Constants.EXECUTABLE;
     }
 
     @Override
@@ -236,7 +262,9 @@ public final class LocalMachine implements Machine {
 
     private static long residentBytes() {
         var line = findLine(STATUS_FILE, "VmRSS:");
-        return line == null ? 0 : Long.parseLong(line.replaceAll("[^0-9]", "")) * 1024;
+        if (line == null) return 0;
+        var kilobytes = line.substring("VmRSS:".length(), line.length() - "kB".length());
+        return Long.parseLong(kilobytes.strip()) * 1024;
     }
 
     private static long physicalMemoryBytes() {
@@ -251,12 +279,13 @@ public final class LocalMachine implements Machine {
                 : null;
     }
 
+    /// Returns the text from the first occurrence of `prefix` to the end of its line, or null.
     private static @Nullable String findLine(Path file, String prefix) {
-        try {
-            return Files.readAllLines(file).stream()
-                    .filter(line -> line.startsWith(prefix))
-                    .findFirst()
-                    .orElse(null);
+        try (var in = new FileInputStream(file.toFile())) {
+            var text = new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
+            int start = text.indexOf(prefix);
+            int end = text.indexOf('\n', start);
+            return start < 0 || end < 0 ? null : text.substring(start, end);
         } catch (IOException notLinux) {
             return null;
         }

@@ -5,7 +5,8 @@ import java.util.random.RandomGenerator;
 
 /// A node's view of its process and host, and the ability to pause itself.
 ///
-/// Sizes are in bytes. Unknown values are 0 or the empty string.
+/// Sizes are in bytes. Unknown values are 0 or the empty string. CPU times and the resident size
+/// may be up to 10 ms old.
 public interface Machine {
 
     /// Memory usage.

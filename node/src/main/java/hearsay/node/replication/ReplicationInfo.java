@@ -88,13 +88,11 @@ final class ReplicationInfo {
         for (var replica : replicas.all()) {
             text.line(
                     "slave" + index++,
-                    "ip=%s,port=%s,state=%s,offset=%s,lag=%s"
-                                    .formatted(
-                                            replica.address(),
-                                            replica.listeningPort,
-                                            replica.stateName(),
-                                            replica.acknowledgedOffset,
-                                            replica.lagSeconds(nowMillis))
+                    ("ip=" + replica.address())
+                            + (",port=" + replica.listeningPort)
+                            + (",state=" + replica.stateName())
+                            + (",offset=" + replica.acknowledgedOffset)
+                            + (",lag=" + replica.lagSeconds(nowMillis))
                             + typeSuffix(replica, version));
         }
         if (version.has(Difference.DUAL_CHANNEL_REPLICATION))

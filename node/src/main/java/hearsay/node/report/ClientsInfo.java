@@ -104,10 +104,14 @@ final class ClientsInfo {
     }
 
     private long sumOverSessions(ToLongFunction<Session> counter) {
-        return sessions.all().stream().mapToLong(counter).sum();
+        long sum = 0;
+        for (var session : sessions.all()) sum += counter.applyAsLong(session);
+        return sum;
     }
 
     private long maxOverSessions(ToLongFunction<Session> size) {
-        return sessions.all().stream().mapToLong(size).max().orElse(0);
+        long max = 0;
+        for (var session : sessions.all()) max = Math.max(max, size.applyAsLong(session));
+        return max;
     }
 }

@@ -8,7 +8,6 @@ import hearsay.node.info.InfoText;
 import hearsay.node.resp.Doubles;
 import hearsay.node.server.CommandStatistics;
 import java.util.List;
-import java.util.Locale;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
 
@@ -44,12 +43,8 @@ public final class CommandsInfo {
                     if (micros.isEmpty()) return;
                     var line = new StringJoiner(",");
                     for (int i = 0; i < micros.size(); i++) {
-                        line.add(
-                                String.format(
-                                        Locale.ROOT,
-                                        "p%s=%.3f",
-                                        Doubles.text(percentiles.get(i)),
-                                        micros.get(i)));
+                        var label = "p" + Doubles.text(percentiles.get(i));
+                        line.add(label + "=" + InfoText.formatDecimal(micros.get(i), 3));
                     }
                     text.line("latency_percentiles_usec_" + command.fullName(), line.toString());
                 });
@@ -65,14 +60,11 @@ public final class CommandsInfo {
                     double perCall = line.calls() == 0 ? 0 : (double) line.micros() / line.calls();
                     text.line(
                             "cmdstat_" + command.fullName(),
-                            String.format(
-                                    Locale.ROOT,
-                                    "calls=%s,usec=%s,usec_per_call=%.2f,rejected_calls=%s,failed_calls=%s",
-                                    line.calls(),
-                                    line.micros(),
-                                    perCall,
-                                    line.rejected(),
-                                    line.failed()));
+                            ("calls=" + line.calls())
+                                    + (",usec=" + line.micros())
+                                    + (",usec_per_call=" + InfoText.formatDecimal(perCall, 2))
+                                    + (",rejected_calls=" + line.rejected())
+                                    + (",failed_calls=" + line.failed()));
                 });
     }
 

@@ -51,8 +51,9 @@ final class DataInfo {
     void writeThreads(InfoText text) {
         text.line(
                 "io_thread_0",
-                "clients=%s,reads=%s,writes=%s"
-                        .formatted(sessions.all().size(), statistics.reads, statistics.writes));
+                ("clients=" + sessions.all().size())
+                        + (",reads=" + statistics.reads)
+                        + (",writes=" + statistics.writes));
     }
 
     void writeStats(InfoText text) {
@@ -156,6 +157,6 @@ final class DataInfo {
 
     /// Replaces characters that would break an INFO line with underscores.
     private static String sanitize(String name) {
-        return name.replaceAll("[#:\\n\\r]", "_");
+        return name.replace('#', '_').replace(':', '_').replace('\n', '_').replace('\r', '_');
     }
 }

@@ -1,7 +1,8 @@
 package hearsay.node.resp;
 
-import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -28,16 +29,16 @@ public final class InlineArgs {
     /// @param joinsTextToQuotes true if a word may go on after a closing quote
     public static @Nullable InlineArgs split(
             byte[] line, int from, int to, boolean joinsTextToQuotes) {
-        var out = new ByteArrayOutputStream(to - from);
+        var out = ByteBuffer.allocate(to - from);
         var ranges = new ArrayList<int[]>();
         int i = from;
         while (true) {
             while (i < to && isSpace(line[i])) i++;
-            if (i >= to) return new InlineArgs(out.toByteArray(), ranges);
-            int start = out.size();
+            if (i >= to) return new InlineArgs(Arrays.copyOf(out.array(), out.position()), ranges);
+            int start = out.position();
             i = word(line, i, to, joinsTextToQuotes, out);
             if (i < 0) return null;
-            ranges.add(new int[] {start, out.size() - start});
+            ranges.add(new int[] {start, out.position() - start});
         }
     }
 
@@ -58,18 +59,18 @@ public final class InlineArgs {
     }
 
     public byte[] word(int index) {
-        return java.util.Arrays.copyOfRange(bytes, offset(index), offset(index) + length(index));
+        return Arrays.copyOfRange(bytes, offset(index), offset(index) + length(index));
     }
 
     private static int word(
-            byte[] line, int from, int to, boolean joinsTextToQuotes, ByteArrayOutputStream out) {
+            byte[] line, int from, int to, boolean joinsTextToQuotes, ByteBuffer out) {
         int i = from;
         while (i < to && !isSpace(line[i])) {
             boolean isQuoted = line[i] == '"' || line[i] == '\'';
             switch (line[i]) {
                 case '"' -> i = readDoubleQuoted(line, i + 1, to, out);
                 case '\'' -> i = readSingleQuoted(line, i + 1, to, out);
-                default -> out.write(line[i++]);
+                default -> out.put(line[i++]);
             }
             if (i < 0) return -1;
             if (isQuoted && !joinsTextToQuotes && i < to && !isSpace(line[i])) return -1;
@@ -77,30 +78,30 @@ public final class InlineArgs {
         return i;
     }
 
-    private static int readDoubleQuoted(byte[] line, int from, int to, ByteArrayOutputStream out) {
+    private static int readDoubleQuoted(byte[] line, int from, int to, ByteBuffer out) {
         for (int i = from; i < to; i++) {
             byte c = line[i];
             if (c == '"') return i + 1;
             if (c != '\\' || i + 1 >= to) {
-                out.write(c);
+                out.put(c);
             } else if (line[i + 1] == 'x'
                     && i + 3 < to
                     && hexDigit(line[i + 2]) >= 0
                     && hexDigit(line[i + 3]) >= 0) {
-                out.write(hexDigit(line[i + 2]) << 4 | hexDigit(line[i + 3]));
+                out.put((byte) (hexDigit(line[i + 2]) << 4 | hexDigit(line[i + 3])));
                 i += 3;
             } else {
-                out.write(unescape(line[++i]));
+                out.put((byte) unescape(line[++i]));
             }
         }
         return -1;
     }
 
-    private static int readSingleQuoted(byte[] line, int from, int to, ByteArrayOutputStream out) {
+    private static int readSingleQuoted(byte[] line, int from, int to, ByteBuffer out) {
         for (int i = from; i < to; i++) {
             if (line[i] == '\'') return i + 1;
             if (line[i] == '\\' && i + 1 < to && line[i + 1] == '\'') i++;
-            out.write(line[i]);
+            out.put(line[i]);
         }
         return -1;
     }

@@ -246,7 +246,10 @@ public final class Replies {
 
     /// Writes a verbatim string with a three-letter format, `txt` or `mkd`.
     public void verbatim(String format, String text) {
-        var bytes = text.getBytes(StandardCharsets.UTF_8);
+        verbatim(format, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public void verbatim(String format, byte[] bytes) {
         if (!isResp3()) {
             bulk(bytes);
             return;

@@ -3,8 +3,10 @@ package hearsay.node.server;
 import hearsay.gossip.version.Difference;
 import hearsay.node.config.ByteStrings;
 import hearsay.node.resp.Arguments;
+import hearsay.node.resp.FieldText;
 import hearsay.node.transaction.Watches;
 import hearsay.node.version.ServerVersion;
+import java.nio.charset.StandardCharsets;
 
 /// Formats a session as one line of CLIENT LIST.
 ///
@@ -18,6 +20,7 @@ final class ClientListFormatter {
     private final MemoryUsage memory;
     private final ReplyPeaks peaks;
     private final Watches<Session> watches;
+    private final FieldText line = new FieldText("=", " ");
 
     ClientListFormatter(
             ServerVersion version,
@@ -43,7 +46,7 @@ final class ClientListFormatter {
         var replies = session.replies();
         long unsentBytes = session.link().unsent();
         long nowSeconds = clock.nowMillis() / 1000;
-        var line = new Fields();
+        line.clear();
         line.add("id", session.id());
         line.add("addr", session.link().remoteAddress());
         line.add("laddr", session.link().localAddress());
@@ -89,30 +92,12 @@ final class ClientListFormatter {
             line.add("tot-net-out", session.outputBytes());
             line.add("tot-cmds", session.commandCount());
         }
-        return line.toString();
+        var bytes = line.toBytes();
+        return new String(bytes, 0, bytes.length - 1, StandardCharsets.UTF_8);
     }
 
     private static long argvSize(
             Session session, @org.jspecify.annotations.Nullable Arguments current) {
         return current == null ? session.requests().partialRequestBytes() : current.size();
-    }
-
-    /// Builds a space-separated list of `name=value` pairs.
-    private static final class Fields {
-        private final StringBuilder text = new StringBuilder();
-
-        void add(String name, long value) {
-            add(name, Long.toString(value));
-        }
-
-        void add(String name, String value) {
-            if (!text.isEmpty()) text.append(' ');
-            text.append(name).append('=').append(value);
-        }
-
-        @Override
-        public String toString() {
-            return text.toString();
-        }
     }
 }

@@ -38,6 +38,7 @@ public final class CommandStatistics {
     private long[] rejected = new long[0];
     private long[] failed = new long[0];
     private @Nullable LatencyHistogram[] latencies = new LatencyHistogram[0];
+    private long totalNanos;
     private boolean trackingLatency;
     private final SortedMap<String, Long> errors = new TreeMap<>();
 
@@ -63,6 +64,7 @@ public final class CommandStatistics {
     public void recordCall(int commandId, long durationNanos) {
         calls[commandId]++;
         nanos[commandId] += durationNanos;
+        totalNanos += durationNanos;
         if (trackingLatency) histogram(commandId).add(durationNanos);
     }
 
@@ -113,7 +115,7 @@ public final class CommandStatistics {
 
     /// Returns the total execution time of all commands in microseconds.
     public long micros() {
-        return Arrays.stream(nanos).sum() / 1000;
+        return totalNanos / 1000;
     }
 
     /// Returns the number of error replies per error code, sorted by code.
@@ -125,6 +127,7 @@ public final class CommandStatistics {
     public void reset() {
         Arrays.fill(calls, 0);
         Arrays.fill(nanos, 0);
+        totalNanos = 0;
         Arrays.fill(rejected, 0);
         Arrays.fill(failed, 0);
         Arrays.fill(latencies, null);

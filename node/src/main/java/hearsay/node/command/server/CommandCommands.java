@@ -12,6 +12,7 @@ import hearsay.node.dispatch.KeySpec;
 import hearsay.node.dispatch.RequestKeys;
 import hearsay.node.keyspace.Glob;
 import hearsay.node.resp.Arguments;
+import hearsay.node.resp.Replies;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
@@ -23,23 +24,75 @@ import org.jspecify.annotations.Nullable;
 public final class CommandCommands {
 
     // spotless:off
-    public static final List<Command> TABLE = List.of(
-            container("COMMAND", -1, "LOADING STALE SENTINEL", CommandCommands::describeAll,
-                    command("COUNT",            2, "LOADING STALE SENTINEL", "", CommandCommands::count).acl("CONNECTION"),
-                    command("DOCS",            -2, "LOADING STALE SENTINEL", "", CommandCommands::docs).acl("CONNECTION"),
-                    command("GETKEYS",         -3, "LOADING STALE SENTINEL", "", CommandCommands::getKeys).acl("CONNECTION"),
-                    command("GETKEYSANDFLAGS", -3, "LOADING STALE SENTINEL", "", CommandCommands::getKeysAndFlags).acl("CONNECTION"),
-                    command("HELP",             2, "LOADING STALE SENTINEL", "", CommandCommands::help).acl("CONNECTION"),
-                    command("INFO",            -2, "LOADING STALE SENTINEL", "", CommandCommands::info).acl("CONNECTION"),
-                    command("LIST",            -2, "LOADING STALE SENTINEL", "", CommandCommands::list).acl("CONNECTION")).acl("CONNECTION"));
+    public static final List<Command> TABLE =
+            List.of(
+                    container(
+                                    "COMMAND",
+                                    -1,
+                                    "LOADING STALE SENTINEL",
+                                    CommandCommands::describeAll,
+                                    command(
+                                                    "COUNT",
+                                                    2,
+                                                    "LOADING STALE SENTINEL",
+                                                    "",
+                                                    CommandCommands::count)
+                                            .acl("CONNECTION"),
+                                    command(
+                                                    "DOCS",
+                                                    -2,
+                                                    "LOADING STALE SENTINEL",
+                                                    "",
+                                                    CommandCommands::docs)
+                                            .acl("CONNECTION"),
+                                    command(
+                                                    "GETKEYS",
+                                                    -3,
+                                                    "LOADING STALE SENTINEL",
+                                                    "",
+                                                    CommandCommands::getKeys)
+                                            .acl("CONNECTION"),
+                                    command(
+                                                    "GETKEYSANDFLAGS",
+                                                    -3,
+                                                    "LOADING STALE SENTINEL",
+                                                    "",
+                                                    CommandCommands::getKeysAndFlags)
+                                            .acl("CONNECTION"),
+                                    command(
+                                                    "HELP",
+                                                    2,
+                                                    "LOADING STALE SENTINEL",
+                                                    "",
+                                                    CommandCommands::help)
+                                            .acl("CONNECTION"),
+                                    command(
+                                                    "INFO",
+                                                    -2,
+                                                    "LOADING STALE SENTINEL",
+                                                    "",
+                                                    CommandCommands::info)
+                                            .acl("CONNECTION"),
+                                    command(
+                                                    "LIST",
+                                                    -2,
+                                                    "LOADING STALE SENTINEL",
+                                                    "",
+                                                    CommandCommands::list)
+                                            .acl("CONNECTION"))
+                            .acl("CONNECTION"));
+
     // spotless:on
 
     private CommandCommands() {}
 
     private static void describeAll(Call call) {
-        var commands = call.table().all();
-        call.reply().array(commands.size());
-        commands.forEach(command -> CommandInfo.write(call.reply(), command));
+        call.table().replyCache().write("info", call.reply(), reply -> writeAllInfo(call, reply));
+    }
+
+    private static void writeAllInfo(Call call, Replies reply) {
+        reply.array(call.table().all().size());
+        for (var command : call.table().all()) CommandInfo.write(reply, command);
     }
 
     private static void count(Call call) {
@@ -64,14 +117,12 @@ public final class CommandCommands {
 
     private static void docs(Call call) {
         var reply = call.reply();
+        if (call.argCount() == 2) {
+            call.table().replyCache().write("docs", reply, out -> writeAllDocs(call, out));
+            return;
+        }
         int mark = reply.mark();
         int replyCount = 0;
-        if (call.argCount() == 2) {
-            for (var command : call.table().all()) {
-                CommandDocs.write(reply, command, call.version());
-                replyCount++;
-            }
-        }
         for (int i = 2; i < call.argCount(); i++) {
             var command = findByName(call, i);
             if (command == null) continue;
@@ -79,6 +130,11 @@ public final class CommandCommands {
             replyCount++;
         }
         reply.finishMap(mark, replyCount);
+    }
+
+    private static void writeAllDocs(Call call, Replies reply) {
+        reply.map(call.table().all().size());
+        for (var command : call.table().all()) CommandDocs.write(reply, command, call.version());
     }
 
     private static void list(Call call) {

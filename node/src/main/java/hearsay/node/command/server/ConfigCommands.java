@@ -13,33 +13,70 @@ import hearsay.node.dispatch.Call;
 import hearsay.node.dispatch.Command;
 import hearsay.node.dispatch.CommandError;
 import hearsay.node.dispatch.HelpReply;
+import hearsay.node.resp.Replies;
 import hearsay.node.server.Conditions.Condition;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /// CONFIG, with which clients read and change settings. Names and values are byte strings.
 public final class ConfigCommands {
 
     // spotless:off
-    public static final List<Command> TABLE = List.of(
-            container("CONFIG", -2, "",
-                    command("GET",      -3, "ADMIN NOSCRIPT LOADING STALE", "", ConfigCommands::get),
-                    command("HELP",      2, "LOADING STALE",                "", ConfigCommands::help),
-                    command("RESETSTAT", 2, "ADMIN NOSCRIPT LOADING STALE", "", ConfigCommands::resetStatistics),
-                    command("REWRITE",   2, "ADMIN NOSCRIPT LOADING STALE", "", ConfigCommands::rewrite),
-                    command("SET",      -4, "ADMIN NOSCRIPT LOADING STALE", "", ConfigCommands::set)));
+    public static final List<Command> TABLE =
+            List.of(
+                    container(
+                            "CONFIG",
+                            -2,
+                            "",
+                            command(
+                                    "GET",
+                                    -3,
+                                    "ADMIN NOSCRIPT LOADING STALE",
+                                    "",
+                                    ConfigCommands::get),
+                            command("HELP", 2, "LOADING STALE", "", ConfigCommands::help),
+                            command(
+                                    "RESETSTAT",
+                                    2,
+                                    "ADMIN NOSCRIPT LOADING STALE",
+                                    "",
+                                    ConfigCommands::resetStatistics),
+                            command(
+                                    "REWRITE",
+                                    2,
+                                    "ADMIN NOSCRIPT LOADING STALE",
+                                    "",
+                                    ConfigCommands::rewrite),
+                            command(
+                                    "SET",
+                                    -4,
+                                    "ADMIN NOSCRIPT LOADING STALE",
+                                    "",
+                                    ConfigCommands::set)));
+
     // spotless:on
 
     private ConfigCommands() {}
 
     private static void get(Call call) {
-        var matches = call.server().settings().get(subcommandArgs(call));
-        call.reply().map(matches.size());
+        var settings = call.server().settings();
+        var patterns = subcommandArgs(call);
+        if (patterns.size() == 1 && patterns.getFirst().equals("*")) {
+            settings.replyCache()
+                    .write("*", call.reply(), out -> write(out, settings.get(patterns)));
+        } else {
+            write(call.reply(), settings.get(patterns));
+        }
+    }
+
+    private static void write(Replies reply, Map<String, String> matches) {
+        reply.map(matches.size());
         matches.forEach((name, value) -> {
-            call.reply().bulk(toLatin1Bytes(name));
-            call.reply().bulk(toLatin1Bytes(value));
+            reply.bulk(toLatin1Bytes(name));
+            reply.bulk(toLatin1Bytes(value));
         });
     }
 

@@ -11,8 +11,11 @@ import java.util.List;
 public final class InfoCommands {
 
     // spotless:off
-    public static final List<Command> TABLE = List.of(
-            command("INFO", -1, "LOADING STALE SENTINEL", "", InfoCommands::info).acl("DANGEROUS"));
+    public static final List<Command> TABLE =
+            List.of(
+                    command("INFO", -1, "LOADING STALE SENTINEL", "", InfoCommands::info)
+                            .acl("DANGEROUS"));
+
     // spotless:on
 
     private InfoCommands() {}
@@ -20,6 +23,6 @@ public final class InfoCommands {
     private static void info(Call call) {
         var sections = new ArrayList<String>();
         for (int i = 1; i < call.argCount(); i++) sections.add(call.text(i));
-        call.reply().verbatim("txt", call.server().info().render(sections));
+        call.reply().verbatim("txt", call.server().info().renderBytes(sections));
     }
 }

@@ -19,14 +19,19 @@ import java.util.List;
 public final class MemoryCommands {
 
     // spotless:off
-    public static final List<Command> TABLE = List.of(
-            container("MEMORY", -2, "",
-                command("DOCTOR",        2, "",              "",     MemoryCommands::doctor),
-                command("HELP",          2, "LOADING STALE", "",     MemoryCommands::help),
-                command("MALLOC-STATS",  2, "",              "",     MemoryCommands::mallocStats),
-                command("PURGE",         2, "",              "",     MemoryCommands::purge),
-                command("STATS",         2, "",              "",     MemoryCommands::stats),
-                command("USAGE",        -3, "READONLY",      "2 RO", MemoryCommands::usage)));
+    public static final List<Command> TABLE =
+            List.of(
+                    container(
+                            "MEMORY",
+                            -2,
+                            "",
+                            command("DOCTOR", 2, "", "", MemoryCommands::doctor),
+                            command("HELP", 2, "LOADING STALE", "", MemoryCommands::help),
+                            command("MALLOC-STATS", 2, "", "", MemoryCommands::mallocStats),
+                            command("PURGE", 2, "", "", MemoryCommands::purge),
+                            command("STATS", 2, "", "", MemoryCommands::stats),
+                            command("USAGE", -3, "READONLY", "2 RO", MemoryCommands::usage)));
+
     // spotless:on
 
     private MemoryCommands() {}
@@ -51,11 +56,13 @@ public final class MemoryCommands {
         var heap = call.server().environment().machine().memory();
         long usedBytes = memory.used();
         long startupBytes = memory.startupBytes();
+        long peakBytes = memory.peakBytes();
+        long datasetBytes = memory.dataset();
         long keyCount = 0;
         var reply = call.reply();
         int mark = reply.mark();
         int pairCount = 0;
-        pairCount += writePair(reply, "peak.allocated", memory.peakBytes());
+        pairCount += writePair(reply, "peak.allocated", peakBytes);
         pairCount += writePair(reply, "total.allocated", usedBytes);
         pairCount += writePair(reply, "startup.allocated", startupBytes);
         pairCount +=
@@ -84,16 +91,16 @@ public final class MemoryCommands {
             writePair(reply, "overhead.hashtable.slot-to-keys", db.slotsMemory());
             pairCount++;
         }
-        pairCount += writePair(reply, "overhead.total", memory.overhead());
+        pairCount += writePair(reply, "overhead.total", usedBytes - datasetBytes);
         pairCount += writePair(reply, "keys.count", keyCount);
         pairCount +=
                 writePair(
                         reply,
                         "keys.bytes-per-key",
                         keyCount == 0 ? 0 : (usedBytes - startupBytes) / keyCount);
-        pairCount += writePair(reply, "dataset.bytes", memory.dataset());
+        pairCount += writePair(reply, "dataset.bytes", datasetBytes);
         pairCount += writePair(reply, "dataset.percentage", memory.datasetPercent());
-        pairCount += writePair(reply, "peak.percentage", 100.0 * usedBytes / memory.peakBytes());
+        pairCount += writePair(reply, "peak.percentage", 100.0 * usedBytes / peakBytes);
         pairCount += writePair(reply, "allocator.allocated", heap.used());
         pairCount += writePair(reply, "allocator.active", heap.committed());
         pairCount += writePair(reply, "allocator.resident", heap.committed());

@@ -12,6 +12,20 @@ import org.junit.jupiter.api.Test;
 class ConfigCommandsTest {
 
     @Test
+    void the_cached_list_of_all_settings_follows_changes_and_the_protocol() {
+        var client = new TestNode().connect();
+        for (var change :
+                List.of("PING", "CONFIG SET timeout 30", "CONFIG SET timeout 60 hz x", "HELLO 3")) {
+            client.request(change.split(" "));
+            client.take();
+            client.request("CONFIG", "GET", "**");
+            var uncached = client.take();
+            client.request("CONFIG", "GET", "*");
+            assertThat(client.take()).as(change).hasSizeGreaterThan(1000).isEqualTo(uncached);
+        }
+    }
+
+    @Test
     void config_get_matches_patterns_and_set_is_atomic() {
         TranscriptRunner.assertTranscript(
                 """
