@@ -8,9 +8,6 @@ import org.jspecify.annotations.Nullable;
 /// Normalizes numeric IP addresses, so that two spellings of one address never count as two nodes.
 public final class Ip {
 
-    private static final Pattern IPV4_PATTERN =
-            Pattern.compile(
-                    "(0|[1-9]\\d{0,2})\\.(0|[1-9]\\d{0,2})\\.(0|[1-9]\\d{0,2})\\.(0|[1-9]\\d{0,2})");
     private static final Pattern IPV6_PATTERN = Pattern.compile("[0-9a-fA-F:]*:[0-9a-fA-F:]*");
     private static final int V6_GROUPS = 8;
 
@@ -19,17 +16,32 @@ public final class Ip {
     /// Returns the canonical form of `text`, or null if it is not a numeric address. Host names are
     /// not resolved.
     public static @Nullable String normalise(String text) {
-        var v4 = IPV4_PATTERN.matcher(text);
-        if (v4.matches()) {
-            for (int i = 1; i <= 4; i++) if (Integer.parseInt(v4.group(i)) > 255) return null;
-            return text;
-        }
+        if (isV4(text)) return text;
         if (!IPV6_PATTERN.matcher(text).matches()) return null;
         try {
             return formatV6(InetAddress.getByName(text).getAddress());
         } catch (UnknownHostException e) {
             return null;
         }
+    }
+
+    /// Matches four numbers up to 255 without leading zeros. A Sentinel checks the address in every
+    /// hello, which is too often for a regular expression.
+    private static boolean isV4(String text) {
+        int dots = 0;
+        int number = -1;
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c == '.' && number >= 0) {
+                dots++;
+                number = -1;
+                continue;
+            }
+            if (c < '0' || c > '9' || number == 0) return false;
+            number = Math.max(0, number) * 10 + (c - '0');
+            if (number > 255) return false;
+        }
+        return dots == 3 && number >= 0;
     }
 
     /// Formats an IPv6 address, replacing the longest run of zero groups with `::`.

@@ -34,6 +34,7 @@ final class EffectRunner {
     private final Consumer<SentinelEvent> events;
     private final LongConsumer wakeAfter;
     private final Map<Long, SentinelConnection> connections = new LinkedHashMap<>();
+    private boolean hasUnflushedRequests;
 
     EffectRunner(
             NodeComponents components,
@@ -59,6 +60,7 @@ final class EffectRunner {
             case SentinelEffect.Send(long linkId, long requestId, var args) -> {
                 var connection = connections.get(linkId);
                 if (connection != null) connection.send(requestId, args);
+                hasUnflushedRequests = true;
             }
             case SentinelEffect.EmitEvent(var level, var name, var text) ->
                     publishEvent(level, name, text);
@@ -73,8 +75,11 @@ final class EffectRunner {
         }
     }
 
-    /// Flushes all links.
+    /// Flushes the links that have new requests. This runs after every message, and both the
+    /// messages and the links grow with the number of Sentinels.
     void flush() {
+        if (!hasUnflushedRequests) return;
+        hasUnflushedRequests = false;
         for (var connection : connections.values()) connection.flush();
     }
 

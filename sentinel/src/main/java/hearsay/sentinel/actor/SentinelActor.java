@@ -79,6 +79,7 @@ public final class SentinelActor implements SentinelApi {
     private final ClientLinkHandler clients;
     private final Deque<Message> stashed = new ArrayDeque<>();
     private boolean readyReported;
+    private boolean isFirstTick = true;
 
     /// Creates the actor. It first rewrites the file unchanged, for two reasons: the operator
     /// learns immediately if it is not writable, and the first write is slow, which would put an
@@ -207,7 +208,11 @@ public final class SentinelActor implements SentinelApi {
     }
 
     private void wakeAfter(long millis) {
-        schedule(Duration.ofMillis(millis), () -> post(new SentinelEvent.Tick()));
+        Runnable tick = () -> post(new SentinelEvent.Tick());
+        schedule(
+                Duration.ofMillis(millis),
+                isFirstTick ? () -> listener.onFirstTickDue(tick) : tick);
+        isFirstTick = false;
     }
 
     private void schedule(Duration delay, Runnable task) {

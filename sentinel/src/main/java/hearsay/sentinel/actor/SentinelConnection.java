@@ -27,6 +27,7 @@ final class SentinelConnection implements LinkListener {
     private final List<List<String>> queuedRequests = new ArrayList<>();
     private @Nullable Link link;
     private boolean closed;
+    private boolean hasUnflushedRequests;
 
     /// @param events receives events synchronously, on the link's thread
     SentinelConnection(long linkId, Consumer<SentinelEvent> events) {
@@ -41,11 +42,14 @@ final class SentinelConnection implements LinkListener {
             queuedRequests.add(args);
         } else {
             write(link, args);
+            hasUnflushedRequests = true;
         }
     }
 
     void flush() {
-        if (link != null) link.flush();
+        if (link == null || !hasUnflushedRequests) return;
+        hasUnflushedRequests = false;
+        link.flush();
     }
 
     /// Closes the link. No further events are delivered.

@@ -26,4 +26,10 @@ public interface SentinelListener {
     /// Called on a deliberately simulated crash. The process must exit immediately, without
     /// cleanup.
     void onCrash(int exitStatus);
+
+    /// Called when the Sentinel is about to connect to its instances. It only answers clients until
+    /// `tick` is run, which any thread may do.
+    default void onFirstTickDue(Runnable tick) {
+        tick.run();
+    }
 }

@@ -27,13 +27,10 @@ final class SentinelInfo {
     }
 
     private static String formatMaster(InfoMaster master) {
-        return "name=%s,status=%s,address=%s:%s,slaves=%s,sentinels=%s"
-                .formatted(
-                        master.name(),
-                        master.status(),
-                        master.host(),
-                        master.port(),
-                        master.replicaCount(),
-                        master.sentinelCount());
+        return ("name=" + master.name())
+                + (",status=" + master.status())
+                + (",address=" + master.host() + ":" + master.port())
+                + (",slaves=" + master.replicaCount())
+                + (",sentinels=" + master.sentinelCount());
     }
 }

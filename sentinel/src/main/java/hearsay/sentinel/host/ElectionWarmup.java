@@ -17,7 +17,7 @@ import java.util.SplittableRandom;
 /// request for its vote arrives first, and a candidate sends its requests only after it has saved
 /// its own vote. With cold code on a busy machine that takes long enough for all to stand. The vote
 /// is then split, and the next attempt comes after twice the failover-timeout.
-final class ElectionWarmup {
+public final class ElectionWarmup {
     /// Enough for the JIT to compile what a rewrite of sentinel.conf does for each directive.
     private static final int REWRITES = 60;
 
@@ -27,7 +27,7 @@ final class ElectionWarmup {
     private ElectionWarmup() {}
 
     /// @return the last text of sentinel.conf, for tests
-    static String run(Settings settings, SentinelMachine machine) {
+    public static String run(Settings settings, SentinelMachine machine) {
         long now = START_MILLIS;
         var sentinel =
                 new Sentinel(

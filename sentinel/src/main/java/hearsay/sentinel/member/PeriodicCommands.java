@@ -85,7 +85,6 @@ final class PeriodicCommands {
                         core.announcedHost(masterAddress),
                         masterAddress.port(),
                         master.configEpoch);
-        if (!core.rules.repeatsUnansweredHello()) instance.lastHelloSentMillis = core.now;
         connections.sendRequest(
                 instance, Purpose.HELLO, "PUBLISH", Hello.CHANNEL, hello.toString());
     }

@@ -154,6 +154,18 @@ public final class Sentinel {
         return toReports(requireMaster(name).sentinels.values(), nowMillis);
     }
 
+    /// Counts the entries of SENTINEL SENTINELS whose only flag is `sentinel`, without building
+    /// them.
+    ///
+    /// @throws SentinelException if there is no such master
+    public int countHealthySentinels(String name) {
+        int count = 0;
+        for (var peer : requireMaster(name).sentinels.values()) {
+            if (!peer.isDown() && !peer.link.disconnected && !peer.reportsMasterDown) count++;
+        }
+        return count;
+    }
+
     /// SENTINEL GET-MASTER-ADDR-BY-NAME; null if no such master is monitored.
     public @Nullable MasterAddress masterAddress(String name) {
         var master = core.masters.get(name);

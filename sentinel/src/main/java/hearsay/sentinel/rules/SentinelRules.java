@@ -8,7 +8,7 @@ import java.util.random.RandomGenerator;
 /// protocol may be slow, late or duplicated without an epoch ever having two leaders for one
 /// master; a mistake in one of these decisions eventually produces that.
 ///
-/// The default is [#REDIS], and the directive `hearsay-rules` can select one of the
+/// All Sentinels use the same rules: [#REDIS], unless `hearsay-rules` selects one of the
 /// [SentinelRuleVariants]. The decisions are separate from their callers so that they can be
 /// reviewed together, and so that a test can break one and check that the violation is detected.
 ///
@@ -20,16 +20,6 @@ public class SentinelRules {
     /// Rules under which failovers do not interfere: votes count for the failover for which they
     /// were requested, and a failover superseded by a later one is aborted.
     public static final SentinelRules SEPARATE_ELECTIONS = new SeparateElections(Set.of());
-
-    /// Rules for dozens of Sentinels that share a few cores. With Redis' rules, late replies
-    /// multiply their hellos, which delays the replies further.
-    public static final SentinelRules PACED_HELLOS =
-            new SentinelRules() {
-                @Override
-                public boolean repeatsUnansweredHello() {
-                    return false;
-                }
-            };
 
     protected static final int MIN_TICKS_PER_SECOND = 10;
 
@@ -149,12 +139,6 @@ public class SentinelRules {
     }
 
     // ---- Conflicting configurations ("Configuration propagation"). ----
-
-    /// Returns whether a hello is sent again at every tick until it is answered, instead of once
-    /// per period.
-    public boolean repeatsUnansweredHello() {
-        return true;
-    }
 
     /// Returns whether to adopt an announced configuration. The greater epoch wins, which means the
     /// last failover.

@@ -59,6 +59,7 @@ class SentinelActorTest {
     private final TestProbe<ConfigWriter.Command> writer = testKit.createTestProbe();
     private final RecordingListener sentinelListener = new RecordingListener();
     private final List<String> log = new ArrayList<>();
+    private final List<LinkListener> outbound = new ArrayList<>();
     private List<String> arguments = List.of();
     private int writerCount;
     private ActorRef<SentinelActor.Message> actor;
@@ -136,6 +137,27 @@ class SentinelActorTest {
         assertThat(info.contains("sentinel_total_tilt:0\r\n")).isEqualTo(isCounted);
     }
 
+    @Test
+    void flushes_only_links_with_new_requests() throws IOException {
+        spawnAndAwaitReady();
+        tick();
+        var commands = new RecordingLink();
+        var pubsub = new RecordingLink();
+        outbound.get(0).opened(commands);
+        outbound.get(1).opened(pubsub);
+
+        assertThat(new Client("PING").replies).hasToString("+PONG\r\n");
+        assertThat(commands.flushCount).isEqualTo(1);
+
+        tick(); // Repeats the unanswered INFO.
+        assertThat(commands.flushCount).isEqualTo(2);
+        assertThat(pubsub.flushCount).isEqualTo(1);
+    }
+
+    private void tick() {
+        ManualTime.get(testKit.system()).timePasses(Duration.ofMillis(100));
+    }
+
     private void spawnAndAwaitReady() throws IOException {
         spawn();
         while (sentinelListener.events.isEmpty()) nextSave().replyTo().tell(new Saved());
@@ -164,7 +186,7 @@ class SentinelActorTest {
                         () -> Instant.ofEpochSecond(1_700_000_000),
                         () -> 0,
                         new SplittableRandom(1),
-                        (host, port, timeout, listener) -> {},
+                        (host, port, timeout, listener) -> outbound.add(listener),
                         (level, text) -> log.add(text),
                         new LocalMachine("none", 1),
                         disk);
@@ -223,9 +245,7 @@ class SentinelActorTest {
     }
 
     /// A client that connects and sends one inline command.
-    private final class Client implements Link {
-
-        final StringBuilder replies = new StringBuilder();
+    private final class Client extends RecordingLink {
 
         Client(String command) {
             sentinelListener.clients.opened(this);
@@ -235,6 +255,12 @@ class SentinelActorTest {
             // so send another.
             actor.tell(SentinelActor.Signal.SERVE);
         }
+    }
+
+    private static class RecordingLink implements Link {
+
+        final StringBuilder replies = new StringBuilder();
+        int flushCount;
 
         @Override
         public void write(byte[] bytes, int offset, int length) {
@@ -242,7 +268,9 @@ class SentinelActorTest {
         }
 
         @Override
-        public void flush() {}
+        public void flush() {
+            flushCount++;
+        }
 
         @Override
         public long unsent() {

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.client.connection.Reply;
 import hearsay.sentinel.harness.SentinelHarness;
 import hearsay.sentinel.hello.Hello;
-import hearsay.sentinel.rules.SentinelRules;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -71,14 +70,8 @@ class MonitoringTest {
     }
 
     @Test
-    void late_replies_multiply_hellos_unless_they_are_paced() {
-        assertThat(countHellosDuringPause(SentinelRules.REDIS)).isGreaterThan(20);
-        assertThat(countHellosDuringPause(SentinelRules.PACED_HELLOS)).isBetween(2L, 3L);
-    }
-
-    private static long countHellosDuringPause(SentinelRules rules) {
+    void repeats_an_unanswered_hello_at_every_tick() {
         var harness = new SentinelHarness(2);
-        harness.rules = rules;
         harness.addNodes(0);
         harness.sentinel(harness.newSettings(2)).start();
         harness.advance(1_000);
@@ -87,7 +80,25 @@ class MonitoringTest {
         harness.advance(5_000);
         master.resume();
         harness.advance(100);
-        return master.countReceived("PUBLISH");
+        assertThat(master.countReceived("PUBLISH")).isGreaterThan(20);
+    }
+
+    @Test
+    void counts_as_healthy_the_sentinels_without_further_flags() {
+        var harness = SentinelHarness.createDiscovered(2, 1, 4, 4);
+        var observer = harness.sentinels.getFirst();
+        harness.sentinels.get(1).crash();
+        harness.sentinels.get(2).pause();
+        harness.nodes.getFirst().crash();
+        for (int step = 0; step < 400; step++) {
+            var flags =
+                    observer.core().sentinels(MASTER, observer.now()).stream()
+                            .map(peer -> peer.get("flags"));
+            assertThat(observer.core().countHealthySentinels(MASTER))
+                    .isEqualTo(flags.filter("sentinel"::equals).count());
+            harness.advance(100);
+        }
+        assertThat(observer.core().countHealthySentinels(MASTER)).isZero();
     }
 
     @Test

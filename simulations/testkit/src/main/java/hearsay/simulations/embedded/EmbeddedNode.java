@@ -97,14 +97,20 @@ final class EmbeddedNode implements GroupNode {
 
     /// @param fresh true if the whole group is new, false if the node is rejoining it
     EmbeddedProcess<?> begin(GroupContext context, boolean fresh) {
-        var started =
-                kind == Kind.SENTINEL
-                        ? new SentinelProcess(home, context)
-                        : new NodeProcess(home, context, kind == Kind.CLUSTER_NODE, fresh);
-        process = started;
-        startCount.incrementAndGet();
+        var started = createProcess(context, fresh);
         started.begin();
         return started;
+    }
+
+    /// Like [#begin], but leaves it to the caller to start the process.
+    EmbeddedProcess<?> createProcess(GroupContext context, boolean fresh) {
+        var created =
+                kind == Kind.SENTINEL
+                        ? new SentinelProcess(home, context, fresh)
+                        : new NodeProcess(home, context, kind == Kind.CLUSTER_NODE, fresh);
+        process = created;
+        startCount.incrementAndGet();
+        return created;
     }
 
     /// Returns how often the node has been started.

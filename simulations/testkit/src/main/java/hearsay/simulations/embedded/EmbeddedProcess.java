@@ -131,6 +131,9 @@ abstract class EmbeddedProcess<M> {
     /// clients.
     abstract boolean affectsView(M message);
 
+    /// Called for one process after another, once all processes of a new group listen.
+    void joinGroup() {}
+
     /// Notifies peers that the process is gone, as its kernel would.
     void detachFromBus() {}
 
@@ -141,10 +144,24 @@ abstract class EmbeddedProcess<M> {
     }
 
     void begin() {
+        spawn(behavior());
+    }
+
+    /// Binds the client port ahead of the start. Clients wait in its backlog until [#listen].
+    ///
+    /// @return an action that replaces [#begin]
+    /// @throws IOException if another process has the port
+    Runnable bindBeforeBegin() throws IOException {
+        var behavior = behavior(); // Also configures the port's TLS.
+        serverChannel = bind();
+        return () -> spawn(behavior);
+    }
+
+    private void spawn(Behavior<M> behavior) {
         actor =
                 context.jvm()
                         .spawnAnonymous(
-                                Behaviors.intercept(() -> mailboxInterceptor, behavior()),
+                                Behaviors.intercept(() -> mailboxInterceptor, behavior),
                                 Jvm.loopDispatcher(home.loopName()));
     }
 
@@ -159,20 +176,35 @@ abstract class EmbeddedProcess<M> {
     void listen() throws IOException {
         try {
             interceptor.forwardTo(ready.get(TIMEOUT_SECONDS, TimeUnit.SECONDS));
-            // The previous process may have exited by itself just now.
-            awaitNextSelect();
-            var address = new InetSocketAddress(NodeHome.HOST, home.port());
-            serverChannel = tcp.bind(address, BACKLOG, () -> 0, clientTransport, () -> interceptor);
-            serverChannel.config().setAutoRead(true);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while starting", interrupted);
         } catch (ExecutionException failed) {
             if (failed.getCause() instanceof ConfigException rejected) throw rejected;
             throw new IllegalStateException(home + " did not start: " + failed.getCause(), failed);
-        } catch (Exception failed) {
-            throw new IOException("cannot listen on port " + home.port() + ": " + failed, failed);
+        } catch (TimeoutException failed) {
+            throw cannotListen(failed);
         }
+        if (serverChannel == null) serverChannel = bind();
+        serverChannel.config().setAutoRead(true);
+    }
+
+    private Channel bind() throws IOException {
+        try {
+            // The previous process may have exited by itself just now.
+            awaitNextSelect();
+            var address = new InetSocketAddress(NodeHome.HOST, home.port());
+            return tcp.bind(address, BACKLOG, () -> 0, clientTransport, () -> interceptor);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while starting", interrupted);
+        } catch (Exception failed) {
+            throw cannotListen(failed);
+        }
+    }
+
+    private IOException cannotListen(Exception cause) {
+        return new IOException("cannot listen on port " + home.port() + ": " + cause, cause);
     }
 
     NodeHome home() {

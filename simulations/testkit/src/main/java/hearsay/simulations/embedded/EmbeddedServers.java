@@ -60,7 +60,7 @@ class EmbeddedServers extends EmbeddedBackend {
         // Start the master first: a replica that cannot reach it retries only after a second.
         runtime.start(servers().subList(0, 1), true);
         runtime.start(servers().subList(1, serverCount), true);
-        runtime.start(sentinels(), true);
+        runtime.startSentinels(sentinels());
     }
 
     private String directives(EmbeddedNode server) {

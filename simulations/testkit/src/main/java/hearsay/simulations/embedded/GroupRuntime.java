@@ -5,6 +5,7 @@ import hearsay.node.fault.ClientFaults;
 import hearsay.node.net.EventLoops;
 import hearsay.node.remote.Jvm;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -57,6 +58,19 @@ final class GroupRuntime implements AutoCloseable {
     void start(List<EmbeddedNode> toStart, boolean fresh) throws IOException {
         var processes = toStart.stream().map(node -> node.begin(context, fresh)).toList();
         for (var process : processes) process.listen();
+    }
+
+    /// Starts the Sentinels of a new group once all their ports are bound. Otherwise the first ones
+    /// would keep reconnecting to the later ones, and that load would delay each further bind.
+    ///
+    /// @throws IOException if a port is taken
+    void startSentinels(List<EmbeddedNode> sentinels) throws IOException {
+        var processes = sentinels.stream().map(node -> node.createProcess(context, true)).toList();
+        var starts = new ArrayList<Runnable>();
+        for (var process : processes) starts.add(process.bindBeforeBegin());
+        starts.forEach(Runnable::run);
+        for (var process : processes) process.listen();
+        for (var process : processes) process.joinGroup();
     }
 
     /// Ticks the nodes faster than their usual ten times a second while a test waits for them to

@@ -1,6 +1,8 @@
 package hearsay.simulations.group;
 
+import hearsay.sentinel.member.Report;
 import hearsay.sentinel.member.Sentinel;
+import java.util.List;
 
 /// A snapshot of a Sentinel's view of the single master that it monitors.
 ///
@@ -16,18 +18,18 @@ public record SentinelView(
     /// Takes a snapshot. Must be called on the Sentinel's own thread.
     public static SentinelView of(Sentinel sentinel, String master, long nowMillis) {
         var address = sentinel.masterAddress(master);
+        var report = sentinel.master(master, nowMillis);
         return new SentinelView(
                 address == null ? 0 : address.port(),
-                Integer.parseInt(sentinel.master(master, nowMillis).get("port")),
-                sentinel.master(master, nowMillis).get("flags").equals("master"),
-                countHealthy(sentinel.replicas(master, nowMillis), "slave"),
-                countHealthy(sentinel.sentinels(master, nowMillis), "sentinel"));
+                Integer.parseInt(report.get("port")),
+                report.get("flags").equals("master"),
+                countHealthy(sentinel.replicas(master, nowMillis)),
+                sentinel.countHealthySentinels(master));
     }
 
-    private static int countHealthy(
-            java.util.List<hearsay.sentinel.member.Report.Instance> instances, String flags) {
+    private static int countHealthy(List<Report.Instance> replicas) {
         return (int)
-                instances.stream().filter(instance -> instance.get("flags").equals(flags)).count();
+                replicas.stream().filter(replica -> replica.get("flags").equals("slave")).count();
     }
 
     @Override
