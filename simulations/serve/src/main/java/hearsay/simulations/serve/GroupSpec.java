@@ -38,7 +38,9 @@ record GroupSpec(
         boolean tls,
         int commandLogCapacity) {
 
-    static final int MAX_NODES = 60;
+    /// Room for 59 Sentinels with a master and a replica.
+    static final int MAX_NODES = 61;
+
     static final int DEFAULT_LOG_CAPACITY = 100_000;
     static final int MAX_LOG_CAPACITY = 1_000_000;
 

@@ -392,11 +392,18 @@ final class ApiIT {
 
     @Test
     @Soak
-    void the_largest_sentinel_group_starts() {
-        int sentinels = GroupSpec.MAX_NODES - 1;
-        try (var group = API.create("type: sentinel, replicas: 0, sentinels: " + sentinels)) {
+    void the_largest_sentinel_group_starts_and_fails_over() {
+        int sentinels = GroupSpec.MAX_NODES - 2;
+        try (var group = API.create("type: sentinel, replicas: 1, sentinels: " + sentinels)) {
             assertThat(group.call(group.port(), "SENTINEL CKQUORUM mymaster"))
                     .contains(sentinels + " usable Sentinels");
+
+            group.inject("fault: crash, target: master");
+            group.await("until: failover");
+            try (var sentinel = group.connect()) {
+                assertThat(sentinel.sentinelGetMasterAddrByName("mymaster"))
+                        .contains("" + group.port(1));
+            }
         }
     }
 

@@ -32,11 +32,11 @@ final class GroupSpecTest {
                     ``                                         | type: is missing; expected one of single,
                     {'type': 'shard'}                          | type: expected one of single,
                     {'type': 'single', 'masters': 3}           | masters: unknown field; expected one of type,
-                    {'type': 'cluster', 'masters': 0}          | masters: expected a whole number from 1 to 60, but was 0
+                    {'type': 'cluster', 'masters': 0}          | masters: expected a whole number from 1 to 61, but was 0
                     {'type': 'cluster', 'masters': 1.5}        | masters: expected a whole number
                     {'type': 'cluster', 'masters': 1e999999999}| masters: expected a whole number
                     {'type': 'cluster', 'masters': [3]}        | masters: expected a whole number
-                    {'type': 'cluster', 'replicas': 20}        | replicas: expected at most 60 nodes
+                    {'type': 'cluster', 'replicas': 20}        | replicas: expected at most 61 nodes
                     {'type': 'cluster', 'nodeTimeout': 1000}   | nodeTimeout:
                     {'type': 'cluster', 'nodeTimeout': '-1s'}  | nodeTimeout: expected a duration from 1ms
                     {'type': 'sentinel', 'masterName': 'a b'}  | masterName: expected 1 to 100 letters
