@@ -24,64 +24,15 @@ import org.jspecify.annotations.Nullable;
 public final class CommandCommands {
 
     // spotless:off
-    public static final List<Command> TABLE =
-            List.of(
-                    container(
-                                    "COMMAND",
-                                    -1,
-                                    "LOADING STALE SENTINEL",
-                                    CommandCommands::describeAll,
-                                    command(
-                                                    "COUNT",
-                                                    2,
-                                                    "LOADING STALE SENTINEL",
-                                                    "",
-                                                    CommandCommands::count)
-                                            .acl("CONNECTION"),
-                                    command(
-                                                    "DOCS",
-                                                    -2,
-                                                    "LOADING STALE SENTINEL",
-                                                    "",
-                                                    CommandCommands::docs)
-                                            .acl("CONNECTION"),
-                                    command(
-                                                    "GETKEYS",
-                                                    -3,
-                                                    "LOADING STALE SENTINEL",
-                                                    "",
-                                                    CommandCommands::getKeys)
-                                            .acl("CONNECTION"),
-                                    command(
-                                                    "GETKEYSANDFLAGS",
-                                                    -3,
-                                                    "LOADING STALE SENTINEL",
-                                                    "",
-                                                    CommandCommands::getKeysAndFlags)
-                                            .acl("CONNECTION"),
-                                    command(
-                                                    "HELP",
-                                                    2,
-                                                    "LOADING STALE SENTINEL",
-                                                    "",
-                                                    CommandCommands::help)
-                                            .acl("CONNECTION"),
-                                    command(
-                                                    "INFO",
-                                                    -2,
-                                                    "LOADING STALE SENTINEL",
-                                                    "",
-                                                    CommandCommands::info)
-                                            .acl("CONNECTION"),
-                                    command(
-                                                    "LIST",
-                                                    -2,
-                                                    "LOADING STALE SENTINEL",
-                                                    "",
-                                                    CommandCommands::list)
-                                            .acl("CONNECTION"))
-                            .acl("CONNECTION"));
-
+    public static final List<Command> TABLE = List.of(
+            container("COMMAND", -1, "LOADING STALE SENTINEL", CommandCommands::describeAll,
+                    command("COUNT",            2, "LOADING STALE SENTINEL", "", CommandCommands::count).acl("CONNECTION"),
+                    command("DOCS",            -2, "LOADING STALE SENTINEL", "", CommandCommands::docs).acl("CONNECTION"),
+                    command("GETKEYS",         -3, "LOADING STALE SENTINEL", "", CommandCommands::getKeys).acl("CONNECTION"),
+                    command("GETKEYSANDFLAGS", -3, "LOADING STALE SENTINEL", "", CommandCommands::getKeysAndFlags).acl("CONNECTION"),
+                    command("HELP",             2, "LOADING STALE SENTINEL", "", CommandCommands::help).acl("CONNECTION"),
+                    command("INFO",            -2, "LOADING STALE SENTINEL", "", CommandCommands::info).acl("CONNECTION"),
+                    command("LIST",            -2, "LOADING STALE SENTINEL", "", CommandCommands::list).acl("CONNECTION")).acl("CONNECTION"));
     // spotless:on
 
     private CommandCommands() {}

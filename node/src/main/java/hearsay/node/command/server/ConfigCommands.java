@@ -25,38 +25,13 @@ import java.util.Map;
 public final class ConfigCommands {
 
     // spotless:off
-    public static final List<Command> TABLE =
-            List.of(
-                    container(
-                            "CONFIG",
-                            -2,
-                            "",
-                            command(
-                                    "GET",
-                                    -3,
-                                    "ADMIN NOSCRIPT LOADING STALE",
-                                    "",
-                                    ConfigCommands::get),
-                            command("HELP", 2, "LOADING STALE", "", ConfigCommands::help),
-                            command(
-                                    "RESETSTAT",
-                                    2,
-                                    "ADMIN NOSCRIPT LOADING STALE",
-                                    "",
-                                    ConfigCommands::resetStatistics),
-                            command(
-                                    "REWRITE",
-                                    2,
-                                    "ADMIN NOSCRIPT LOADING STALE",
-                                    "",
-                                    ConfigCommands::rewrite),
-                            command(
-                                    "SET",
-                                    -4,
-                                    "ADMIN NOSCRIPT LOADING STALE",
-                                    "",
-                                    ConfigCommands::set)));
-
+    public static final List<Command> TABLE = List.of(
+            container("CONFIG", -2, "",
+                    command("GET",      -3, "ADMIN NOSCRIPT LOADING STALE", "", ConfigCommands::get),
+                    command("HELP",      2, "LOADING STALE",                "", ConfigCommands::help),
+                    command("RESETSTAT", 2, "ADMIN NOSCRIPT LOADING STALE", "", ConfigCommands::resetStatistics),
+                    command("REWRITE",   2, "ADMIN NOSCRIPT LOADING STALE", "", ConfigCommands::rewrite),
+                    command("SET",      -4, "ADMIN NOSCRIPT LOADING STALE", "", ConfigCommands::set)));
     // spotless:on
 
     private ConfigCommands() {}

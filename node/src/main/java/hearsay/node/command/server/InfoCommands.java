@@ -11,11 +11,8 @@ import java.util.List;
 public final class InfoCommands {
 
     // spotless:off
-    public static final List<Command> TABLE =
-            List.of(
-                    command("INFO", -1, "LOADING STALE SENTINEL", "", InfoCommands::info)
-                            .acl("DANGEROUS"));
-
+    public static final List<Command> TABLE = List.of(
+            command("INFO", -1, "LOADING STALE SENTINEL", "", InfoCommands::info).acl("DANGEROUS"));
     // spotless:on
 
     private InfoCommands() {}

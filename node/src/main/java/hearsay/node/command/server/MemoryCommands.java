@@ -19,19 +19,14 @@ import java.util.List;
 public final class MemoryCommands {
 
     // spotless:off
-    public static final List<Command> TABLE =
-            List.of(
-                    container(
-                            "MEMORY",
-                            -2,
-                            "",
-                            command("DOCTOR", 2, "", "", MemoryCommands::doctor),
-                            command("HELP", 2, "LOADING STALE", "", MemoryCommands::help),
-                            command("MALLOC-STATS", 2, "", "", MemoryCommands::mallocStats),
-                            command("PURGE", 2, "", "", MemoryCommands::purge),
-                            command("STATS", 2, "", "", MemoryCommands::stats),
-                            command("USAGE", -3, "READONLY", "2 RO", MemoryCommands::usage)));
-
+    public static final List<Command> TABLE = List.of(
+            container("MEMORY", -2, "",
+                command("DOCTOR",        2, "",              "",     MemoryCommands::doctor),
+                command("HELP",          2, "LOADING STALE", "",     MemoryCommands::help),
+                command("MALLOC-STATS",  2, "",              "",     MemoryCommands::mallocStats),
+                command("PURGE",         2, "",              "",     MemoryCommands::purge),
+                command("STATS",         2, "",              "",     MemoryCommands::stats),
+                command("USAGE",        -3, "READONLY",      "2 RO", MemoryCommands::usage)));
     // spotless:on
 
     private MemoryCommands() {}
