@@ -6,12 +6,25 @@ import hearsay.simulations.program.NodeKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class PathRelocationTest {
 
-    @TempDir private Path clusterDirectory = Path.of("");
+    private Path clusterDirectory;
+
+    /// The space makes the paths need quotes on every machine, whatever its temporary folder is.
+    @BeforeEach
+    void chooseDirectory(@TempDir Path parent) {
+        clusterDirectory = parent.resolve("new shop");
+    }
+
+    @Test
+    void plain_path_gets_no_quotes() {
+        assertThat(new PathRelocation("/my shop", "/shop").rewrite("dir '/my shop/7000'"))
+                .isEqualTo("dir /shop/7000");
+    }
 
     @Test
     void rewrites_paths_written_by_first_release() throws IOException {
@@ -33,9 +46,9 @@ class PathRelocationTest {
                         # Written by ./hearsay up. To change it: edit, then ./hearsay restart 7000
                         port 7000
                         bind 127.0.0.1
-                        dir HERE/7000
-                        pidfile HERE/7000/pid
-                        logfile HERE/7000/node.log
+                        dir "HERE/7000"
+                        pidfile "HERE/7000/pid"
+                        logfile "HERE/7000/node.log"
                         cluster-enabled yes
                         cluster-config-file nodes.conf
                         save ""
@@ -53,8 +66,8 @@ class PathRelocationTest {
                                 """))
                 .isEqualTo(
                         """
-                        dir HERE/7000
-                        pidfile HERE/7000/pid
+                        dir "HERE/7000"
+                        pidfile "HERE/7000/pid"
                         aclfile "HERE/users of all.acl"
                         """);
     }
@@ -62,7 +75,7 @@ class PathRelocationTest {
     @Test
     void keeps_paths_outside_cluster_directory() throws IOException {
         assertThat(correctPaths("dir /disk/7000\npidfile /home/ada/7000/pid\n"))
-                .isEqualTo("dir /disk/7000\npidfile HERE/7000/pid\n");
+                .isEqualTo("dir /disk/7000\npidfile \"HERE/7000/pid\"\n");
     }
 
     @Test
