@@ -42,8 +42,7 @@ class JvmStartIT {
 
     @Test
     void warning_of_the_jvm_stays_out_of_the_json() throws Exception {
-        Result result =
-                run("sim --list --json", "HEARSAY_JAVA_OPTS", "-Xms64m -Xmn64m");
+        Result result = run("sim --list --json", "HEARSAY_JAVA_OPTS", "-Xms64m -Xmn64m");
 
         assertThat(result.errors()).contains("[warning]");
         assertThat(result.output()).startsWith("{");

@@ -7,10 +7,12 @@ import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.launch.CommandLines;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.tiers.ComputeOnly;
 import org.junit.jupiter.api.Test;
 
 /// Checks the durations of `kill-master --cut-replication` in virtual time. `KillMasterIT` checks
 /// the order of its events on real processes.
+@ComputeOnly
 class CutReplicationIT {
 
     @Test

@@ -8,6 +8,7 @@ import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import java.util.List;
 import java.util.TreeMap;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 /// Stops masters and their replicas at the same instant, in virtual time. A master whose replica
 /// has not acknowledged everything appends GETACK to its stream. A replica that is already stopping
 /// is behind its master's RDB file, and needs a full sync.
+@ComputeOnly
 class SimultaneousStopIT {
 
     private static final int SEED_COUNT = 4;
