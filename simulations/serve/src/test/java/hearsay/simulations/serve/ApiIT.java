@@ -9,6 +9,7 @@ import hearsay.node.fault.CommandLog;
 import hearsay.simulations.fault.ClientFaultSyntax;
 import hearsay.simulations.serve.http.ApiServer;
 import hearsay.simulations.syntax.ImmediateFault;
+import hearsay.tiers.Eventually;
 import hearsay.tiers.Soak;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -16,6 +17,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -23,6 +25,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.json.JSONArray;
 import org.json.JSONObject;
@@ -398,12 +401,22 @@ final class ApiIT {
             assertThat(group.call(group.port(), "SENTINEL CKQUORUM mymaster"))
                     .contains(sentinels + " usable Sentinels");
 
+            // So many Sentinels often split their first vote, and retry after twice this timeout.
+            var ports = IntStream.range(2, GroupSpec.MAX_NODES).map(group::port).toArray();
+            for (int port : ports) group.call(port, "SENTINEL SET mymaster failover-timeout 10000");
+
             group.inject("fault: crash, target: master");
-            group.await("until: failover");
-            try (var sentinel = group.connect()) {
-                assertThat(sentinel.sentinelGetMasterAddrByName("mymaster"))
-                        .contains("" + group.port(1));
-            }
+
+            Eventually.holdsWithin(
+                    Duration.ofMinutes(3),
+                    () -> {
+                        for (int port : ports)
+                            assertThat(
+                                            group.call(
+                                                    port,
+                                                    "SENTINEL GET-MASTER-ADDR-BY-NAME mymaster"))
+                                    .contains("" + group.port(1));
+                    });
         }
     }
 

@@ -77,7 +77,8 @@ public final class PreloadedProgram implements ServerProgram {
         // With this variable, the dynamic loader lists the libraries and exits.
         Path library = PreloadLibrary.path();
         String name = "./" + library.getFileName();
-        var trace = command(name, List.of("--version")).directory(library.getParent().toFile());
+        var trace =
+                command(name, List.of("--version")).directory(library.resolveSibling("").toFile());
         trace.environment().put("LD_TRACE_LOADED_OBJECTS", "1");
         if (!CommandResult.of(trace).output().contains(name + " (0x"))
             throw new ServerException(
