@@ -25,6 +25,8 @@ public record ProcessIdentity(long pid, long startedMillis, String bootAndTicks)
     private static final long CLOCK_TOLERANCE_MILLIS = 3000;
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
+    private static final boolean HAS_PROC = Files.exists(Path.of("/proc/self/stat"));
+
     /// The index of `starttime` among the fields of `/proc/PID/stat` that follow the name.
     private static final int START_TICKS_FIELD = 19;
 
@@ -56,7 +58,7 @@ public record ProcessIdentity(long pid, long startedMillis, String bootAndTicks)
         return ProcessHandle.of(pid)
                 .filter(this::isSameProcess)
                 .filter(ProcessHandle::isAlive)
-                .filter(process -> !isZombie());
+                .filter(process -> !hasExited());
     }
 
     private boolean isSameProcess(ProcessHandle process) {
@@ -68,12 +70,14 @@ public record ProcessIdentity(long pid, long startedMillis, String bootAndTicks)
                 .orElse(false);
     }
 
-    /// Detects a zombie: Linux keeps an exited process until its parent reaps it.
-    private boolean isZombie() {
+    /// Linux keeps an exited process as a zombie (Z) until its parent reaps it (X). That can happen
+    /// during this call, and must not make the process appear to run again.
+    private boolean hasExited() {
         try {
-            return readStatFields(pid).getFirst().equals("Z");
+            String state = readStatFields(pid).getFirst();
+            return state.equals("Z") || state.equals("X");
         } catch (IOException e) {
-            return false;
+            return HAS_PROC;
         }
     }
 
