@@ -1,5 +1,7 @@
 package hearsay.node.server;
 
+import java.lang.management.MemoryType;
+import java.lang.management.ManagementFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.data.Offset.offset;
 
@@ -57,11 +59,11 @@ class MemoryUsageIT {
         runWrites(client, template, 0, 1000);
         node.advance(200);
         long reportedBefore = node.server().memory().used();
-        long heapBefore = minHeapUsed(8);
+        long heapBefore = liveHeapBytes();
         runWrites(client, template, 1000, KEY_COUNT);
         node.advance(60_000);
         long reportedGrowth = node.server().memory().used() - reportedBefore;
-        long heapGrowth = minHeapUsed(2) - heapBefore;
+        long heapGrowth = liveHeapBytes() - heapBefore;
         client.request("PING");
         // A JVM's heap use can always fluctuate by about half a megabyte.
         long tolerance = Math.max((long) (0.15 * heapGrowth), 512 * 1024);
@@ -80,14 +82,17 @@ class MemoryUsageIT {
         client.take();
     }
 
-    /// Returns the lowest heap use over several collections, since garbage from earlier tests may
-    /// survive the first ones.
-    private static long minHeapUsed(int gcCount) {
-        var runtime = Runtime.getRuntime();
+    /// Returns the lowest heap use at the end of four collections, because the serial collector
+    /// removes all garbage only in every fourth. The current use would also include the allocation
+    /// buffers that threads have taken since, which are megabytes in a large heap.
+    private static long liveHeapBytes() {
         long min = Long.MAX_VALUE;
-        for (int i = 0; i < gcCount; i++) {
+        for (int i = 0; i < 4; i++) {
             System.gc();
-            min = Math.min(min, runtime.totalMemory() - runtime.freeMemory());
+            long used = 0;
+            for (var pool : ManagementFactory.getMemoryPoolMXBeans())
+                if (pool.getType() == MemoryType.HEAP) used += pool.getCollectionUsage().getUsed();
+            min = Math.min(min, used);
         }
         return min;
     }
