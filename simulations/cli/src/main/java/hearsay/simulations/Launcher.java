@@ -1,8 +1,8 @@
 package hearsay.simulations;
 
 import hearsay.node.log.LibraryLog;
-import hearsay.simulations.campaign.ReplayCommand;
-import hearsay.simulations.campaign.SimCommand;
+import hearsay.simulations.sim.ReplayCommand;
+import hearsay.simulations.sim.SimCommand;
 import hearsay.simulations.claim.ClaimsCommand;
 import hearsay.simulations.clients.ClientsCommand;
 import hearsay.simulations.console.CommandFailedException;

@@ -1,7 +1,7 @@
 package hearsay.simulations.contract;
 
 import hearsay.simulations.binary.ServerProgram;
-import hearsay.simulations.campaign.ServerOption;
+import hearsay.simulations.sim.ServerOption;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.tiers.ComputeOnly;

@@ -2,7 +2,7 @@ package hearsay.simulations.claim;
 
 import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.binary.ServerProgram;
-import hearsay.simulations.campaign.WorldPool;
+import hearsay.simulations.runner.WorldPool;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.claim.metric.RunMetrics;
 import hearsay.simulations.console.CommandFailedException;

@@ -1,8 +1,8 @@
 package hearsay.simulations.claim;
 
 import hearsay.simulations.binary.ServerPlan;
-import hearsay.simulations.campaign.ServerOption;
-import hearsay.simulations.campaign.SimCommand;
+import hearsay.simulations.sim.ServerOption;
+import hearsay.simulations.sim.SimCommand;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.JsonOption;

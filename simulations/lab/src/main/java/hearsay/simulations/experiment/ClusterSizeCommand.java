@@ -2,7 +2,7 @@ package hearsay.simulations.experiment;
 
 import static hearsay.simulations.run.option.NumberOption.NODE_TIMEOUT;
 
-import hearsay.simulations.campaign.HeartbeatsOption;
+import hearsay.simulations.sim.HeartbeatsOption;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.JsonReport;

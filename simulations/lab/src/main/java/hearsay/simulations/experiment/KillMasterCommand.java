@@ -10,7 +10,7 @@ import static hearsay.simulations.run.option.NumberOption.TIMEOUT;
 
 import hearsay.gossip.routing.HashSlot;
 import hearsay.gossip.topology.ClusterPlan;
-import hearsay.simulations.campaign.SimCommand;
+import hearsay.simulations.sim.SimCommand;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.eventlog.WorldEvent;

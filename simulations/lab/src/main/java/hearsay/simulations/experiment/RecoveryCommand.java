@@ -6,8 +6,8 @@ import static hearsay.simulations.run.option.NumberOption.SEEDS;
 
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.binary.ServerPlan;
-import hearsay.simulations.campaign.HeartbeatsOption;
-import hearsay.simulations.campaign.ServerOption;
+import hearsay.simulations.sim.HeartbeatsOption;
+import hearsay.simulations.sim.ServerOption;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.JsonReport;

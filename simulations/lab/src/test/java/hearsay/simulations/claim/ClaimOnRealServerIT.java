@@ -3,7 +3,7 @@ package hearsay.simulations.claim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.simulations.campaign.ServerOption;
+import hearsay.simulations.sim.ServerOption;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;

@@ -2,7 +2,7 @@ package hearsay.simulations.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.campaign.MultiSeedRun;
+import hearsay.simulations.sim.MultiSeedRun;
 import hearsay.simulations.experiment.LostWritesReport.KillResult;
 import hearsay.simulations.experiment.LostWritesReport.Series;
 import hearsay.simulations.helpers.Browser;

@@ -1,9 +1,9 @@
 package hearsay.simulations.hosts;
 
 import akka.Done;
-import hearsay.simulations.campaign.SeedProgressBar;
-import hearsay.simulations.campaign.SeedRange;
-import hearsay.simulations.campaign.SeedResult;
+import hearsay.simulations.sim.SeedProgressBar;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.ProgramVersion;
 import hearsay.simulations.workers.Coordinator;

@@ -1,9 +1,9 @@
 package hearsay.simulations.hosts;
 
 import com.typesafe.config.ConfigFactory;
-import hearsay.simulations.campaign.Machines;
-import hearsay.simulations.campaign.SeedProgressBar;
-import hearsay.simulations.campaign.SeedRunner;
+import hearsay.simulations.sim.Machines;
+import hearsay.simulations.sim.SeedProgressBar;
+import hearsay.simulations.runner.SeedRunner;
 import hearsay.simulations.program.LocalSystem;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.workers.CampaignSpec;

@@ -1,6 +1,6 @@
 package hearsay.simulations.workers;
 
-import hearsay.simulations.campaign.SeedResult;
+import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.program.LocalSystem;
 import hearsay.simulations.workers.SeedsCommand.Json;

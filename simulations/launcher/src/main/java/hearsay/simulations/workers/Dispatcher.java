@@ -10,7 +10,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.receptionist.ServiceKey;
-import hearsay.simulations.campaign.SeedResult;
+import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.machines.JsonSerializable;
 import java.time.Duration;
 import java.util.List;

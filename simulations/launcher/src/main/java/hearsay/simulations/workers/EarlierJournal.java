@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import hearsay.simulations.campaign.SeedResult;
+import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import java.io.BufferedInputStream;

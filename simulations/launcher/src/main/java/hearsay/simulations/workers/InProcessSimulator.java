@@ -1,11 +1,11 @@
 package hearsay.simulations.workers;
 
 import hearsay.simulations.binary.ServerPlan;
-import hearsay.simulations.campaign.Exploration.Probe;
-import hearsay.simulations.campaign.LocalExplorer;
-import hearsay.simulations.campaign.LocalSeedRunner;
-import hearsay.simulations.campaign.SeedResult;
-import hearsay.simulations.campaign.WorldPool;
+import hearsay.simulations.runner.Exploration.Probe;
+import hearsay.simulations.runner.LocalExplorer;
+import hearsay.simulations.runner.LocalSeedRunner;
+import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.runner.WorldPool;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioRun;
 import java.util.List;

@@ -3,8 +3,8 @@ package hearsay.simulations.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.simulations.campaign.SeedProgressBar;
-import hearsay.simulations.campaign.SeedRange;
+import hearsay.simulations.sim.SeedProgressBar;
+import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.console.ProgramVersion;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -2,7 +2,7 @@ package hearsay.simulations.workers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.campaign.SeedResult;
+import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.check.Invariant;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Metric;

@@ -1,6 +1,6 @@
 package hearsay.simulations.review;
 
-import hearsay.simulations.campaign.ServerOption;
+import hearsay.simulations.sim.ServerOption;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.InterruptHook;
 import hearsay.simulations.console.OutputPath;

@@ -3,7 +3,7 @@ package hearsay.simulations.review;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.simulations.campaign.ServerOption;
+import hearsay.simulations.sim.ServerOption;
 import hearsay.simulations.deployment.Member;
 import hearsay.simulations.deployment.input.InventoryReader;
 import hearsay.simulations.review.ReviewCommandIT.CommandResult;

@@ -3,8 +3,8 @@ package hearsay.simulations.run;
 import hearsay.simulations.answer.OutcomeReport;
 import hearsay.simulations.answer.ReferenceValue;
 import hearsay.simulations.answer.RunSummary;
-import hearsay.simulations.campaign.MultiSeedRun;
-import hearsay.simulations.campaign.SeedsPage;
+import hearsay.simulations.sim.MultiSeedRun;
+import hearsay.simulations.report.SeedsPage;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.console.ShellQuoting;
 import hearsay.simulations.page.ManyRunsData;
@@ -78,7 +78,7 @@ public final class ExperimentPage {
     /// Adds the results from virtual time.
     public void add(MultiSeedRun.CampaignResults campaign) {
         if (!report.isRequested()) return;
-        var seedsPage = new SeedsPage(scenario, campaign, nameOrFile, settings);
+        var seedsPage = new SeedsPage(scenario, campaign.summaries(), nameOrFile, settings);
         seedsPage.addTo(page);
         seedsPage.embedWorstRuns(page);
     }

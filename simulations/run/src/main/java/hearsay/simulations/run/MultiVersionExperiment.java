@@ -1,7 +1,7 @@
 package hearsay.simulations.run;
 
 import hearsay.node.version.ServerVersion;
-import hearsay.simulations.campaign.MultiSeedRun;
+import hearsay.simulations.sim.MultiSeedRun;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.fault.Quantities;

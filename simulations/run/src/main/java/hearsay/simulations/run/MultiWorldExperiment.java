@@ -4,7 +4,7 @@ import static hearsay.simulations.run.option.NumberOption.AT_ONCE;
 import static hearsay.simulations.run.option.NumberOption.RUNS;
 import static hearsay.simulations.run.option.NumberOption.SEEDS;
 
-import hearsay.simulations.campaign.MultiSeedRun;
+import hearsay.simulations.sim.MultiSeedRun;
 import hearsay.simulations.console.IndentedJson;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.OwnedFiles;

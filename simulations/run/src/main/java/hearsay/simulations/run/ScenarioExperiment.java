@@ -4,7 +4,7 @@ import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.OutcomeReport;
 import hearsay.simulations.answer.RunSummary;
 import hearsay.simulations.answer.Verdict;
-import hearsay.simulations.campaign.OutputDirectory;
+import hearsay.simulations.report.OutputDirectory;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;

@@ -1,8 +1,8 @@
 package hearsay.simulations.search;
 
-import hearsay.simulations.campaign.OutputDirectory;
-import hearsay.simulations.campaign.Shrinker;
-import hearsay.simulations.campaign.ViolationFormatter;
+import hearsay.simulations.report.OutputDirectory;
+import hearsay.simulations.runner.Shrinker;
+import hearsay.simulations.report.ViolationFormatter;
 import hearsay.simulations.check.Invariant;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.console.ProgramName;

@@ -1,7 +1,7 @@
 package hearsay.simulations.search;
 
 import hearsay.simulations.binary.ServerPlan;
-import hearsay.simulations.campaign.OutputDirectory;
+import hearsay.simulations.report.OutputDirectory;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.realtime.PortRangeAllocator;

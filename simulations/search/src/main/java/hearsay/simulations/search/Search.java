@@ -2,9 +2,9 @@ package hearsay.simulations.search;
 
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.binary.ServerPlan;
-import hearsay.simulations.campaign.Exploration;
-import hearsay.simulations.campaign.LocalExplorer;
-import hearsay.simulations.campaign.SeedResult;
+import hearsay.simulations.runner.Exploration;
+import hearsay.simulations.runner.LocalExplorer;
+import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.check.Invariant;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.scenario.Scenario;

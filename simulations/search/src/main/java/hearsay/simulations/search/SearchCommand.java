@@ -1,10 +1,10 @@
 package hearsay.simulations.search;
 
 import hearsay.simulations.binary.ServerPlan;
-import hearsay.simulations.campaign.Explorer;
-import hearsay.simulations.campaign.LocalExplorer;
-import hearsay.simulations.campaign.ServerOption;
-import hearsay.simulations.campaign.WorldPool;
+import hearsay.simulations.runner.Explorer;
+import hearsay.simulations.runner.LocalExplorer;
+import hearsay.simulations.sim.ServerOption;
+import hearsay.simulations.runner.WorldPool;
 import hearsay.simulations.console.InterruptHook;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.OutputPath;

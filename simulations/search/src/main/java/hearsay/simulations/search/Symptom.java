@@ -1,7 +1,7 @@
 package hearsay.simulations.search;
 
 import hearsay.simulations.binary.ServerException;
-import hearsay.simulations.campaign.LocalSeedRunner;
+import hearsay.simulations.runner.LocalSeedRunner;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioRun;

@@ -7,12 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.binary.ServerPlan;
-import hearsay.simulations.campaign.Exploration.Probe;
-import hearsay.simulations.campaign.LocalExplorer;
-import hearsay.simulations.campaign.LocalSeedRunner;
-import hearsay.simulations.campaign.ReplayCommand;
-import hearsay.simulations.campaign.SeedResult;
-import hearsay.simulations.campaign.SimCommand;
+import hearsay.simulations.runner.Exploration.Probe;
+import hearsay.simulations.runner.LocalExplorer;
+import hearsay.simulations.runner.LocalSeedRunner;
+import hearsay.simulations.sim.ReplayCommand;
+import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.sim.SimCommand;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Operation;
 import hearsay.simulations.scenario.Scenario;

@@ -3,7 +3,7 @@ package hearsay.simulations.search;
 import static hearsay.simulations.search.Searches.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.campaign.ServerOption;
+import hearsay.simulations.sim.ServerOption;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;

@@ -1,5 +1,8 @@
 package hearsay.simulations.campaign;
 
+import hearsay.simulations.report.CommandLineBuilder;
+import hearsay.simulations.report.ViolationFormatter;
+import hearsay.simulations.runner.WorldPool;
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.OutcomeReport;
 import hearsay.simulations.answer.Verdict;
@@ -140,3 +143,4 @@ public final class VirtualTime {
         }
     }
 }
+

@@ -1,4 +1,4 @@
-/// Runs scenarios with one seed or thousands, and reports their metrics, their violations and how
-/// to reproduce them.
+/// The released entry point for tests that have the simulator on their class path.
 @org.jspecify.annotations.NullMarked
 package hearsay.simulations.campaign;
+

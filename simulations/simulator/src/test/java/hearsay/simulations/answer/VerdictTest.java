@@ -2,7 +2,7 @@ package hearsay.simulations.answer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.campaign.ResultJson;
+import hearsay.simulations.report.ResultJson;
 import hearsay.simulations.page.RunData;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;

@@ -206,3 +206,4 @@ class FidelityIT {
         return ExternalTools.requireServer("redis-7.2");
     }
 }
+

@@ -1,5 +1,6 @@
 package hearsay.simulations.campaign;
 
+import hearsay.simulations.usercode.UserClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -170,3 +171,4 @@ class UserCodeIT {
         return URI.create(location.toString()).getPath();
     }
 }
+

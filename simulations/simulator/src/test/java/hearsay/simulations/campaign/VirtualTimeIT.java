@@ -76,3 +76,4 @@ class VirtualTimeIT {
                 .hasMessageContainingAll("VIOLATED runs-once", "RPUSH visits ", "(reply lost)");
     }
 }
+

@@ -1,6 +1,6 @@
 package hearsay.simulations.experiment.compare;
 
-import hearsay.simulations.campaign.SeedResult;
+import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.statistics.Sample;

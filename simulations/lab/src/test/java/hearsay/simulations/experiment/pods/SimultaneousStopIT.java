@@ -3,7 +3,7 @@ package hearsay.simulations.experiment.pods;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.version.ServerVersion;
-import hearsay.simulations.campaign.ServerOption;
+import hearsay.simulations.sim.ServerOption;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;

@@ -1,7 +1,7 @@
 package hearsay.simulations.review.verdict;
 
 import hearsay.simulations.binary.ServerException;
-import hearsay.simulations.campaign.WorldPool;
+import hearsay.simulations.runner.WorldPool;
 import hearsay.simulations.deployment.Deployment;
 import hearsay.simulations.deployment.Notices;
 import hearsay.simulations.review.analysis.DoubleFailures;

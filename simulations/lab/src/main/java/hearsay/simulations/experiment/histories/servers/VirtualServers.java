@@ -1,7 +1,7 @@
 package hearsay.simulations.experiment.histories.servers;
 
 import hearsay.simulations.binary.ServerPlan;
-import hearsay.simulations.campaign.ServerOption;
+import hearsay.simulations.sim.ServerOption;
 import hearsay.simulations.disk.DiskSpeed;
 import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.EventLogEntry;

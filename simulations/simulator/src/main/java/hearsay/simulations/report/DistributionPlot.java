@@ -1,0 +1,58 @@
+package hearsay.simulations.report;
+
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.statistics.Sample;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Locale;
+import org.knowm.xchart.BitmapEncoder;
+import org.knowm.xchart.BitmapEncoder.BitmapFormat;
+import org.knowm.xchart.XYChart;
+import org.knowm.xchart.XYChartBuilder;
+import org.knowm.xchart.style.markers.SeriesMarkers;
+
+/// Plots the cumulative distribution of a metric over seeds. Unlike a histogram, this shows the
+/// median, the tail and any steps without choosing a bin width.
+final class DistributionPlot {
+
+    private static final int WIDTH = 900;
+    private static final int HEIGHT = 500;
+
+    private DistributionPlot() {}
+
+    /// Writes `NAME.png` for a metric.
+    static void write(MetricId metric, Sample sample, String scenario, Path directory)
+            throws IOException {
+        System.setProperty("java.awt.headless", "true");
+        double[] values = sample.toArray();
+        double[] percents = new double[values.length];
+        Arrays.setAll(percents, i -> 100.0 * (i + 1) / values.length);
+        XYChart chart =
+                new XYChartBuilder()
+                        .width(WIDTH)
+                        .height(HEIGHT)
+                        .title(
+                                String.format(
+                                        Locale.ROOT,
+                                        "%s: %s over %s seeds, median %s, p99 %s",
+                                        scenario,
+                                        metric.title(),
+                                        sample.size(),
+                                        MetricTable.formatNumber(sample.median()),
+                                        MetricTable.formatNumber(sample.percentile(99))))
+                        .xAxisTitle(metric.title())
+                        .yAxisTitle("cumulative % of seeds")
+                        .build();
+        chart.getStyler().setLegendVisible(false);
+        chart.getStyler().setYAxisMin(0.0);
+        chart.getStyler().setYAxisMax(100.0);
+        chart.addSeries(metric.name(), values, percents).setMarker(SeriesMarkers.NONE);
+        Path file = directory.resolve(fileNameOf(metric));
+        BitmapEncoder.saveBitmap(chart, file.toString(), BitmapFormat.PNG);
+    }
+
+    static String fileNameOf(MetricId metric) {
+        return metric.name().replaceAll("[^a-z0-9]+", "-") + ".png";
+    }
+}

@@ -1,0 +1,58 @@
+package hearsay.simulations.report;
+
+import hearsay.simulations.check.MetricId;
+import java.util.Comparator;
+import java.util.List;
+
+/// The metrics that a table of `sim` shows. Without `--all`, the output besides the answer must fit
+/// on a terminal of 24 lines.
+///
+/// @param shown the selected metrics, in their original order
+record MetricSelection(List<MetricId> shown, int omittedCount) {
+
+    private static final int MAX_ROWS = 8;
+
+    /// The metrics that are selected first, most important first.
+    private static final List<MetricId> PREFERRED =
+            List.of(
+                    MetricId.FAILOVER,
+                    MetricId.TIME_TO_FIRST_WRITE,
+                    MetricId.OUTAGE,
+                    MetricId.LOST_WRITES,
+                    MetricId.EMPTIED_SHARDS,
+                    MetricId.UNREADABLE_KEYS,
+                    MetricId.REPEATED_EXECUTIONS,
+                    MetricId.CLIENT_FAULT_HITS,
+                    MetricId.PROBE_KILLS,
+                    MetricId.FULL_SYNCS,
+                    MetricId.ROLLING_UPDATE,
+                    MetricId.DRAIN,
+                    MetricId.FAILOVERS,
+                    MetricId.REFUSED_OPERATIONS,
+                    MetricId.UNANSWERED_OPERATIONS,
+                    MetricId.P99_LATENCY);
+
+    /// @param isBrief true to select only the most important metrics
+    static MetricSelection of(List<MetricId> metrics, boolean isBrief) {
+        if (!isBrief) return new MetricSelection(metrics, 0);
+        List<MetricId> best =
+                metrics.stream()
+                        .sorted(Comparator.comparingInt(MetricSelection::rank))
+                        .limit(MAX_ROWS)
+                        .toList();
+        return new MetricSelection(
+                metrics.stream().filter(best::contains).toList(), metrics.size() - best.size());
+    }
+
+    private static int rank(MetricId metric) {
+        // The answer has a sentence about redirects where they matter.
+        if (MetricId.REDIRECTS.contains(metric)) return Integer.MAX_VALUE;
+        int index = PREFERRED.indexOf(metric);
+        return index < 0 ? PREFERRED.size() : index;
+    }
+
+    /// Returns the line below the table, or "" if no metric is omitted.
+    String footer() {
+        return omittedCount == 0 ? "" : "… and %s more: add --all\n".formatted(omittedCount);
+    }
+}

@@ -1,0 +1,168 @@
+package hearsay.simulations.report;
+
+import hearsay.simulations.runner.RunRow;
+import hearsay.simulations.runner.SeedResult;
+import hearsay.node.fault.CommandFilter;
+import hearsay.node.fault.CommandLog;
+import hearsay.simulations.check.History;
+import hearsay.simulations.check.Operation;
+import hearsay.simulations.console.OwnedFiles;
+import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.ScenarioFormatter;
+import hearsay.simulations.trace.EventLogFiles;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/// Writes the files of `--out DIR`.
+///
+/// | file          | contents |
+/// |---------------|---------------|
+/// | `story.conf`  | the scenario with its parameters substituted, ready to run again |
+/// | `figures.json`| seed, hash, verdicts, metrics |
+/// | `diary.txt`   | the event log, one event per line |
+/// | `diary.jsonl` | the event log as JSON lines |
+/// | `shiviz.log`  | for https://bestchai.bitbucket.io/shiviz |
+/// | `trace.json`  | for https://ui.perfetto.dev |
+/// | `history.txt` | every client operation: start, end (seconds), client, operation |
+/// | `commands.txt`| the command log, if the scenario has one |
+///
+/// For many seeds: `story.conf`, `figures.json` with all seeds, `figures.txt` with the table, a
+/// plot of each metric, and a directory `seed-N` as above for the first seed that violated an
+/// invariant.
+public final class OutputDirectory {
+
+    public static final String SCENARIO_FILE = "story.conf";
+    public static final String METRICS_FILE = "figures.json";
+
+    private static final List<String> RUN_FILES =
+            List.of(
+                    SCENARIO_FILE,
+                    METRICS_FILE,
+                    "diary.txt",
+                    "diary.jsonl",
+                    "shiviz.log",
+                    "trace.json",
+                    "history.txt");
+    private static final List<String> CAMPAIGN_FILES =
+            List.of(SCENARIO_FILE, METRICS_FILE, "figures.txt", RunsCsv.FILE);
+
+    private final Path directory;
+
+    public OutputDirectory(Path directory) throws IOException {
+        this.directory = Files.createDirectories(directory);
+    }
+
+    /// Returns a message if the results would replace a file of the user, so that a command can
+    /// stop before its work. Writing checks this again, also in subdirectories.
+    public static Optional<String> findConflict(Path directory, boolean isCampaign)
+            throws IOException {
+        return filesOf(directory).findConflict(isCampaign ? CAMPAIGN_FILES : RUN_FILES);
+    }
+
+    private static OwnedFiles filesOf(Path directory) {
+        return new OwnedFiles(
+                directory,
+                name ->
+                        !name.equals(RunsCsv.FILE)
+                                && OwnedFiles.hasNearStart(
+                                        directory.resolve(METRICS_FILE),
+                                        name.matches("[0-9]+\\.log")
+                                                ? "\"servers\""
+                                                : "\"story\""));
+    }
+
+    public OutputDirectory forSeed(long seed) throws IOException {
+        return new OutputDirectory(directory.resolve("seed-" + seed));
+    }
+
+    public void write(RunResult result) throws IOException {
+        List<String> names = new ArrayList<>(RUN_FILES);
+        result.eventLog().serverLogs().keySet().forEach(node -> names.add(node + ".log"));
+        if (result.history().commands().isPresent()) names.add("commands.txt");
+        filesOf(directory).write(names, () -> writeRun(result));
+    }
+
+    private void writeRun(RunResult result) throws IOException {
+        write(result.scenario());
+        EventLogFiles.write(
+                directory,
+                result.eventLog(),
+                result.messages(),
+                failureTimes(result.history()),
+                result.nanos());
+        writeHistory(result.history());
+        var commands = result.history().commands();
+        if (commands.isPresent()) writeCommands(commands.get().log());
+        ResultJson.of(result).writeTo(directory.resolve(METRICS_FILE));
+    }
+
+    private void write(Scenario scenario) throws IOException {
+        Files.writeString(directory.resolve(SCENARIO_FILE), ScenarioFormatter.of(scenario));
+    }
+
+    /// Writes the results of many seeds, with a plot of each metric that varies.
+    public void write(Scenario scenario, List<SeedResult> summaries, MetricTable table)
+            throws IOException {
+        List<String> names = new ArrayList<>(CAMPAIGN_FILES);
+        table.varyingMetrics()
+                .keySet()
+                .forEach(metric -> names.add(DistributionPlot.fileNameOf(metric)));
+        filesOf(directory).write(names, () -> writeCampaign(scenario, summaries, table));
+    }
+
+    private void writeCampaign(Scenario scenario, List<SeedResult> summaries, MetricTable table)
+            throws IOException {
+        write(scenario);
+        Files.writeString(directory.resolve("figures.txt"), table.format(true));
+        RunsCsv.write(
+                List.of(
+                        new SweepPoint(
+                                scenario.parameters(),
+                                List.of(),
+                                summaries.stream().map(RunRow::of).toList())),
+                directory);
+        ResultJson.of(scenario, summaries).writeTo(directory.resolve(METRICS_FILE));
+        for (var metric : table.varyingMetrics().entrySet())
+            DistributionPlot.write(
+                    metric.getKey(), metric.getValue().sample(), scenario.name(), directory);
+    }
+
+    /// Returns the sorted times of failed operations: the completion time, or the invocation time
+    /// if no node replied.
+    private static long[] failureTimes(History history) {
+        return IntStream.range(0, history.size())
+                .mapToObj(history::get)
+                .filter(operation -> !operation.isOk())
+                .mapToLong(operation ->
+                        operation.completedNanos() == Operation.NEVER
+                                ? operation.invokedNanos()
+                                : operation.completedNanos())
+                .sorted()
+                .toArray();
+    }
+
+    private void writeHistory(History history) throws IOException {
+        try (Writer out = Files.newBufferedWriter(directory.resolve("history.txt"))) {
+            for (int i = 0; i < history.size(); i++)
+                out.append(OperationFormatter.of(history.get(i))).append('\n');
+        }
+    }
+
+    private void writeCommands(CommandLog log) throws IOException {
+        try (Writer out = Files.newBufferedWriter(directory.resolve("commands.txt"))) {
+            try {
+                for (var command : log.find(CommandFilter.ANY))
+                    out.append(OperationFormatter.of(command)).append('\n');
+            } catch (IllegalStateException full) {
+                out.append("The command log is full; raise command-log in the scenario.\n");
+            }
+        }
+    }
+}

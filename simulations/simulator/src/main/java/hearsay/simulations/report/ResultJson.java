@@ -1,0 +1,95 @@
+package hearsay.simulations.report;
+
+import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.answer.Verdict;
+import hearsay.simulations.check.InvariantResult;
+import hearsay.simulations.check.Metric;
+import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.page.StepsData;
+import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.scenario.Scenario;
+import java.util.List;
+
+/// Converts results to the JSON of `figures.json` and `--json`. The field names are a released
+/// format and must not change.
+public final class ResultJson {
+
+    /// The field that names the real servers. A run of the model does not have it.
+    public static final String SERVERS = "servers";
+
+    /// The field that says how the hash was computed. The hashes of d8e96002 and earlier, which
+    /// lack it, covered the text of events.
+    public static final String HASH_FORMAT = "hashFormat";
+
+    private ResultJson() {}
+
+    public static JsonObject of(RunResult result) {
+        JsonObject json = describe(result.scenario());
+        if (result.scenario().hasSteps()) json.put("steps", StepsData.results(result.steps()));
+        return json.put("seed", result.seed())
+                .put("hash", result.hashText())
+                .put(HASH_FORMAT, 2)
+                .put("result", Verdict.of(result).toJson())
+                .put(
+                        "verdicts",
+                        result.verdicts().stream()
+                                .filter(ResultJson::wasChecked)
+                                .map(ResultJson::of)
+                                .toList())
+                .put("figures", of(result.metrics()));
+    }
+
+    /// Converts the results of many seeds, each with only the invariants that did not hold.
+    public static JsonObject of(Scenario scenario, List<SeedResult> summaries) {
+        return describe(scenario)
+                .put("result", SeedResult.verdictOf(summaries).toJson())
+                .put("seeds", summaries.stream().map(ResultJson::of).toList());
+    }
+
+    private static JsonObject describe(Scenario scenario) {
+        var json = new JsonObject().put("story", scenario.name());
+        var servers = scenario.world().servers();
+        if (!servers.hasRealServers()) return json;
+        return json.put(SERVERS, String.join(" and ", servers.describe()))
+                .put("notChecked", scenario.uncheckedInvariants());
+    }
+
+    private static JsonObject of(SeedResult summary) {
+        return new JsonObject()
+                .put("seed", summary.seed())
+                .put("hash", "%016x".formatted(summary.hash()))
+                .put("outcome", summary.verdict().outcome().label())
+                .put("verdicts", summary.failedVerdicts().stream().map(ResultJson::of).toList())
+                .put("figures", of(summary.metrics()));
+    }
+
+    /// Programs take any entry of `verdicts` other than `held` for a failure, so it omits the rest.
+    private static boolean wasChecked(InvariantResult result) {
+        return result.isFailure() || result instanceof InvariantResult.Satisfied;
+    }
+
+    private static JsonObject of(InvariantResult verdict) {
+        var json = new JsonObject().put("law", verdict.invariant().name());
+        return switch (verdict) {
+            case InvariantResult.Violated violated ->
+                    json.put("verdict", "broken")
+                            .put("nanos", violated.nanos())
+                            .put("who", violated.subject())
+                            .put("text", violated.text());
+            case InvariantResult.Unknown unknown ->
+                    json.put("verdict", "unknown").put("text", unknown.reason());
+            default -> json.put("verdict", verdict.label());
+        };
+    }
+
+    /// Converts metrics to an object whose keys are their names, followed by their units.
+    public static JsonObject of(List<Metric> metrics) {
+        var json = new JsonObject();
+        for (Metric metric : metrics) {
+            String name =
+                    metric.unit().isEmpty() ? metric.name() : metric.name() + " " + metric.unit();
+            json.put(name, metric.value());
+        }
+        return json;
+    }
+}

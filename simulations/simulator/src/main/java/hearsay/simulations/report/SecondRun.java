@@ -1,0 +1,54 @@
+package hearsay.simulations.report;
+
+import hearsay.simulations.answer.Outcome;
+import hearsay.simulations.answer.OutcomeReport;
+import hearsay.simulations.answer.RunSummary;
+import hearsay.simulations.answer.Verdict;
+import hearsay.simulations.console.ShellQuoting;
+import hearsay.simulations.scenario.Fix;
+import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.scenario.ScenarioRun;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// The run of a scenario's [Fix], with the seed of the first run.
+public record SecondRun(Fix fix, RunResult first, RunResult result) {
+
+    public static SecondRun of(Fix fix, RunResult first) {
+        return new SecondRun(fix, first, ScenarioRun.of(fix.scenario(), first.seed()));
+    }
+
+    /// Returns the change and its effect, followed by the answer of this run.
+    public List<String> sentences() {
+        String settings =
+                fix.settings().entrySet().stream()
+                        .map(entry -> ShellQuoting.quote(entry.getKey() + "=" + entry.getValue()))
+                        .collect(Collectors.joining(" --set "));
+        List<String> sentences = new ArrayList<>();
+        sentences.add(
+                "A second run with %s (--set %s) %s"
+                        .formatted(fix.description(), settings, effect()));
+        sentences.addAll(OutcomeReport.of(result));
+        return sentences;
+    }
+
+    private String effect() {
+        if (fails(result)) return fails(first) ? "still fails." : "fails, unlike the first.";
+        if (Verdict.of(result).outcome() != Outcome.PASSED) return "cannot be judged.";
+        return fails(first) ? "avoids this failure." : "gives this result:";
+    }
+
+    private static boolean fails(RunResult run) {
+        return Verdict.of(run).outcome() == Outcome.VIOLATED || RunSummary.of(run).hasProblems();
+    }
+
+    public String format(boolean showAll) {
+        String answer = String.join("\n", sentences()) + "\n";
+        if (!showAll && !ResultFormatter.hasNoFailure(first)) return answer;
+        return answer
+                + "\n"
+                + ResultFormatter.comparisonTable(
+                        "first run", first, "second run", result, showAll);
+    }
+}

@@ -1,0 +1,99 @@
+package hearsay.simulations.report;
+
+import hearsay.simulations.check.InvariantResult;
+import hearsay.simulations.eventlog.EventLogFormatter;
+import hearsay.simulations.eventlog.Excerpt;
+import hearsay.simulations.scenario.RunResult;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/// Formats an invariant violation: the invariant, the seed, the surrounding events and the replay
+/// command.
+public final class ViolationFormatter {
+
+    private static final int LINES_BEFORE = 16;
+    private static final int LINES_AFTER = 4;
+
+    /// Limits of [#formatBriefly], which leave room for the rest of the output on one screen.
+    private static final int BRIEF_DETAIL_LINES = 4;
+
+    private static final int BRIEF_OTHER_VERDICTS = 3;
+
+    private ViolationFormatter() {}
+
+    /// Formats the first violated invariant of a run without the event log, and only the headings
+    /// of further ones. Undecided invariants follow the violated ones.
+    public static String formatBriefly(RunResult result, String replayCommand) {
+        List<String> reports = new ArrayList<>();
+        for (InvariantResult verdict : result.verdicts())
+            if (verdict instanceof InvariantResult.Violated violated)
+                reports.add(describe(result, violated));
+        for (InvariantResult verdict : result.verdicts())
+            if (verdict instanceof InvariantResult.Unknown unknown)
+                reports.add(format(unknown, result.seed()));
+        if (reports.isEmpty()) return "";
+        List<String> lines =
+                new ArrayList<>(
+                        reports.getFirst()
+                                .lines()
+                                .limit(
+                                        result.steps().failure().isPresent()
+                                                ? Integer.MAX_VALUE
+                                                : 1 + BRIEF_DETAIL_LINES)
+                                .toList());
+        reports.stream()
+                .skip(1)
+                .limit(BRIEF_OTHER_VERDICTS)
+                .forEach(report -> lines.add(report.substring(0, report.indexOf('\n'))));
+        lines.add("replay: " + replayCommand);
+        lines.add("Add --all for the metrics, and for each violation in full with its event log.");
+        return "\n" + String.join("\n", lines) + "\n";
+    }
+
+    /// Formats each violated or undecided invariant of a run, after an empty line.
+    public static String formatAll(RunResult result, String replayCommand) {
+        var text = new StringBuilder();
+        for (InvariantResult verdict : result.verdicts()) {
+            if (verdict instanceof InvariantResult.Violated violated)
+                text.append('\n').append(format(result, violated, replayCommand));
+            if (verdict instanceof InvariantResult.Unknown unknown)
+                text.append('\n').append(format(unknown, result.seed()));
+        }
+        return text.toString();
+    }
+
+    public static String format(
+            RunResult result, InvariantResult.Violated violated, String replayCommand) {
+        var transcript = new EventLogFormatter(result.eventLog().names());
+        var excerpt =
+                Excerpt.around(
+                        result.eventLog().entries(), violated.nanos(), LINES_BEFORE, LINES_AFTER);
+        return describe(result, violated)
+                + transcript.of(excerpt)
+                + "\nreplay: "
+                + replayCommand
+                + "\n";
+    }
+
+    private static String describe(RunResult result, InvariantResult.Violated violated) {
+        return String.format(
+                Locale.ROOT,
+                "VIOLATED %s, seed %s, at %.3f s, %s\n%s\n%s\n",
+                violated.invariant().name(),
+                result.seed(),
+                violated.nanos() / 1_000_000 / 1000.0,
+                violated.subject(),
+                indent(violated.invariant().description()),
+                indent(result.eventLog().names().replaceIds(violated.text())));
+    }
+
+    public static String format(InvariantResult.Unknown unknown, long seed) {
+        return "UNKNOWN %s, seed %s\n%s\n"
+                .formatted(unknown.invariant().name(), seed, indent(unknown.reason()));
+    }
+
+    private static String indent(String text) {
+        return text.indent(8).stripTrailing();
+    }
+}

@@ -1,0 +1,48 @@
+package hearsay.simulations.runner;
+
+import hearsay.simulations.binary.ServerPlan;
+import hearsay.simulations.scenario.RealServers;
+import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.scenario.ScenarioRun;
+import java.io.PrintWriter;
+import java.util.TreeMap;
+
+/// Runs probes on the local CPU cores. On one thread, an exploration is repeatable.
+public final class LocalExplorer implements Explorer {
+
+    @Override
+    public void explore(Exploration exploration, Scenario example, int threads, PrintWriter errors)
+            throws InterruptedException {
+        ServerPlan servers = example.world().servers();
+        try (var pool = new WorldPool(threads)) {
+            pool.forEachSeed(
+                    0,
+                    threads,
+                    thread -> {
+                        for (var probe = exploration.next();
+                                probe.isPresent();
+                                probe = exploration.next())
+                            exploration.onComplete(run(probe.get(), servers));
+                    });
+        }
+    }
+
+    /// Returns the scenario of a probe, on the given servers.
+    public static Scenario scenarioOf(Exploration.Probe probe, ServerPlan servers) {
+        return RealServers.apply(
+                ScenarioFile.read(probe.scenarioText(), "trial.conf", new TreeMap<>()),
+                servers.initial());
+    }
+
+    /// Runs a probe on the calling thread. If the simulator fails, the verdict is unknown.
+    public static SeedResult run(Exploration.Probe probe, ServerPlan servers) {
+        try {
+            Scenario scenario = scenarioOf(probe, servers);
+            return SeedResult.ofProbe(
+                    probe.number(), ScenarioRun.of(scenario, scenario.seed().orElseThrow()));
+        } catch (RuntimeException | StackOverflowError | AssertionError e) {
+            return LocalSeedRunner.failed(probe.number(), e);
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package hearsay.simulations.runner;
+
+import java.util.Locale;
+
+/// An inclusive range of seeds: `7`, `1..1000`.
+public record SeedRange(long from, long to) {
+
+    public SeedRange {
+        if (to < from)
+            throw new IllegalArgumentException(
+                    "a range of seeds must be ascending: %s is below %s".formatted(to, from));
+        if (to - from < 0 || to - from >= 100_000_000)
+            throw new IllegalArgumentException("a range may have at most 100000000 seeds");
+    }
+
+    /// @throws IllegalArgumentException if the text is neither `A..B` nor a number N, which means
+    ///   `1..N`
+    public static SeedRange parse(String text) {
+        int dots = text.indexOf("..");
+        if (dots < 0) return new SeedRange(1, parseSeed(text));
+        return new SeedRange(
+                parseSeed(text.substring(0, dots)), parseSeed(text.substring(dots + 2)));
+    }
+
+    public static long parseSeed(String text) {
+        try {
+            return Long.parseLong(text.strip());
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException(
+                    "'%s' is not a seed; expected an integer or a range such as 1..100"
+                            .formatted(text));
+        }
+    }
+
+    public int count() {
+        return (int) (to - from + 1);
+    }
+
+    public boolean contains(long seed) {
+        return seed >= from && seed <= to;
+    }
+
+    @Override
+    public String toString() {
+        return String.format(Locale.ROOT, "%s..%s", from, to);
+    }
+}

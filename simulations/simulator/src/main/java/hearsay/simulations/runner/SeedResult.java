@@ -1,0 +1,78 @@
+package hearsay.simulations.runner;
+
+import hearsay.simulations.answer.OutcomeReport;
+import hearsay.simulations.answer.RunSummary;
+import hearsay.simulations.answer.Verdict;
+import hearsay.simulations.check.InvariantResult;
+import hearsay.simulations.check.Metric;
+import hearsay.simulations.scenario.RunResult;
+import java.util.List;
+import java.util.Optional;
+
+/// The compact result of one seed in a campaign.
+///
+/// @param failedVerdicts the verdicts of violated or undecided invariants
+/// @param durationNanos the run's duration in virtual time
+/// @param runSummary the input for the textual summary; empty if the simulator failed, and for a
+///   probe of an [Exploration]
+public record SeedResult(
+        long seed,
+        List<InvariantResult> failedVerdicts,
+        List<Metric> metrics,
+        long hash,
+        long durationNanos,
+        Optional<RunSummary> runSummary) {
+
+    static SeedResult ofProbe(long number, RunResult result) {
+        return new SeedResult(
+                number,
+                failedVerdictsOf(result),
+                List.of(),
+                result.hash(),
+                result.nanos(),
+                Optional.empty());
+    }
+
+    /// Returns whether a probe has run to its end. An agent that is too old for probes runs a seed
+    /// of the campaign instead, and returns its summary.
+    public boolean isOfCompletedProbe() {
+        return durationNanos > 0 && runSummary.isEmpty();
+    }
+
+    private static List<InvariantResult> failedVerdictsOf(RunResult result) {
+        return result.verdicts().stream().filter(InvariantResult::isFailure).toList();
+    }
+
+    public static SeedResult of(RunResult result) {
+        return new SeedResult(
+                result.seed(),
+                failedVerdictsOf(result),
+                result.metrics(),
+                result.hash(),
+                result.nanos(),
+                Optional.of(RunSummary.of(result)));
+    }
+
+    /// Returns whether the run is inconclusive because it lacked something that the scenario
+    /// requires.
+    public boolean isInconclusive() {
+        return !verdict().gaps().isEmpty();
+    }
+
+    public Verdict verdict() {
+        return runSummary
+                .map(RunSummary::verdict)
+                .orElseGet(() -> Verdict.of(failedVerdicts, List.of()));
+    }
+
+    public static Verdict verdictOf(List<SeedResult> results) {
+        return Verdict.ofAll(results.stream().map(SeedResult::verdict).toList());
+    }
+
+    /// Returns the sentences that summarize all runs.
+    public static List<String> summarize(List<SeedResult> summaries) {
+        List<RunSummary> runs =
+                summaries.stream().flatMap(summary -> summary.runSummary().stream()).toList();
+        return runs.isEmpty() ? List.of() : OutcomeReport.of(runs);
+    }
+}

@@ -1,0 +1,194 @@
+package hearsay.simulations.sim;
+
+import hearsay.simulations.report.CommandLineBuilder;
+import hearsay.simulations.report.OutputDirectory;
+import hearsay.simulations.report.ResultFormatter;
+import hearsay.simulations.report.ResultJson;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.runner.WorldPool;
+import static java.time.temporal.ChronoUnit.MILLIS;
+import static java.time.temporal.ChronoUnit.SECONDS;
+
+import hearsay.simulations.answer.Outcome;
+import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.console.JsonReport;
+import hearsay.simulations.console.Table;
+import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.museum.KnownBug;
+import hearsay.simulations.museum.KnownBugComparison;
+import hearsay.simulations.page.RuleComparisonData;
+import hearsay.simulations.page.RuleComparisonData.RuleRun;
+import hearsay.simulations.page.RunData;
+import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.simulations.text.Durations;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.SortedSet;
+import java.util.concurrent.ConcurrentSkipListSet;
+import org.jspecify.annotations.Nullable;
+
+/// `hearsay sim museum/NAME`: runs the scenario of a known Redis bug twice, with the old protocol
+/// rule that caused it and with the fixed rule.
+final class KnownBugRunner {
+
+    private static final int MAX_SEEDS_LISTED = 10;
+
+    private final KnownBug knownBug;
+    private final ScenarioOptions options;
+    private final PrintWriter out;
+
+    KnownBugRunner(String name, ScenarioOptions options, PrintWriter out) {
+        knownBug = KnownBug.of(name);
+        this.options = options;
+        this.out = out;
+    }
+
+    /// Prints one line per known bug.
+    static void printAll(PrintWriter out) {
+        var table = new Table("", "");
+        for (KnownBug item : KnownBug.all()) {
+            table.addRow(item.name(), item.description());
+            JsonReport.add(
+                    out,
+                    "museum",
+                    new JsonObject()
+                            .put("name", item.name())
+                            .put("description", item.description())
+                            .put("url", item.url()));
+        }
+        out.print(table);
+    }
+
+    private Scenario loadScenario(String rule) {
+        return options.withSetting(KnownBug.RULES_PARAMETER, rule).loadScenario(knownBug.name());
+    }
+
+    /// Returns the first seed that reproduces the bug.
+    long defaultSeed() {
+        return knownBug.seed();
+    }
+
+    int runSeed(long seed, boolean showAll, @Nullable Path directory, PageOptions pageOptions)
+            throws IOException, InterruptedException {
+        Scenario oldScenario = loadScenario(knownBug.oldRule());
+        KnownBugComparison comparison =
+                KnownBugComparison.of(
+                        knownBug, oldScenario, loadScenario(knownBug.newRule()), seed);
+        out.printf("%s%n%s%n%n", knownBug.description(), knownBug.url());
+        out.printf("%s: %s%n%n", knownBug.affectedVersions(), comparison.describeBefore());
+        out.printf("%s: %s%n%n", knownBug.fixedVersion(), comparison.describeAfter());
+        out.print(
+                ResultFormatter.comparisonTable(
+                        "old rule", comparison.before(), "fixed", comparison.now(), showAll));
+        if (!comparison.reproducesBug())
+            out.printf(
+                    "%nSeed %s does not reproduce the bug as described; --seeds 20 lists seeds that do.%n",
+                    seed);
+        if (directory != null) {
+            new OutputDirectory(directory.resolve("old")).write(comparison.before());
+            new OutputDirectory(directory.resolve("mended")).write(comparison.now());
+            out.printf("%nwritten to %s%n", directory);
+        }
+        JsonReport.put(out, "reproduced", comparison.reproducesBug());
+        JsonReport.put(out, "oldRule", ResultJson.of(comparison.before()));
+        JsonReport.put(out, "fixedRule", ResultJson.of(comparison.now()));
+        printNextSteps(comparison, seed);
+        out.flush();
+        CommandLineBuilder command = options.commandLineBuilder(knownBug.name());
+        RunData page =
+                RuleComparisonData.of(
+                        new RuleComparisonData.Bug(knownBug.description(), knownBug.url()),
+                        new RuleRun(
+                                comparison.before(),
+                                knownBug.affectedVersions(),
+                                capitalize(comparison.describeBefore())),
+                        new RuleRun(
+                                comparison.now(),
+                                knownBug.fixedVersion(),
+                                capitalize(comparison.describeAfter())),
+                        comparison.divergedAt(),
+                        command.simCommand(seed));
+        pageOptions.show(page, command, out);
+        return comparison.reproducesBug() ? Outcome.PASSED.exitCode() : Outcome.VIOLATED.exitCode();
+    }
+
+    private static String capitalize(String text) {
+        return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
+    }
+
+    private void printNextSteps(KnownBugComparison comparison, long seed) {
+        String name = knownBug.name();
+        String divergence =
+                Durations.formatExactSeconds(comparison.divergedAt().truncatedTo(MILLIS));
+        out.printf("%nBoth runs have seed %s, and are identical until %s.%n", seed, divergence);
+        var commands = new Table("", "");
+        commands.addRow("See it:", options.commandLineBuilder(name).simCommand(seed) + " --watch");
+        commands.addRow(
+                "Share it:",
+                options.commandLineBuilder(name).simCommand(seed) + " --report museum.html");
+        commands.addRow("The event log:", replayCommand(knownBug.oldRule(), comparison, seed));
+        commands.addRow("  with the fix:", replayCommand(knownBug.newRule(), comparison, seed));
+        out.print(commands);
+    }
+
+    private String replayCommand(String rule, KnownBugComparison comparison, long seed) {
+        return options.withSetting(KnownBug.RULES_PARAMETER, rule)
+                        .commandLineBuilder(knownBug.name())
+                        .replayCommand(seed)
+                + " --since "
+                + Quantities.of(comparison.divergedAt().truncatedTo(SECONDS));
+    }
+
+    /// Reports which seeds reproduce the bug.
+    int runSeeds(SeedRange range, int threads, PrintWriter errors) throws InterruptedException {
+        Scenario oldScenario = loadScenario(knownBug.oldRule());
+        Scenario fixedScenario = loadScenario(knownBug.newRule());
+        SortedSet<Long> reproduced = new ConcurrentSkipListSet<>();
+        SortedSet<Long> stillReproduced = new ConcurrentSkipListSet<>();
+        try (var bar = new SeedProgressBar(knownBug.name(), range.count(), errors);
+                var pool = new WorldPool(WorldPool.maxParallelism(oldScenario, threads))) {
+            pool.forEachSeed(
+                    range.from(),
+                    range.count(),
+                    seed -> {
+                        if (knownBug.symptom().appearsIn(ScenarioRun.of(oldScenario, seed)))
+                            reproduced.add(seed);
+                        RunResult fixedResult = ScenarioRun.of(fixedScenario, seed);
+                        if (knownBug.symptom().appearsIn(fixedResult)) stillReproduced.add(seed);
+                        bar.onComplete(SeedResult.of(fixedResult));
+                    });
+        }
+        out.printf("%s%n%s%n%n", knownBug.description(), knownBug.url());
+        out.printf(
+                "%s: reproduced with %s.%n", knownBug.affectedVersions(), seeds(reproduced, range));
+        out.printf(
+                "%s: reproduced with %s.%n",
+                knownBug.fixedVersion(), seeds(stillReproduced, range));
+        out.flush();
+        JsonReport.put(out, "seedsReproducedWithOldRule", reproduced);
+        JsonReport.put(out, "seedsReproducedWithFixedRule", stillReproduced);
+        return !reproduced.isEmpty() && stillReproduced.isEmpty()
+                ? Outcome.PASSED.exitCode()
+                : Outcome.VIOLATED.exitCode();
+    }
+
+    private static String seeds(SortedSet<Long> reproduced, SeedRange range) {
+        if (reproduced.isEmpty()) return "none of " + range.count() + " seeds";
+        if (reproduced.size() == range.count()) return "each of " + range.count() + " seeds";
+        List<String> listedSeeds =
+                reproduced.stream()
+                        .limit(MAX_SEEDS_LISTED)
+                        .map(seed -> Long.toString(seed))
+                        .toList();
+        String ellipsis = reproduced.size() > listedSeeds.size() ? ", …" : "";
+        return "%s of %s seeds: %s%s"
+                .formatted(
+                        reproduced.size(), range.count(), String.join(", ", listedSeeds), ellipsis);
+    }
+}

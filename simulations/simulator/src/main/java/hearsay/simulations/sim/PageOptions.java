@@ -1,0 +1,93 @@
+package hearsay.simulations.sim;
+
+import hearsay.simulations.report.CommandLineBuilder;
+import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.report.SeedsPage;
+import hearsay.simulations.console.JsonReport;
+import hearsay.simulations.page.ManyRunsData;
+import hearsay.simulations.page.ReportOption;
+import hearsay.simulations.page.RunData;
+import hearsay.simulations.scenario.Scenario;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// The options that show a run in a browser.
+final class PageOptions {
+
+    @Mixin private ReportOption report = new ReportOption();
+
+    @Option(
+            names = "--watch",
+            description =
+                    "Serves the report page until Ctrl-C. There you can rerun the seed with additional faults."
+                            + " With --seeds, click a seed to open it.")
+    private boolean watch;
+
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            description = "The port for --watch, on 127.0.0.1 (default: 8379, or a free one).")
+    private Optional<Integer> port = Optional.empty();
+
+    /// Returns an error message if the options are invalid, or an empty string.
+    String validationError() {
+        if (port.isPresent() && !watch) return "--port requires --watch.";
+        return report.validationError();
+    }
+
+    /// Writes or serves the page as requested. With `--watch`, blocks until the process is stopped.
+    void show(RunData run, CommandLineBuilder command, PrintWriter out) throws IOException {
+        report.write(run, out);
+        if (!watch) return;
+        try (var site = new ScenarioSite(run, command, port)) {
+            site.warmUp();
+            serve(site.address(), out);
+        }
+    }
+
+    /// Writes or serves the page for many seeds.
+    ///
+    /// @param range the seed range, as given on the command line
+    void show(
+            Scenario scenario,
+            List<SeedResult> summaries,
+            String range,
+            CommandLineBuilder command,
+            PrintWriter out)
+            throws IOException {
+        if (!report.isRequested() && !watch) return;
+        var seeds = new SeedsPage(scenario, summaries, command);
+        ManyRunsData page = seeds.toPage(range);
+        if (report.isRequested()) {
+            seeds.embedWorstRuns(page);
+            report.write(page, out);
+        }
+        if (!watch) return;
+        try (var site = new SeedsSite(scenario, page, command, port)) {
+            serve(site.address(), out);
+        }
+    }
+
+    /// Blocks until the process is stopped.
+    private static void serve(String address, PrintWriter out) {
+        out.println("See it: " + address);
+        out.println("Press Ctrl-C to stop.");
+        JsonReport.put(out, "url", address);
+        JsonReport.finish(out);
+        out.flush();
+        try {
+            new CountDownLatch(1).await();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    ReportOption report() {
+        return report;
+    }
+}

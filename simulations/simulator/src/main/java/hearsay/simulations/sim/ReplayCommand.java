@@ -1,0 +1,338 @@
+package hearsay.simulations.sim;
+
+import hearsay.simulations.report.OutputDirectory;
+import hearsay.simulations.report.ResultJson;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.report.ViolationFormatter;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.typesafe.config.ConfigFactory;
+import hearsay.simulations.answer.Outcome;
+import hearsay.simulations.answer.Verdict;
+import hearsay.simulations.console.JsonOption;
+import hearsay.simulations.console.JsonReport;
+import hearsay.simulations.console.ProgramName;
+import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.eventlog.EventLogFormatter;
+import hearsay.simulations.eventlog.Excerpt;
+import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.page.ReportOption;
+import hearsay.simulations.page.RunData;
+import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.simulations.trace.JsonLinesWriter;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/// `hearsay replay`: repeats a run and prints its full event log.
+@Command(
+        name = "replay",
+        sortOptions = false,
+        mixinStandardHelpOptions = true,
+        exitCodeOnInvalidInput = 64,
+        exitCodeOnExecutionException = 70,
+        header =
+                "Reruns a scenario with a seed, prints its event log, and verifies that the run is identical.",
+        description = {
+            "DIR is a directory that sim --out wrote: the run must have the hash that is recorded there.",
+            "FILE is a scenario that names its seed, as sim --save writes it.",
+            "With a SEED and a SCENARIO, the scenario is run twice, and both runs must have the same hash.",
+            ""
+        },
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:no invariant was violated; the output says how many were checked",
+            "1:an invariant was violated, or the runs differed",
+            "2:an invariant could not be decided; the output gives the reason",
+            "4:inconclusive: what the scenario set out to try did not happen",
+            "64:the scenario or the command line is invalid",
+            "70:a bug in this program",
+            "130, 143:interrupted by Ctrl-C, or by SIGTERM"
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  ${ROOT-COMMAND-NAME} replay 7 kill-master --until 15s",
+            "  ${ROOT-COMMAND-NAME} replay 7 kill-master --around 12.5s --node 7003",
+            "  ${ROOT-COMMAND-NAME} replay /tmp/seven"
+        })
+public final class ReplayCommand implements Callable<Integer> {
+
+    private static final int LINES_AROUND = 20;
+
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    @Mixin JsonOption jsonOption = new JsonOption();
+    @Mixin private ScenarioOptions options = new ScenarioOptions();
+
+    @Mixin private ReportOption report = new ReportOption();
+
+    @Parameters(
+            index = "0",
+            paramLabel = "SEED|DIR|FILE",
+            description = "A seed, a directory from sim --out, or a scenario from sim --save.")
+    private String seedOrPath = "";
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "SCENARIO",
+            description = "A built-in scenario, or a HOCON file.")
+    private String scenarioName = "";
+
+    @Option(
+            names = "--since",
+            paramLabel = "TIME",
+            description = "Prints nothing before this time, for instance 12s.")
+    private @Nullable String from;
+
+    @Option(names = "--until", paramLabel = "TIME", description = "Prints nothing after this time.")
+    private @Nullable String until;
+
+    @Option(
+            names = "--around",
+            paramLabel = "TIME",
+            description = "Prints only some lines around this time.")
+    private @Nullable String around;
+
+    @Option(
+            names = "--node",
+            paramLabel = "NAME",
+            description = "Prints only the events of this node and of the world.")
+    private @Nullable String node;
+
+    @Option(
+            names = "--words",
+            paramLabel = "WORD,…",
+            split = ",",
+            description = "Prints only these events.")
+    private List<String> eventTypes = List.of();
+
+    @Option(names = "--hash", paramLabel = "HASH", description = "The hash that the run must have.")
+    private @Nullable String hash;
+
+    /// The metrics of a run whose hash another version has computed.
+    private Optional<Map<String, Object>> earlierMetrics = Optional.empty();
+
+    @Override
+    public Integer call() throws Exception {
+        String error = report.validationError();
+        if (!error.isEmpty()) throw usageError(error);
+        Path directory = Path.of(seedOrPath);
+        if (scenarioName.isEmpty() && Files.isRegularFile(directory)) return replayFile(seedOrPath);
+        boolean isDirectory = scenarioName.isEmpty();
+        if (isDirectory && !Files.isDirectory(directory))
+            throw usageError(
+                    "'" + seedOrPath + "' is not a directory; with a seed, name a scenario too.");
+        String file =
+                isDirectory
+                        ? directory.resolve(OutputDirectory.SCENARIO_FILE).toString()
+                        : scenarioName;
+        long seed = isDirectory ? recordedSeed(directory) : parseSeed(seedOrPath);
+        if (isDirectory) requireRecordedServers(directory);
+        if (isDirectory
+                && hash == null
+                && readRecordedField(directory, ResultJson.HASH_FORMAT) == null) {
+            earlierMetrics =
+                    Optional.of(
+                            ConfigFactory.parseFile(
+                                            directory
+                                                    .resolve(OutputDirectory.METRICS_FILE)
+                                                    .toFile())
+                                    .getObject("figures")
+                                    .unwrapped());
+            return replay(options.loadScenario(file), file, seed, null);
+        }
+        return replay(
+                options.loadScenario(file),
+                file,
+                seed,
+                isDirectory && hash == null ? recordedHash(directory) : hash);
+    }
+
+    /// Replays a scenario file that names its seed, as written by sim --save.
+    private int replayFile(String file) throws IOException {
+        Scenario scenario = options.loadScenario(file);
+        if (scenario.seed().isEmpty())
+            throw usageError(file + " names no seed: " + ProgramName.NAME + " replay SEED " + file);
+        return replay(scenario, file, scenario.seed().getAsLong(), hash);
+    }
+
+    private int replay(Scenario scenario, String file, long seed, @Nullable String recordedHash)
+            throws IOException {
+        RunResult result = ScenarioRun.runRecorded(scenario, seed);
+        print(result);
+        writer().print(
+                        ViolationFormatter.formatAll(
+                                result, options.commandLineBuilder(file).replayCommand(seed)));
+        boolean isSame = verifyHash(scenario, seed, result, recordedHash);
+        if (earlierMetrics.isPresent()) isSame &= verifyMetrics(earlierMetrics.get(), result);
+        report.write(
+                new RunData(result, options.commandLineBuilder(file).simCommand(seed)), writer());
+        writer().flush();
+        return isSame ? Verdict.of(result).exitCode() : Outcome.VIOLATED.exitCode();
+    }
+
+    private void print(RunResult result) {
+        var transcript = new EventLogFormatter(result.eventLog().names());
+        List<EventLogEntry> entries = result.eventLog().entries();
+        List<EventLogEntry> shown;
+        if (around != null) {
+            long nanos = parseNanos("--around", around);
+            Excerpt excerpt =
+                    Excerpt.around(
+                            entries.stream().filter(entryFilter()).toList(),
+                            nanos,
+                            LINES_AROUND,
+                            LINES_AROUND);
+            shown =
+                    excerpt.parts().stream()
+                            .filter(Excerpt.Included.class::isInstance)
+                            .map(part -> ((Excerpt.Included) part).entry())
+                            .toList();
+            writer().print(transcript.of(excerpt));
+        } else {
+            shown = entries.stream().filter(entryFilter()).toList();
+            transcript.write(entries, entryFilter(), writer());
+        }
+        if (!JsonReport.isRequested(writer())) return;
+        var lines = new JsonLinesWriter(result.eventLog().names());
+        JsonReport.putAll(writer(), ResultJson.of(result).members());
+        JsonReport.put(writer(), "events", shown.stream().map(lines::toJson).toList());
+    }
+
+    private Predicate<EventLogEntry> entryFilter() {
+        long fromNanos = from == null ? 0 : parseNanos("--since", from);
+        long untilNanos = until == null ? Long.MAX_VALUE : parseNanos("--until", until);
+        String nodeFilter = node;
+        return entry ->
+                entry.nanos() >= fromNanos
+                        && entry.nanos() <= untilNanos
+                        && (nodeFilter == null
+                                || entry.isFrom(nodeFilter)
+                                || entry.isFrom(EventLogEntry.WORLD))
+                        && (eventTypes.isEmpty() || eventTypes.contains(entry.type()));
+    }
+
+    /// Compares the run's hash with the recorded one, or with that of a second run if none was
+    /// recorded.
+    private boolean verifyHash(
+            Scenario scenario, long seed, RunResult result, @Nullable String recordedHash) {
+        String expected =
+                recordedHash != null ? recordedHash : ScenarioRun.of(scenario, seed).hashText();
+        boolean hashMatches = expected.equals(result.hashText());
+        String reference = recordedHash != null ? "as recorded" : "as a second run";
+        writer().printf(
+                        Locale.ROOT,
+                        "%nhash %s, %s%n",
+                        result.hashText(),
+                        hashMatches ? reference : "NOT " + reference + ": " + expected);
+        JsonReport.put(writer(), "hashMatches", hashMatches);
+        return hashMatches;
+    }
+
+    private boolean verifyMetrics(Map<String, Object> recorded, RunResult result) {
+        var current =
+                ConfigFactory.parseString(ResultJson.of(result.metrics()).toString())
+                        .root()
+                        .unwrapped();
+        List<String> different =
+                recorded.keySet().stream()
+                        .filter(name -> !Objects.equals(recorded.get(name), current.get(name)))
+                        .sorted()
+                        .toList();
+        writer().println(
+                        "Another version of Hearsay recorded this run, so its hash cannot be compared. "
+                                + (different.isEmpty()
+                                        ? "All its %s metrics are the same."
+                                                .formatted(recorded.size())
+                                        : "These metrics differ: %s."
+                                                .formatted(String.join(", ", different))));
+        JsonReport.put(writer(), "recordedByAnotherVersion", true);
+        JsonReport.put(writer(), "differentMetrics", different);
+        return different.isEmpty();
+    }
+
+    /// The scenario file does not name real servers, because their paths belong to one machine.
+    private void requireRecordedServers(Path directory) throws IOException {
+        String servers = readRecordedField(directory, ResultJson.SERVERS);
+        if (servers != null && !options.hasServers())
+            throw usageError(
+                    "This run used " + servers + ". Name the same programs with --server.");
+    }
+
+    private long recordedSeed(Path directory) throws IOException {
+        String seed = readRecordedField(directory, "seed");
+        if (seed == null)
+            throw usageError(
+                    directory.resolve(OutputDirectory.METRICS_FILE)
+                            + " does not record a single seed.");
+        return Long.parseLong(seed);
+    }
+
+    private @Nullable String recordedHash(Path directory) throws IOException {
+        return readRecordedField(directory, "hash");
+    }
+
+    /// Returns a top-level field of figures.json.
+    private static @Nullable String readRecordedField(Path directory, String field)
+            throws IOException {
+        try (JsonParser json =
+                new JsonFactory()
+                        .createParser(directory.resolve(OutputDirectory.METRICS_FILE).toFile())) {
+            int depth = 0;
+            for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
+                if (token.isStructStart()) depth++;
+                if (token.isStructEnd()) depth--;
+                if (depth != 1 || token != JsonToken.FIELD_NAME) continue;
+                if (!json.currentName().equals(field)) continue;
+                json.nextToken();
+                return json.getText();
+            }
+        }
+        return null;
+    }
+
+    private long parseSeed(String text) {
+        try {
+            return SeedRange.parseSeed(text);
+        } catch (IllegalArgumentException e) {
+            throw usageError(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private long parseNanos(String option, String text) {
+        try {
+            return Quantities.parseDuration(text).toNanos();
+        } catch (IllegalArgumentException e) {
+            throw usageError(option + ": " + e.getMessage());
+        }
+    }
+
+    private ParameterException usageError(String text) {
+        return new ParameterException(spec.commandLine(), text);
+    }
+
+    private PrintWriter writer() {
+        return spec.commandLine().getOut();
+    }
+}

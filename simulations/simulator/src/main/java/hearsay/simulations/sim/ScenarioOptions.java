@@ -1,0 +1,134 @@
+package hearsay.simulations.sim;
+
+import hearsay.simulations.report.CommandLineBuilder;
+import hearsay.simulations.usercode.UserClasses;
+import hearsay.simulations.check.Invariants;
+import hearsay.simulations.scenario.Fix;
+import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.ScenarioCatalogue;
+import hearsay.simulations.story.BadStory;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// The scenario options shared by `sim` and `replay`.
+final class ScenarioOptions {
+
+    @Option(
+            names = "--set",
+            paramLabel = "KEY=VALUE",
+            description = "Sets a parameter of the scenario; may be repeated. --list shows them.")
+    private Map<String, String> settings = new LinkedHashMap<>();
+
+    @Option(
+            names = {"--invariant", "--law"},
+            paramLabel = "NAME=on|off",
+            description = "Switches an invariant on or off; may be repeated.")
+    private Map<String, String> invariantOverrides = new LinkedHashMap<>();
+
+    @Option(
+            names = "--class-path",
+            paramLabel = "PATH",
+            description =
+                    "Directories and jars with the classes that a scenario runs (kind = class).")
+    private String classPath = "";
+
+    @Mixin private HeartbeatsOption heartbeats = new HeartbeatsOption();
+
+    @Mixin private ServerOption servers = new ServerOption();
+
+    /// @throws BadStory listing all errors in the scenario
+    Scenario loadScenario(String nameOrFile) {
+        if (!classPath.isEmpty()) UserClasses.install(classPath);
+        Scenario scenario = ScenarioCatalogue.find(nameOrFile, settings(), servers.areAllReal());
+        Scenario adjusted = applyOverrides(scenario);
+        return scenario.fix()
+                .map(fix ->
+                        new Fix(fix.description(), fix.settings(), applyOverrides(fix.scenario())))
+                .map(adjusted::withFix)
+                .orElse(adjusted);
+    }
+
+    private Scenario applyOverrides(Scenario original) {
+        Scenario scenario =
+                servers.applyTo(original.withWorld(heartbeats.applyTo(original.world())));
+        scenario.requireObservableMessages();
+        return invariantOverrides.isEmpty()
+                ? scenario
+                : scenario.withInvariants(
+                        enabledInvariants(scenario), requiredInvariants(scenario));
+    }
+
+    boolean hasServers() {
+        return !servers.names().isEmpty();
+    }
+
+    boolean hasUserClasses() {
+        return !classPath.isEmpty();
+    }
+
+    /// Returns a copy with one more parameter set.
+    ScenarioOptions withSetting(String key, String value) {
+        var copy = new ScenarioOptions();
+        copy.settings = new LinkedHashMap<>(settings);
+        copy.settings.put(key, value);
+        copy.invariantOverrides = invariantOverrides;
+        copy.classPath = classPath;
+        copy.heartbeats = heartbeats;
+        copy.servers = servers;
+        return copy;
+    }
+
+    SortedMap<String, String> settings() {
+        return new TreeMap<>(settings);
+    }
+
+    CommandLineBuilder commandLineBuilder(String nameOrFile) {
+        List<String> overrides = new ArrayList<>();
+        new TreeMap<>(invariantOverrides)
+                .forEach((invariant, state) -> overrides.add(invariant + "=" + state));
+        return new CommandLineBuilder(
+                nameOrFile, settings(), overrides, classPath, heartbeats.mode(), servers.names());
+    }
+
+    private List<String> enabledInvariants(Scenario scenario) {
+        List<BadStory.Mistake> errors = new ArrayList<>();
+        List<String> invariants = new ArrayList<>();
+        for (var entry : invariantOverrides.entrySet()) {
+            Scenario.validateInvariantName(entry.getKey())
+                    .ifPresent(text -> errors.add(new BadStory.Mistake("--invariant", 0, text)));
+            if (!entry.getValue().equals("on") && !entry.getValue().equals("off"))
+                errors.add(
+                        new BadStory.Mistake(
+                                "--invariant " + entry.getKey(),
+                                0,
+                                "'" + entry.getValue() + "' is neither on nor off"));
+        }
+        if (!errors.isEmpty()) throw new BadStory(errors);
+        for (String invariant : Scenario.allInvariants()) {
+            String state = invariantOverrides.get(invariant);
+            boolean applies =
+                    invariant.equals(Invariants.RUNS_ONCE.name())
+                            || Invariants.appliesTo(invariant, scenario.world());
+            if (state == null
+                    ? scenario.invariants().contains(invariant)
+                    : applies && state.equals("on")) invariants.add(invariant);
+        }
+        return invariants;
+    }
+
+    private List<String> requiredInvariants(Scenario scenario) {
+        return Scenario.allInvariants().stream()
+                .filter(name -> !name.equals(Invariants.RUNS_ONCE.name()))
+                .filter(name ->
+                        invariantOverrides.containsKey(name)
+                                ? "on".equals(invariantOverrides.get(name))
+                                : scenario.requiredInvariants().contains(name))
+                .toList();
+    }
+}

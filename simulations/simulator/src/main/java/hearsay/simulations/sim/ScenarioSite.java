@@ -1,0 +1,158 @@
+package hearsay.simulations.sim;
+
+import hearsay.simulations.report.CommandLineBuilder;
+import hearsay.simulations.branch.Branch;
+import hearsay.simulations.branch.FaultChoice;
+import hearsay.simulations.branch.FaultMenu;
+import hearsay.simulations.console.ProgramName;
+import hearsay.simulations.page.BranchData;
+import hearsay.simulations.page.Page;
+import hearsay.simulations.page.RunData;
+import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.simulations.story.BadStory;
+import hearsay.simulations.web.FormData;
+import hearsay.simulations.web.HttpResponse;
+import hearsay.simulations.web.PageServer;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Serves a run of a scenario to a browser and reruns the seed with extra faults that the user
+/// chooses. Each such branch has its own page, from which further branches can be made.
+final class ScenarioSite implements AutoCloseable {
+
+    private static final String PARAMETER_PREFIX = "with.";
+    private static final int WARM_UP_ITERATIONS = 20;
+
+    /// A fault that is valid in every scenario, used for warm-up.
+    private static final List<String> WARM_UP_FAULT = List.of("pause = any master, for = 1s");
+
+    /// A run and its rendered page. The first is the unchanged scenario.
+    private record RenderedRun(RunResult run, String page) {}
+
+    private final PageServer server;
+    private final CommandLineBuilder command;
+    private final String faultMenuJson;
+    private final List<RenderedRun> pages = new ArrayList<>();
+    private volatile boolean branchRequested;
+
+    ScenarioSite(RunData run, CommandLineBuilder command, Optional<Integer> port)
+            throws IOException {
+        this.command = command;
+        faultMenuJson = BranchData.paletteJson(run.result().scenario().world());
+        server = new PageServer(port);
+        addPage(run);
+        server.get("/", this::handlePage).post("/branch", this::handleBranch);
+        server.start();
+    }
+
+    String address() {
+        return server.url();
+    }
+
+    /// Warms up the JIT while the user reads the page, so that the first branch is as fast as later
+    /// ones. Stops when the user requests a branch.
+    ///
+    /// @return the warm-up thread
+    Thread warmUp() {
+        RunResult run = run(0);
+        var thread = new Thread(() -> runWarmUp(run), "warm-up");
+        thread.setDaemon(true);
+        thread.setPriority(Thread.MIN_PRIORITY);
+        thread.start();
+        return thread;
+    }
+
+    /// Repeatedly runs and renders the same branch.
+    private void runWarmUp(RunResult run) {
+        try {
+            Duration start = ScenarioRun.begin(run.scenario(), run.seed());
+            Duration middle = start.plus(run.scenario().duration().dividedBy(2));
+            for (int i = 0; i < WARM_UP_ITERATIONS && !branchRequested; i++) {
+                Branch branch = Branch.of(run, middle, WARM_UP_FAULT);
+                var unused = render(BranchData.of(branch, WARM_UP_FAULT, ""));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /// Returns the page for `?branch=N`, or for the unchanged scenario without that parameter.
+    private synchronized HttpResponse handlePage(FormData form) {
+        List<String> number = form.values("branch");
+        int at = number.isEmpty() ? 0 : Integer.parseInt(number.getFirst());
+        if (at < 0 || at >= pages.size())
+            return HttpResponse.error(
+                    404, "This branch belongs to an earlier server process. Create it again.");
+        return HttpResponse.html(pages.get(at).page);
+    }
+
+    private HttpResponse handleBranch(FormData form) throws IOException, InterruptedException {
+        branchRequested = true;
+        long nanos = (long) (Double.parseDouble(form.required("at")) * 1e6);
+        RunResult baseRun = run(Integer.parseInt(form.required("from")));
+        String fault = parseFault(form);
+        try {
+            var at = Duration.ofNanos(nanos);
+            Branch branch = Branch.of(baseRun, at, List.of(fault));
+            String commandLine =
+                    baseRun == run(0)
+                            ? command.branchCommand(baseRun.seed(), at, List.of(fault))
+                            : ProgramName.NAME + " sim what-if.conf";
+            int number = addPage(BranchData.of(branch, List.of(fault), commandLine));
+            return HttpResponse.json("{\"see\":\"/?branch=" + number + "\"}");
+        } catch (BadStory e) {
+            throw new IllegalArgumentException(e.text(), e);
+        }
+    }
+
+    private synchronized RunResult run(int number) {
+        return pages.get(number).run;
+    }
+
+    /// Converts the form to a fault in scenario syntax: `pause = 7003, for = 5s`.
+    private String parseFault(FormData form) {
+        String id = form.required("fault");
+        FaultChoice choice =
+                FaultMenu.of(run(0).scenario().world()).stream()
+                        .filter(candidate -> candidate.id().equals(id))
+                        .findFirst()
+                        .orElseThrow(() -> new IllegalArgumentException("no such fault: " + id));
+        Map<String, String> values = new LinkedHashMap<>();
+        for (FaultChoice.Parameter parameter : choice.parameters())
+            form.values(PARAMETER_PREFIX + parameter.name())
+                    .forEach(value -> values.put(parameter.name(), value));
+        return choice.format(form.required("target"), values, form.required("lasting"));
+    }
+
+    /// @return the index of the new page
+    private synchronized int addPage(RunData run) throws IOException {
+        pages.add(
+                new RenderedRun(run.result(), render(run.addMember("number", "" + pages.size()))));
+        return pages.size() - 1;
+    }
+
+    private String render(RunData run) throws IOException {
+        String data =
+                run.addMember("token", "\"" + server.token() + "\"")
+                        .addMember("palette", faultMenuJson)
+                        .json();
+        var page = new StringWriter();
+        Page.write(run.title(), run.summary(), data, true, page);
+        return page.toString();
+    }
+
+    @Override
+    public void close() {
+        server.close();
+    }
+}

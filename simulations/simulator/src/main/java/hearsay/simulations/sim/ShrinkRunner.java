@@ -1,0 +1,93 @@
+package hearsay.simulations.sim;
+
+import hearsay.simulations.report.OutputDirectory;
+import hearsay.simulations.runner.Shrinker;
+import hearsay.simulations.check.Invariant;
+import hearsay.simulations.check.InvariantResult;
+import hearsay.simulations.console.ProgramName;
+import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.ScenarioFormatter;
+import hearsay.simulations.scenario.ScenarioRun;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/// `--shrink`: finds and prints the smallest scenario that still violates the same invariant as a
+/// run.
+final class ShrinkRunner {
+
+    private static final int MAX_ATTEMPTS = 2000;
+
+    private final PrintWriter writer;
+    private final PrintWriter errors;
+    private final @Nullable Path outputDirectory;
+
+    /// @param errors receives a progress line for every step
+    /// @param outputDirectory optional output directory; the result is also written to a
+    ///   subdirectory of it
+    ShrinkRunner(PrintWriter writer, PrintWriter errors, @Nullable Path outputDirectory) {
+        this.writer = writer;
+        this.errors = errors;
+        this.outputDirectory = outputDirectory;
+    }
+
+    void shrinkAndPrint(Scenario scenario, RunResult result) throws IOException {
+        var firstViolated =
+                result.verdicts().stream()
+                        .filter(InvariantResult.Violated.class::isInstance)
+                        .map(InvariantResult::invariant)
+                        .findFirst();
+        if (firstViolated.isEmpty()) {
+            writer.println("No invariant is violated: nothing to shrink.");
+            return;
+        }
+        Invariant invariant = firstViolated.get();
+        var shrinker =
+                new Shrinker(
+                        candidate -> violates(candidate, result.seed(), invariant),
+                        step -> {
+                            errors.println("  still violates " + invariant + ": " + step);
+                            errors.flush();
+                        },
+                        MAX_ATTEMPTS);
+        Scenario resolved = scenario.with(scenario.workloads(), result.injectedFaults());
+        boolean reproduces = violates(resolved, result.seed(), invariant);
+        Scenario smallest = shrinker.shrink(reproduces ? resolved : scenario);
+        writer.printf(
+                Locale.ROOT,
+                "%nThe smallest scenario that violates %s with seed %s, after %s attempts:%n%n%s",
+                invariant,
+                result.seed(),
+                shrinker.attemptCount(),
+                ScenarioFormatter.of(smallest));
+        if (outputDirectory != null) {
+            var directory = new OutputDirectory(outputDirectory.resolve("smallest"));
+            directory.write(ScenarioRun.runRecorded(smallest, result.seed()));
+            writer.printf(
+                    Locale.ROOT,
+                    "%nreplay: %s replay %s %s%n",
+                    ProgramName.NAME,
+                    result.seed(),
+                    outputDirectory.resolve("smallest").resolve(OutputDirectory.SCENARIO_FILE));
+        }
+        writer.flush();
+    }
+
+    /// A scenario that fails to run does not count as a violation.
+    private static boolean violates(Scenario scenario, long seed, Invariant invariant) {
+        try {
+            return ScenarioRun.of(scenario.with(List.of(invariant.name())), seed)
+                    .verdicts()
+                    .stream()
+                    .anyMatch(verdict ->
+                            verdict instanceof InvariantResult.Violated
+                                    && verdict.invariant().equals(invariant));
+        } catch (RuntimeException e) {
+            return false;
+        }
+    }
+}

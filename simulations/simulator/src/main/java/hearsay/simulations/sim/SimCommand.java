@@ -1,0 +1,586 @@
+package hearsay.simulations.sim;
+
+import hearsay.simulations.report.BranchFormatter;
+import hearsay.simulations.report.CommandLineBuilder;
+import hearsay.simulations.report.OutputDirectory;
+import hearsay.simulations.report.ResultFormatter;
+import hearsay.simulations.report.ResultJson;
+import hearsay.simulations.report.SecondRun;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.runner.SweepJournal;
+import hearsay.simulations.report.ViolationFormatter;
+import hearsay.simulations.runner.WorldPool;
+import hearsay.simulations.answer.Outcome;
+import hearsay.simulations.branch.Branch;
+import hearsay.simulations.check.InvariantResult;
+import hearsay.simulations.console.CommandOptions;
+import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.console.JsonOption;
+import hearsay.simulations.console.JsonReport;
+import hearsay.simulations.console.OutputPath;
+import hearsay.simulations.console.ProgramName;
+import hearsay.simulations.console.ShellQuoting;
+import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.museum.KnownBug;
+import hearsay.simulations.page.BranchData;
+import hearsay.simulations.page.RunData;
+import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.ScenarioCatalogue;
+import hearsay.simulations.scenario.ScenarioFormatter;
+import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.simulations.scenario.ScenarioSubject;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/// `hearsay sim`: runs a scenario in virtual time, with one seed or many.
+@Command(
+        name = "sim",
+        sortOptions = false,
+        mixinStandardHelpOptions = true,
+        exitCodeOnInvalidInput = 64,
+        exitCodeOnExecutionException = 70,
+        header = "Runs a scenario in virtual time, with one seed or many.",
+        description = {
+            "Runs the same actors as a real cluster, in one thread. The seed determines every random choice.",
+            ""
+        },
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:no invariant was violated; the output says how many were checked",
+            "1:an invariant was violated, or a limit exceeded",
+            "2:an invariant or a limit could not be decided; the output gives the reason",
+            "4:inconclusive: what the scenario set out to try did not happen",
+            "64:the scenario or the command line is invalid",
+            "70:a bug in this program",
+            "130, 143:interrupted by Ctrl-C, or by SIGTERM"
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  ${ROOT-COMMAND-NAME} sim kill-master --seed 7 --out /tmp/seven",
+            "  ${ROOT-COMMAND-NAME} sim kill-master --seeds 1..1000 --set timeout=5s",
+            "  ${ROOT-COMMAND-NAME} sim kill-master --at 27.5 --fault \"pause = 7003, for = 5s\"",
+            "  ${ROOT-COMMAND-NAME} sim my-scenario.conf --shrink",
+            "  ${ROOT-COMMAND-NAME} sim museum     lists former Redis bugs that can be reproduced"
+        })
+public final class SimCommand implements Callable<Integer> {
+
+    private static final int MAX_SHOWN_VIOLATIONS = 3;
+    private static final String DEFAULT_SWEEP_SEEDS = "30";
+    private static final String KNOWN_BUGS_ARGUMENT = "museum";
+
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    @Mixin JsonOption jsonOption = new JsonOption();
+    @Mixin private ScenarioOptions options = new ScenarioOptions();
+    @Mixin private SweepOptions sweep = new SweepOptions();
+
+    @Mixin private PageOptions pageOptions = new PageOptions();
+
+    @Parameters(
+            paramLabel = "SCENARIO",
+            arity = "0..1",
+            description = "A built-in scenario, or a HOCON file.")
+    private String scenarioName = "";
+
+    @Option(
+            names = "--list",
+            description = "Lists the built-in scenarios with parameters and invariants.")
+    private boolean list;
+
+    @Option(names = "--seed", paramLabel = "N", description = "Runs one seed (default: 1).")
+    private @Nullable String seed;
+
+    @Option(
+            names = "--seeds",
+            paramLabel = "A..B",
+            description = "Runs these seeds on all cores; N means 1..N.")
+    private @Nullable String seeds;
+
+    @Option(
+            names = "--at",
+            paramLabel = "TIME",
+            description =
+                    "Branches the run at this time of the event log, and injects --fault there.")
+    private @Nullable String at;
+
+    @Option(
+            names = "--fault",
+            paramLabel = "FAULT",
+            description =
+                    "The fault to inject at --at, in scenario syntax: \"pause = 7003, for = 5s\";"
+                            + " may be repeated.")
+    private List<String> faults = new ArrayList<>();
+
+    @Option(
+            names = "--save",
+            paramLabel = "FILE.conf",
+            description =
+                    "Writes the scenario that was run, with its seed, so that it can be rerun.")
+    private @Nullable Path saveFile;
+
+    @Option(
+            names = "--all",
+            description =
+                    "Shows all metrics, each invariant, and each violation with its event log. Default: the answer and at most one screen.")
+    private boolean showAll;
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description =
+                    "Writes the event log (text, JSON lines, ShiViz, Perfetto), the history, the scenario and the metrics. With --seeds, writes metrics and plots.")
+    private @Nullable Path outputDirectory;
+
+    @Option(
+            names = "--shrink",
+            description =
+                    "If an invariant is violated, removes faults, workloads, operations and time, and prints the"
+                            + " smallest scenario that still violates it.")
+    private boolean shrink;
+
+    @Option(
+            names = "--parallel",
+            paramLabel = "N",
+            description = "Number of concurrent runs (default: one per core).")
+    private Optional<Integer> threadCount = Optional.empty();
+
+    @Option(
+            names = "--on",
+            paramLabel = "hosts",
+            description =
+                    "Runs --seeds on all machines that have an agent, with the same result: see"
+                            + " ${ROOT-COMMAND-NAME} host --help.")
+    private Optional<String> runOn = Optional.empty();
+
+    @Option(names = "--resume", description = "Resumes an interrupted run of --seeds --on hosts.")
+    private boolean resume;
+
+    @Override
+    public Integer call() throws Exception {
+        if (list && !scenarioName.isEmpty())
+            throw usageError("--list runs nothing. Remove it, or the scenario.");
+        if (list) return listScenarios();
+        if (scenarioName.isEmpty())
+            throw usageError(
+                    "Missing scenario. "
+                            + ProgramName.NAME
+                            + " sim --list shows the built-in ones.");
+        if (seed != null && seeds != null) throw usageError("Use either --seed or --seeds.");
+        if (threadCount.orElse(1) < 1)
+            throw usageError("--parallel must be at least 1, but was " + threadCount.get() + ".");
+        checkBranch();
+        checkRunOn();
+        checkOutput();
+        String error = pageOptions.validationError();
+        if (!error.isEmpty()) throw usageError(error);
+        if (scenarioName.equals(KNOWN_BUGS_ARGUMENT) && !Files.exists(Path.of(scenarioName)))
+            return listKnownBugs();
+        if (sweep.isSweep()) return runSweep();
+        if (isKnownBugComparison())
+            return runKnownBug(new KnownBugRunner(scenarioName, options, writer()));
+        Scenario scenario = options.loadScenario(scenarioName);
+        var unused = sweep.limitsOf(scenario); // Fails before the runs.
+
+        if (seeds != null) return runSeeds(scenario, parseRange(seeds));
+        long seedValue = seed == null ? scenario.seed().orElse(1) : parseSeed(seed);
+        return at == null
+                ? runSeed(scenario, seedValue)
+                : runBranch(scenario, seedValue, parseTime(at));
+    }
+
+    private int runSweep() throws IOException, InterruptedException {
+        CommandOptions.refuse(
+                spec, "--sweep", "--seed", "--at", "--save", "--shrink", "--watch", "--all");
+        if (resume && outputDirectory == null)
+            throw usageError("A sweep resumes from its --out directory; name that.");
+        if (options.hasUserClasses()
+                && outputDirectory != null
+                && !resume
+                && Files.exists(outputDirectory.resolve(SweepJournal.FILE)))
+            throw usageError(
+                    "Your classes may have changed since the runs in --out. Add --resume if they have not, or name another directory.");
+        var subject =
+                new SimulatedSweep(
+                        options,
+                        scenarioName,
+                        threadCount.orElse(runOn.isPresent() ? Integer.MAX_VALUE : WorldPool.CORES),
+                        runOn.map(hosts -> new RemoteCampaignOptions(loadMachines(), false)));
+        return new Sweep(
+                        sweep,
+                        subject,
+                        parseRange(Objects.requireNonNullElse(seeds, DEFAULT_SWEEP_SEEDS)),
+                        spec)
+                .run(Optional.ofNullable(outputDirectory), pageOptions.report());
+    }
+
+    private int listKnownBugs() {
+        KnownBugRunner.printAll(writer());
+        writer().printf("%nEach is run under two rules: %s sim museum/NAME%n", ProgramName.NAME);
+        writer().flush();
+        return Outcome.PASSED.exitCode();
+    }
+
+    /// Returns whether to run a known bug under both the old and the fixed rule. This is not done
+    /// if the user chose a rule or asked to branch, save or shrink.
+    private boolean isKnownBugComparison() {
+        return ScenarioCatalogue.isKnownBugName(scenarioName)
+                && ScenarioCatalogue.knownBugNames().contains(scenarioName)
+                && !options.settings().containsKey(KnownBug.RULES_PARAMETER)
+                && at == null
+                && saveFile == null
+                && !shrink;
+    }
+
+    private int runKnownBug(KnownBugRunner run) throws Exception {
+        CommandOptions.refuse(spec, "a museum scenario", "--limit");
+        if (seeds != null)
+            CommandOptions.refuse(
+                    spec,
+                    "a museum scenario with --seeds",
+                    "--out",
+                    "--report",
+                    "--watch",
+                    "--all");
+        if (seeds != null)
+            return run.runSeeds(parseRange(seeds), threadCount.orElse(WorldPool.CORES), errors());
+        return run.runSeed(
+                seed == null ? run.defaultSeed() : parseSeed(seed),
+                showAll,
+                outputDirectory,
+                pageOptions);
+    }
+
+    private void checkBranch() {
+        if ((at == null) != faults.isEmpty())
+            throw usageError(
+                    "--at and --fault must be used together: --at 27.5 --fault \"crash = master of slot 0\"");
+        if (seeds != null && (at != null || saveFile != null))
+            throw usageError(
+                    "%s needs a single seed: save that scenario with --save, and run the file with --seeds."
+                            .formatted(at != null ? "--at" : "--save"));
+        if (saveFile != null && Files.exists(saveFile))
+            throw usageError("--save: " + saveFile + " already exists; choose another name.");
+        if (saveFile != null && !saveFile.toString().endsWith(".conf"))
+            throw usageError(
+                    "--save: the file name must end in .conf, as in " + saveFile + ".conf");
+    }
+
+    private void checkOutput() throws IOException {
+        Optional<String> problem =
+                Optional.ofNullable(outputDirectory).flatMap(OutputPath::findWriteProblem);
+        if (problem.isPresent()) throw usageError("--out: " + problem.get() + ".");
+        if (outputDirectory != null
+                && OutputPath.isSameFile(
+                        outputDirectory.resolve(OutputDirectory.SCENARIO_FILE),
+                        Path.of(scenarioName)))
+            throw usageError(
+                    "--out would overwrite the input "
+                            + scenarioName
+                            + ". Name another directory.");
+        if (outputDirectory != null) {
+            Optional<String> conflict =
+                    OutputDirectory.findConflict(outputDirectory, seeds != null);
+            if (conflict.isPresent()) throw usageError(conflict.get());
+        }
+        Path parent = saveFile == null ? null : saveFile.toAbsolutePath().getParent();
+        if (parent != null
+                && (!Files.isDirectory(parent) || OutputPath.findWriteProblem(parent).isPresent()))
+            throw usageError("--save: " + parent + " is not a writable directory.");
+    }
+
+    private void checkRunOn() {
+        if (resume && runOn.isEmpty() && !sweep.isSweep())
+            throw usageError("--resume requires --on hosts.");
+        if (runOn.isEmpty()) return;
+        if (!runOn.get().equals("hosts"))
+            throw usageError("--on: '" + runOn.get() + "' is unknown; expected hosts");
+        if (seeds == null) throw usageError("--on hosts requires --seeds, as in --seeds 1..1000");
+        if (isKnownBugComparison())
+            throw usageError("Museum scenarios run only on this machine; remove --on.");
+
+        if (options.hasUserClasses())
+            throw usageError("Classes from --class-path run only on this machine; remove --on.");
+    }
+
+    private void printScenario(String name, Scenario scenario) {
+        writer().println("  " + name);
+        writer().println("      " + scenario.description());
+        if (scenario.parameters().isEmpty()) return;
+        writer().println(
+                        scenario.parameters().entrySet().stream()
+                                .map(entry -> entry.getKey() + "=" + entry.getValue())
+                                .collect(Collectors.joining(" ", "      --set ", "")));
+    }
+
+    private int listScenarios() {
+        var entries = new TreeMap<String, JsonObject>();
+        for (ScenarioSubject subject : ScenarioSubject.values()) {
+            writer().println(subject.heading());
+            for (String name : subject.scenarios()) {
+                Scenario scenario = ScenarioCatalogue.scenario(name);
+                printScenario(name, scenario);
+                entries.put(
+                        name,
+                        new JsonObject()
+                                .put("name", name)
+                                .put("description", scenario.description())
+                                .put("parameters", scenario.parameters())
+                                .put("subject", subject.heading()));
+            }
+            writer().println();
+        }
+        entries.values().forEach(entry -> JsonReport.add(writer(), "scenarios", entry));
+        writer().println(
+                        "The museum: former bugs of Redis and Valkey, each run under the old rule");
+        writer().println("and under the rule that fixed it");
+        writer().println();
+        KnownBugRunner.printAll(writer());
+        writer().println();
+        JsonReport.put(writer(), "invariants", Scenario.allInvariants());
+        writer().println("Invariants: " + String.join(", ", Scenario.allInvariants()));
+        writer().flush();
+        return Outcome.PASSED.exitCode();
+    }
+
+    private int runSeed(Scenario scenario, long seedValue) throws IOException {
+        long startNanos = System.nanoTime();
+        RunResult result = ScenarioRun.runRecorded(scenario, seedValue);
+        double seconds = (System.nanoTime() - startNanos) / 1e9;
+        writer().printf(
+                        Locale.ROOT,
+                        "%s, seed %s: %.1f s of virtual time in %.2f s%n%n",
+                        scenario.name(),
+                        seedValue,
+                        result.nanos() / 1e9,
+                        seconds);
+        writer().print(ResultFormatter.of(result, showAll));
+        writer().println();
+        writer().flush();
+        Optional<SecondRun> second = scenario.fix().map(fix -> SecondRun.of(fix, result));
+        if (second.isPresent()) {
+            writer().println(second.get().format(showAll));
+            JsonReport.put(writer(), "secondRun", ResultJson.of(second.get().result()));
+        }
+        writer().println("hash " + result.hashText());
+        if (outputDirectory != null) {
+            new OutputDirectory(outputDirectory).write(result);
+            writer().println("written to " + outputDirectory);
+        } else {
+            writer().println(
+                            "replay: "
+                                    + options.commandLineBuilder(scenarioName)
+                                            .replayCommand(seedValue));
+        }
+        if (saveFile != null) save(scenario.withSeed(seedValue), saveFile);
+        writer().flush();
+        int code =
+                finishRun(
+                        scenario,
+                        result,
+                        options.commandLineBuilder(scenarioName).replayCommand(seedValue));
+        CommandLineBuilder command = options.commandLineBuilder(scenarioName);
+        var page = new RunData(result, command.simCommand(seedValue));
+        second.ifPresent(run -> page.addSecondRun(run.sentences()));
+        pageOptions.show(page, command, writer());
+        return code;
+    }
+
+    /// Compares the scenario with a run of the same seed that has extra faults from a given moment
+    /// on.
+    private int runBranch(Scenario scenario, long seedValue, Duration at) throws Exception {
+        long startNanos = System.nanoTime();
+        Branch branch = Branch.of(scenario, seedValue, at, faults);
+        double seconds = (System.nanoTime() - startNanos) / 1e9;
+        writer().printf(
+                        Locale.ROOT,
+                        "%s, seed %s: two runs of %.1f s of virtual time in %.2f s%n%n",
+                        scenario.name(),
+                        seedValue,
+                        branch.changed().nanos() / 1e9,
+                        seconds);
+        writer().print(BranchFormatter.of(branch, faults, showAll));
+        JsonReport.put(writer(), "original", ResultJson.of(branch.original()));
+        writer().println("hash " + branch.changed().hashText());
+        if (outputDirectory != null) {
+            new OutputDirectory(outputDirectory).write(branch.changed());
+            new OutputDirectory(outputDirectory.resolve("as-it-is")).write(branch.original());
+            writer().println("written to " + outputDirectory);
+        }
+        String replayCommand =
+                options.commandLineBuilder(scenarioName).branchCommand(seedValue, at, faults);
+        if (saveFile == null)
+            writer().println("save it: " + replayCommand + " --save what-if.conf");
+        else {
+            save(branch.scenario(), saveFile);
+            replayCommand = ProgramName.NAME + " replay " + ShellQuoting.quote(saveFile.toString());
+        }
+        writer().flush();
+        int code = finishRun(branch.scenario(), branch.changed(), replayCommand);
+        CommandLineBuilder command = options.commandLineBuilder(scenarioName);
+        RunData page = BranchData.of(branch, faults, command.branchCommand(seedValue, at, faults));
+        pageOptions.show(page, command, writer());
+        return code;
+    }
+
+    private void save(Scenario scenario, Path file) throws IOException {
+        Files.writeString(file, ScenarioFormatter.of(scenario), StandardOpenOption.CREATE_NEW);
+        writer().println(
+                        "saved: %s sim %s"
+                                .formatted(ProgramName.NAME, ShellQuoting.quote(file.toString())));
+    }
+
+    private int finishRun(Scenario scenario, RunResult result, String replayCommand)
+            throws IOException {
+        writer().print(formatViolations(result, replayCommand));
+        if (JsonReport.isRequested(writer()))
+            JsonReport.putAll(writer(), ResultJson.of(result).members());
+        writer().flush();
+        if (shrink) shrink(scenario, result);
+        return sweep.check(scenario, List.of(SeedResult.of(result)), writer());
+    }
+
+    private String formatViolations(RunResult result, String replayCommand) {
+        return showAll
+                ? ViolationFormatter.formatAll(result, replayCommand)
+                : ViolationFormatter.formatBriefly(result, replayCommand);
+    }
+
+    private int runSeeds(Scenario scenario, SeedRange range) throws Exception {
+        var results =
+                new MultiSeedRun(
+                                scenario,
+                                range,
+                                threadCount.orElse(
+                                        runOn.isPresent() ? Integer.MAX_VALUE : WorldPool.CORES),
+                                showAll,
+                                runOn.map(
+                                        hosts -> new RemoteCampaignOptions(loadMachines(), resume)),
+                                writer(),
+                                errors())
+                        .run(
+                                Optional.ofNullable(outputDirectory),
+                                completed -> putJson(scenario, completed));
+        putJson(scenario, results.summaries());
+        showViolations(scenario, results.summaries());
+        int exitCode = sweep.check(scenario, results.summaries(), writer());
+        CommandLineBuilder command = options.commandLineBuilder(scenarioName);
+        pageOptions.show(scenario, results.summaries(), range.toString(), command, writer());
+        return exitCode;
+    }
+
+    private void putJson(Scenario scenario, List<SeedResult> summaries) {
+        if (JsonReport.isRequested(writer()))
+            JsonReport.putAll(writer(), ResultJson.of(scenario, summaries).members());
+    }
+
+    /// Loads the classes that connect to other machines. They are not loaded anywhere else.
+    private static Machines loadMachines() {
+        return ServiceLoader.load(Machines.class)
+                .findFirst()
+                .orElseThrow(() ->
+                        new IllegalStateException(
+                                "no implementation of Machines on the class path"));
+    }
+
+    /// Reruns the first few failing seeds, and prints their violations. Without `--all`, only one
+    /// seed is printed.
+    private void showViolations(Scenario scenario, List<SeedResult> summaries) throws IOException {
+        List<SeedResult> failedRuns =
+                summaries.stream()
+                        .filter(item -> !item.failedVerdicts().isEmpty())
+                        .limit(MAX_SHOWN_VIOLATIONS)
+                        .toList();
+        boolean shrunk = false;
+        for (SeedResult summary : failedRuns) {
+            boolean isPrinted = showAll || summary.seed() == failedRuns.getFirst().seed();
+            if (summary.hash() == 0 || summary.verdict().outcome() != Outcome.VIOLATED) {
+                for (InvariantResult verdict : summary.failedVerdicts())
+                    if (isPrinted && verdict instanceof InvariantResult.Unknown unknown)
+                        writer().print("\n" + ViolationFormatter.format(unknown, summary.seed()));
+                continue;
+            }
+            if (!isPrinted && outputDirectory == null && (shrunk || !shrink)) continue;
+            RunResult result = ScenarioRun.runRecorded(scenario, summary.seed());
+            if (outputDirectory != null)
+                new OutputDirectory(outputDirectory).forSeed(summary.seed()).write(result);
+            if (isPrinted)
+                writer().print(
+                                formatViolations(
+                                        result,
+                                        options.commandLineBuilder(scenarioName)
+                                                .replayCommand(result.seed())));
+            writer().flush();
+            if (shrink && !shrunk) shrink(scenario, result);
+            shrunk = true;
+        }
+        writer().flush();
+    }
+
+    private void shrink(Scenario scenario, RunResult result) throws IOException {
+        new ShrinkRunner(writer(), errors(), outputDirectory).shrinkAndPrint(scenario, result);
+    }
+
+    /// Parses a time. A bare number means seconds, as printed in the event log.
+    private Duration parseTime(String text) {
+        try {
+            return Quantities.parseDuration(
+                    text.strip().matches("[0-9.]+") ? text.strip() + "s" : text);
+        } catch (IllegalArgumentException e) {
+            throw usageError(
+                    "--at: '%s' is not a time; expected seconds, as in the event log: 27.5, or 27500ms"
+                            .formatted(text));
+        }
+    }
+
+    private long parseSeed(String text) {
+        try {
+            return SeedRange.parseSeed(text);
+        } catch (IllegalArgumentException e) {
+            throw usageError("--seed: " + e.getMessage());
+        }
+    }
+
+    private SeedRange parseRange(String text) {
+        try {
+            return SeedRange.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw usageError("--seeds: " + e.getMessage());
+        }
+    }
+
+    private ParameterException usageError(String text) {
+        return new ParameterException(spec.commandLine(), text);
+    }
+
+    private PrintWriter writer() {
+        return spec.commandLine().getOut();
+    }
+
+    private PrintWriter errors() {
+        return spec.commandLine().getErr();
+    }
+}

@@ -1,0 +1,60 @@
+package hearsay.simulations.specification;
+
+import hearsay.gossip.version.Release;
+import hearsay.node.version.ServerVersion;
+import hearsay.simulations.binary.ServerPlan;
+import hearsay.simulations.binary.ServerProgram;
+import hearsay.simulations.sim.ServerOption;
+import hearsay.simulations.scenario.RealServers;
+import hearsay.simulations.scenario.Scenario;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// A real server, or a version of the model.
+///
+/// @param name as it was given to `--server`
+/// @param version empty for a real server, and for the version that each test names
+record TestedServer(String name, Optional<ServerProgram> program, Optional<ServerVersion> version) {
+
+    private static final String VERSION_DIRECTIVE = "hearsay-version";
+
+    /// A test of a server's endless loop should fail soon.
+    private static final Duration TURN_TIMEOUT = Duration.ofSeconds(10);
+
+    /// @throws BadStory if the name is neither a version nor a suitable program
+    static TestedServer find(String name) {
+        Optional<ServerVersion> version = ServerVersion.fromId(name);
+        return new TestedServer(
+                name,
+                version.isPresent()
+                        ? Optional.empty()
+                        : ServerOption.find(name).map(found -> found.withTurnTimeout(TURN_TIMEOUT)),
+                version);
+    }
+
+    String label() {
+        return program.isPresent()
+                ? ServerPlan.describe(List.of(program))
+                : version.map(each -> "model of " + each).orElse("model");
+    }
+
+    /// @throws BadStory if the scenario cannot run on it
+    Scenario apply(Scenario scenario) {
+        if (program.isPresent()) return RealServers.apply(scenario, List.of(program));
+        return scenario.withWorld(
+                scenario.world().withDirective(VERSION_DIRECTIVE, modelFor(scenario).id()));
+    }
+
+    /// Returns the release that runs, or is imitated, in the result of [#apply].
+    Release releaseIn(Scenario scenario) {
+        return program.map(ServerProgram::release).orElseGet(() -> modelFor(scenario).release());
+    }
+
+    private ServerVersion modelFor(Scenario scenario) {
+        return version.or(() ->
+                        ServerVersion.fromId(
+                                scenario.world().directives().getOrDefault(VERSION_DIRECTIVE, "")))
+                .orElse(ServerVersion.DEFAULT.withoutImprovements());
+    }
+}

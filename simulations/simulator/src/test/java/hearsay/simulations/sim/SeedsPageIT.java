@@ -1,0 +1,191 @@
+package hearsay.simulations.sim;
+
+import hearsay.simulations.report.CommandLineBuilder;
+import hearsay.simulations.report.MetricTable;
+import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.report.SeedsPage;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.helpers.Browser;
+import hearsay.simulations.page.ManyRunsData;
+import hearsay.simulations.page.SavedPage;
+import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.ScenarioCatalogue;
+import hearsay.simulations.statistics.Distribution;
+import hearsay.tiers.ComputeOnly;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+import picocli.CommandLine;
+
+@DisplayName("The page for many seeds")
+@TestInstance(Lifecycle.PER_CLASS)
+@ComputeOnly
+class SeedsPageIT {
+
+    private static final int SEED_COUNT = 30;
+    private static final Map<String, String> SETTINGS = Map.of("rate", "20", "down", "5s");
+
+    private Scenario scenario;
+    private Browser browser;
+    private List<SeedResult> summaries;
+    private Path pageFile;
+
+    @BeforeAll
+    void runCampaignAndSavePage(@TempDir Path tempDir) throws Exception {
+        browser = Browser.start();
+        scenario =
+                ScenarioCatalogue.find("kill-master", new TreeMap<>(SETTINGS))
+                        .withDuration(Duration.ofSeconds(18));
+        var nullWriter = new PrintWriter(Writer.nullWriter());
+        summaries =
+                new MultiSeedRun(scenario, 1, SEED_COUNT, nullWriter, nullWriter)
+                        .run(Optional.empty())
+                        .summaries();
+        var seeds = new SeedsPage(scenario, summaries, command());
+        ManyRunsData page = seeds.toPage("1.." + SEED_COUNT);
+        seeds.embedWorstRuns(page);
+        pageFile = tempDir.resolve("seeds.html");
+        new SavedPage(pageFile).write(page);
+    }
+
+    @AfterAll
+    void closeBrowser() {
+        if (browser != null) browser.close();
+    }
+
+    private static CommandLineBuilder command() {
+        return new CommandLineBuilder("kill-master", new TreeMap<>(SETTINGS), List.of());
+    }
+
+    private Distribution failovers() {
+        return Objects.requireNonNull(
+                new MetricTable(summaries).varyingMetrics().get(MetricId.FAILOVER));
+    }
+
+    private long worstSeed() {
+        return failovers().sorted().getLast().seed();
+    }
+
+    @Test
+    void shows_summary_and_reference_values() {
+        browser.open(pageFile.toUri());
+        assertThat(browser.text("#answer .sentences")).contains("refuses writes for", "at worst");
+        assertThat(browser.texts(".spread h2")).startsWith("failover", "time to first write");
+        assertThat(browser.text(".spread .known")).startsWith("2.5 s to 5.0 s: what the times in");
+    }
+
+    @Test
+    void point_of_a_sweep_opens_its_worst_run(@TempDir Path directory) {
+        Path file = directory.resolve("sweep.html");
+        new CommandLine(new SimCommand())
+                .setOut(new PrintWriter(Writer.nullWriter()))
+                .execute(
+                        "kill-master",
+                        "--set=rate=20",
+                        "--sweep=timeout=1s,2s",
+                        "--seeds=77..77",
+                        "--report=" + file);
+        browser.open(file.toUri());
+
+        browser.clickText("77");
+        browser.awaitText("#cluster .now", "7000 killed");
+        browser.clickText("all settings");
+        browser.awaitText(".sweep h2", "median outage");
+    }
+
+    @Test
+    void opens_worst_seed_and_navigates_back() {
+        browser.open(pageFile.toUri());
+        browser.clickText("seed " + worstSeed());
+        browser.awaitText("#cluster .now", "7000 killed");
+        assertThat(browser.text("#answer .title")).contains("seed " + worstSeed());
+        browser.clickText("all 30 runs");
+        browser.awaitText(".spread h2", "failover");
+    }
+
+    /// Clicks the point of that seed on the first metric's curve.
+    private void clickOnCurve(long seed) {
+        List<Distribution.Point> sorted = failovers().sorted();
+        int rank = 0;
+        while (sorted.get(rank).seed() != seed) rank++;
+        double quantile = (rank + 1.0) / sorted.size();
+        double low = Math.min(2500, sorted.getFirst().value());
+        double high = Math.max(5000, sorted.getLast().value());
+        double margin = 0.04 * (high - low);
+        double xFraction = (sorted.get(rank).value() - low + margin) / (high - low + 2 * margin);
+        browser.clickWithin(".spread .u-over", xFraction, 1 - quantile / 1.03);
+    }
+
+    /// A click snaps to a nearby embedded run, so the test picks the seed furthest from any.
+    @Test
+    void clicking_non_embedded_seed_shows_replay_command() {
+        browser.open(pageFile.toUri());
+        String embeddedRuns =
+                browser.executeScript(
+                        "return Object.keys(JSON.parse(document.getElementById('data').textContent).runs).join()");
+        List<Distribution.Point> sorted = failovers().sorted();
+        long farthestSeed =
+                sorted.stream()
+                        .filter(sample -> !isEmbedded(embeddedRuns, sample))
+                        .max(
+                                Comparator.comparingDouble(sample ->
+                                        sorted.stream()
+                                                .filter(other -> isEmbedded(embeddedRuns, other))
+                                                .mapToDouble(other ->
+                                                        Math.abs(other.value() - sample.value()))
+                                                .min()
+                                                .orElse(0)))
+                        .orElseThrow()
+                        .seed();
+        clickOnCurve(farthestSeed);
+        browser.awaitText(
+                ".chosen",
+                "sim kill-master --set down=5s --set rate=20 --watch --seed " + farthestSeed);
+        browser.press(Keys.ESCAPE);
+        assertThat(browser.executeScript("return document.querySelector('.chosen').hidden"))
+                .isEqualTo("true");
+    }
+
+    private static boolean isEmbedded(String embeddedRuns, Distribution.Point sample) {
+        return List.of(embeddedRuns.split(",", -1)).contains("virtual " + sample.seed());
+    }
+
+    @Test
+    void served_page_reruns_selected_seed() throws Exception {
+        ManyRunsData page =
+                new SeedsPage(scenario, summaries, command()).toPage("1.." + SEED_COUNT);
+        try (var site = new SeedsSite(scenario, page, command(), Optional.of(0))) {
+            browser.open(URI.create(site.address()));
+            browser.clickText("seed " + worstSeed());
+            browser.awaitText("#cluster .now", "7000 killed");
+            assertThat(browser.texts(".whatif .go")).containsExactly("Run it");
+        }
+    }
+
+    @Test
+    void page_for_thousand_seeds_stays_under_five_megabytes() throws Exception {
+        // The file already contains the embedded runs; each further seed adds only its metrics.
+        String metrics = new SeedsPage(scenario, summaries, command()).toPage("1..30").json();
+        assertThat(Files.size(pageFile) + 1000.0 / SEED_COUNT * metrics.length())
+                .isLessThan(5_000_000);
+    }
+}
