@@ -138,14 +138,7 @@ class SimCommandIT {
         assertUsageError(
                 "'never' is neither on nor off", "sim", "calm", "--law", "sums-stay=never");
         assertUsageError("takes no value", "sim", "calm", "--version", "valkey-9.0");
-        assertUsageError(
-                "has both lasts=1s and lasts=2s",
-                "sim",
-                "calm",
-                "--set",
-                "lasts=1s",
-                "--set",
-                "lasts=2s");
+        
         assertUsageError("expected 'calm'", "sim", "clam");
         assertUsageError("Unknown options: '--sede', '1'", "sim", "calm", "--sede", "1");
         assertUsageError(

@@ -7,7 +7,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 
-/// Refuses options that a command would otherwise ignore.
+/// Reports options that a command would otherwise ignore in silence.
 public final class CommandOptions {
 
     private CommandOptions() {}
@@ -21,6 +21,19 @@ public final class CommandOptions {
                         "%s does not apply to %s. Remove it.".formatted(option, situation));
     }
 
+    /// Warns of options that do no harm, and that an earlier release accepted.
+    ///
+    /// @param situation completes "OPTION does not apply to"
+    public static void ignore(CommandSpec command, String situation, String... options) {
+        for (String option : options)
+            if (command.commandLine().getParseResult().hasMatchedOption(option))
+                warn(command, "%s does not apply to %s, and is ignored.".formatted(option, situation));
+    }
+
+    public static void warn(CommandSpec command, String text) {
+        command.commandLine().getErr().printf("Warning: %s%n", text).flush();
+    }
+
     /// Makes the checks that every command needs.
     public static void check(CommandLine command) {
         var parsed = command.getParseResult();
@@ -31,17 +44,15 @@ public final class CommandOptions {
                     command,
                     "Here --version only prints the version of Hearsay, and takes no value. A scenario chooses its server with world { version = valkey-9.0 }, or with --server.");
         for (OptionSpec option : parsed.matchedOptionsSet())
-            if (option.typeInfo().isMap()) requireOneValuePerKey(command, option);
+            if (option.typeInfo().isMap()) warnOfRepeatedKeys(command, option);
     }
 
-    private static void requireOneValuePerKey(CommandLine command, OptionSpec option) {
+    private static void warnOfRepeatedKeys(CommandLine command, OptionSpec option) {
         Map<String, String> byKey = new HashMap<>();
         for (String setting : option.originalStringValues()) {
             String earlier = byKey.put(setting.split("=", 2)[0], setting);
             if (earlier != null && !earlier.equals(setting))
-                throw new ParameterException(
-                        command,
-                        "%s has both %s and %s. Remove one of them."
+                warn(command.getCommandSpec(), "%s has both %s and %s. The later one applies."
                                 .formatted(option.longestName(), earlier, setting));
         }
     }

@@ -1,5 +1,6 @@
 package hearsay.simulations.console;
 
+import java.util.concurrent.CountDownLatch;
 import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
 
@@ -36,6 +37,11 @@ public final class InterruptHook implements AutoCloseable {
     /// Returns whether a signal arrived while a hook was open.
     static boolean isInterrupted() {
         return isInterrupted;
+    }
+
+    /// Blocks if a signal has arrived, so that work that a hook has stopped is not reported as complete.
+    public static void awaitExitIfInterrupted() throws InterruptedException {
+        if (isInterrupted) new CountDownLatch(1).await();
     }
 
     @Override

@@ -41,9 +41,9 @@ public final class Quantities {
         return switch (unit) {
             case "ns", "nano", "nanos", "nanosecond", "nanoseconds" -> 1;
             case "us", "µs", "micro", "micros", "microsecond", "microseconds" -> 1_000;
-            case "ms", "milli", "millis", "millisecond", "milliseconds" -> 1_000_000;
-            case "s", "second", "seconds" -> 1_000_000_000L;
-            case "m", "minute", "minutes" -> 60_000_000_000L;
+            case "ms", "msec", "milli", "millis", "millisecond", "milliseconds" -> 1_000_000;
+            case "s", "sec", "secs", "second", "seconds" -> 1_000_000_000L;
+            case "m", "min", "mins", "minute", "minutes" -> 60_000_000_000L;
             case "h", "hour", "hours" -> 3_600_000_000_000L;
             case "d", "day", "days" -> 86_400_000_000_000L;
             default -> 0;

@@ -1,5 +1,13 @@
 package hearsay.simulations.claim;
 
+import java.util.ArrayList;
+import hearsay.simulations.runner.Experiment;
+import java.io.IOException;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.SeedResult;
+import java.io.UncheckedIOException;
+import hearsay.simulations.runner.Variant;
+import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.runner.WorldPool;
@@ -35,6 +43,7 @@ final class ClaimExperiment {
     private List<SessionLine> transcript = List.of();
     private List<Optional<ServerProgram>> servers = List.of();
     private long firstSeed;
+    private final List<Verdict> verdicts = new ArrayList<>();
 
     /// @param seed seed of the first run; empty to use the scenario's seed
     /// @param faults additional faults, in scenario file syntax
@@ -71,7 +80,7 @@ final class ClaimExperiment {
         Map<Trial.Subject, List<RunMetrics>> runs = new LinkedHashMap<>();
         for (Trial trial : claim.trials())
             if (!runs.containsKey(trial.subject())) runs.put(trial.subject(), run(trial));
-        return new ClaimOutcome(claim, runs, transcript, firstSeed);
+        return new ClaimOutcome(claim, runs, Verdict.ofEach(verdicts), transcript, firstSeed);
     }
 
     /// Returns whether a trial may report metrics whose names are known only after it has run.
@@ -124,17 +133,17 @@ final class ClaimExperiment {
         int seedCount = Math.max(claim.minSeedCount(), Math.min(scale.seeds(), claim.seeds()));
         Map<Long, RunMetrics> runs = new ConcurrentSkipListMap<>();
         progress.accept(label);
-        try (var pool = new WorldPool(WorldPool.maxParallelism(scenario, WorldPool.CORES))) {
-            pool.forEachSeed(
-                    startSeed,
-                    seedCount,
-                    runSeed -> {
-                        RunResult run = ScenarioRun.of(scenario, runSeed);
-                        if (runSeed == startSeed) recordFirstRun(run);
-                        runs.put(runSeed, RunMetrics.of(run, claim.collectors()));
-                        progress.accept(
-                                "%s: %s of %s runs".formatted(label, runs.size(), seedCount));
-                    });
+        Variant variant = Variant.of(scenario, SeedRange.of(startSeed, seedCount)).simulatedBy(runSeed -> {
+            RunResult run = ScenarioRun.of(scenario, runSeed);
+            if (runSeed == startSeed) recordFirstRun(run);
+            runs.put(runSeed, RunMetrics.of(run, claim.collectors()));
+            progress.accept("%s: %s of %s runs".formatted(label, runs.size(), seedCount));
+            return SeedResult.of(run);
+        });
+        try {
+            verdicts.add(new Experiment(List.of(variant)).run().verdict());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
         return List.copyOf(runs.values());
     }

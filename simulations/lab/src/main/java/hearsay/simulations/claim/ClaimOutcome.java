@@ -1,5 +1,8 @@
 package hearsay.simulations.claim;
 
+import hearsay.simulations.answer.LimitResult;
+import hearsay.simulations.answer.Outcome;
+import java.util.stream.Stream;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.claim.metric.MetricQuery;
 import hearsay.simulations.claim.metric.RunMetrics;
@@ -21,7 +24,7 @@ import java.util.OptionalDouble;
 record ClaimOutcome(
         Claim claim,
         Map<Trial.Subject, List<RunMetrics>> runs,
-        Map<String, MetricQuery> queries,
+        Verdict verdictOfRuns, Map<String, MetricQuery> queries,
         List<SessionLine> transcript,
         long firstSeed) {
 
@@ -31,13 +34,11 @@ record ClaimOutcome(
     /// @throws CommandFailedException if the claim uses an unknown metric
     ClaimOutcome(
             Claim claim,
-            Map<Trial.Subject, List<RunMetrics>> runs,
-            List<SessionLine> transcript,
+            Map<Trial.Subject, List<RunMetrics>> runs, Verdict verdictOfRuns, List<SessionLine> transcript,
             long firstSeed) {
         this(
                 claim,
-                runs,
-                claim.resolveMetrics(runs.values().stream().flatMap(List::stream).toList()),
+                runs, verdictOfRuns, claim.resolveMetrics(runs.values().stream().flatMap(List::stream).toList()),
                 transcript,
                 firstSeed);
     }
@@ -57,13 +58,10 @@ record ClaimOutcome(
                 && claim.trials().stream().allMatch(trial -> value(trial).isPresent());
     }
 
-    /// Returns why trials are inconclusive, by the rule of a campaign.
+    /// Returns why the runs cannot decide the claim. A violated invariant is no such reason, because a claim may be about one.
     List<String> gaps() {
-        return runs.values().stream()
-                .map(trial -> trial.stream().map(run -> Verdict.of(List.of(), run.gaps())).toList())
-                .flatMap(verdicts -> Verdict.ofAll(verdicts).gaps().stream())
-                .distinct()
-                .toList();
+        var unmet = verdictOfRuns.limits().stream().filter(limit -> limit.outcome() != Outcome.PASSED);
+        return Stream.concat(verdictOfRuns.gaps().stream(), unmet.map(LimitResult::describe)).toList();
     }
 
     boolean holds(Trial trial) {

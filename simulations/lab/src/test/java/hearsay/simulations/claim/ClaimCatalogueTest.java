@@ -1,5 +1,6 @@
 package hearsay.simulations.claim;
 
+import hearsay.simulations.answer.Verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -153,7 +154,7 @@ class ClaimCatalogueTest {
     private static ClaimOutcome outcome(String bound, RunMetrics... runs) {
         Claim claim = read(VALID_CLAIM.replace("failovers > 0", bound));
         return new ClaimOutcome(
-                claim, Map.of(claim.trials().getFirst().subject(), List.of(runs)), List.of(), 1);
+                claim, Map.of(claim.trials().getFirst().subject(), List.of(runs)), Verdict.ofEach(List.of()), List.of(), 1);
     }
 
     private static Claim read(String text) {

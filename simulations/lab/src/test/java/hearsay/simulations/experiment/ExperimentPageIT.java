@@ -1,8 +1,10 @@
 package hearsay.simulations.experiment;
 
+import hearsay.simulations.runner.Experiment;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.Variant;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.sim.MultiSeedRun;
 import hearsay.simulations.experiment.LostWritesReport.KillResult;
 import hearsay.simulations.experiment.LostWritesReport.Series;
 import hearsay.simulations.helpers.Browser;
@@ -100,7 +102,7 @@ class ExperimentPageIT {
                         .withDuration(Duration.ofSeconds(18));
         var nullWriter = new PrintWriter(Writer.nullWriter());
         var virtualResults =
-                new MultiSeedRun(scenario, 1, 20, nullWriter, nullWriter).run(Optional.empty());
+                new Experiment(List.of(Variant.of(scenario, SeedRange.of(1, 20)))).run().first();
         List<RunResult> jvmResults =
                 LongStream.range(100, 112)
                         .mapToObj(seed -> ScenarioRun.runRecorded(scenario, seed))

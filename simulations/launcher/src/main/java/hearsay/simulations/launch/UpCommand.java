@@ -381,13 +381,13 @@ public final class UpCommand implements Callable<Integer> {
     private Topology topology() {
         boolean hasSentinels = sentinelCount > 0;
         if (sentinelCount == 0)
-            CommandOptions.refuse(
+            CommandOptions.ignore(
                     spec, "a launch without --sentinels", "--sentinel-port", "--failover-timeout");
         if (sentinelCount == 0 && !managed.isPresent())
-            CommandOptions.refuse(
+            CommandOptions.ignore(
                     spec, "a launch without --sentinels or --managed", "--down-after");
-        if (likeOption.isPresent()) CommandOptions.refuse(spec, "--like", "--replicas");
-        else CommandOptions.refuse(spec, "a launch without --like", "--places");
+        if (likeOption.isPresent()) CommandOptions.ignore(spec, "--like", "--replicas");
+        else CommandOptions.ignore(spec, "a launch without --like", "--places");
         if (likeOption.isPresent()) {
             if (hasSentinels || masterCount.isPresent() || clusterMode.equals(Optional.of("no")))
                 throw CommandFailedException.usage(

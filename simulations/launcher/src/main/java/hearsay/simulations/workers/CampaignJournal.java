@@ -1,5 +1,8 @@
 package hearsay.simulations.workers;
 
+import hearsay.simulations.runner.Fingerprint;
+import java.util.List;
+import java.io.UncheckedIOException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
@@ -43,13 +46,23 @@ public record CampaignJournal(Path path) {
                             .formatted(directory));
         try {
             String contents = spec.version() + "\n" + spec.scenarioText();
-            for (var server : spec.servers()) contents += "\n" + server.release();
+            for (var server : spec.servers()) contents += "\n" + server.release() + contentOf(server);
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(contents.getBytes(UTF_8));
             String fingerprint = HexFormat.of().formatHex(digest, 0, FINGERPRINT_BYTES);
             return new CampaignJournal(
                     directory.toAbsolutePath().resolve(filePrefix(spec) + fingerprint));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException(e);
+        }
+    }
+
+    /// A server may be rebuilt without a change of its release.
+    private static String contentOf(CampaignSpec.Server server) {
+        Path program = Path.of(server.path());
+        try {
+            return Files.isRegularFile(program) ? Fingerprint.ofFiles(List.of(program)) : "";
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -20,19 +20,20 @@ public final class InProcessSimulator implements Simulator {
     private final LocalSeedRunner runner;
     private final ServerPlan servers;
     private final WorldPool pool;
+    private final int threads;
 
     /// @throws BadStory if the scenario does not fit in memory, or a server is missing
     public InProcessSimulator(CampaignSpec spec) {
         Scenario scenario = spec.toScenario();
-        int threads = WorldPool.maxParallelism(scenario, Math.min(spec.threads(), WorldPool.CORES));
-        runner = new LocalSeedRunner(seed -> ScenarioRun.of(scenario, seed), threads);
+        threads = WorldPool.maxParallelism(scenario, Math.min(spec.threads(), WorldPool.CORES));
+        runner = new LocalSeedRunner(seed -> ScenarioRun.of(scenario, seed));
         servers = scenario.world().servers();
         pool = new WorldPool(threads);
     }
 
     @Override
     public CompletionStage<Integer> threads() {
-        return CompletableFuture.completedStage(runner.threadCount());
+        return CompletableFuture.completedStage(threads);
     }
 
     @Override

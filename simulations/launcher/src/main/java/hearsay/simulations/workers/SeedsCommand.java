@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import hearsay.simulations.runner.SeedResult;
-import hearsay.simulations.machines.SealedTypesModule;
+import hearsay.simulations.runner.SealedTypesModule;
 import hearsay.simulations.story.BadStory;
 import java.io.IOException;
 import java.io.OutputStream;

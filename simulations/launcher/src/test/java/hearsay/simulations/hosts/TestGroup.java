@@ -1,5 +1,8 @@
 package hearsay.simulations.hosts;
 
+import hearsay.simulations.sim.CampaignRun;
+import hearsay.simulations.sim.TerminalRunner;
+import hearsay.simulations.runner.Variant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
@@ -8,7 +11,6 @@ import hearsay.node.certificate.CertificateAuthority;
 import hearsay.node.certificate.Validity;
 import hearsay.node.host.FreePorts;
 import hearsay.simulations.sim.Machines;
-import hearsay.simulations.sim.MultiSeedRun;
 import hearsay.simulations.sim.RemoteCampaignOptions;
 import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.scenario.Scenario;
@@ -174,15 +176,8 @@ final class TestGroup implements AutoCloseable {
             StringWriter messages)
             throws IOException, InterruptedException {
         var out = new StringWriter();
-        new MultiSeedRun(
-                        SCENARIO,
-                        seeds,
-                        1,
-                        true,
-                        remote,
-                        new PrintWriter(out, true),
-                        new PrintWriter(messages, true))
-                .run(files);
+        new CampaignRun(Variant.of(SCENARIO, seeds), true, false, new PrintWriter(out, true))
+                .run(new TerminalRunner(1, remote, Optional.empty(), new PrintWriter(messages, true)), files, results -> {});
         return out.toString()
                 .substring(out.toString().indexOf('\n'))
                 .replaceFirst("written to .*", "");

@@ -34,7 +34,6 @@ public final class RealProcessSupport {
                     "workloads",
                     "faults",
                     "steps",
-                    "limits",
                     "invariants",
                     "world.masters",
                     "world.replicas",
@@ -128,7 +127,7 @@ public final class RealProcessSupport {
 
         if (!world.observedNodes().isEmpty() && !NodeListWriter.canLaunch(world))
             unsupported.add("nodes with individual settings");
-        ScenarioKeys.of(scenario).stream()
+        ScenarioKeys.of(scenario.withoutCriteria()).stream()
                 .filter(key -> !isApplied(key, world, kind))
                 .map(RealProcessSupport::describe)
                 .distinct()

@@ -1,9 +1,13 @@
 package hearsay.simulations.run;
 
+import java.util.ArrayList;
+import hearsay.simulations.report.CommandLineBuilder;
+import hearsay.simulations.runner.Results;
+import java.util.TreeMap;
+import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.answer.OutcomeReport;
 import hearsay.simulations.answer.ReferenceValue;
 import hearsay.simulations.answer.RunSummary;
-import hearsay.simulations.sim.MultiSeedRun;
 import hearsay.simulations.report.SeedsPage;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.console.ShellQuoting;
@@ -31,7 +35,7 @@ public final class ExperimentPage {
     private static final int MAX_CHARS_PER_WORLD = 1_500_000;
 
     private final ReportOption report;
-    private final Scenario scenario;
+    private final List<VariantResults> worlds = new ArrayList<>();
     private final String nameOrFile;
     private final Map<String, String> settings;
     private final String command;
@@ -46,7 +50,6 @@ public final class ExperimentPage {
             Map<String, String> settings,
             String command) {
         this.report = report;
-        this.scenario = scenario;
         this.nameOrFile = nameOrFile;
         this.settings = settings;
         this.command = command;
@@ -76,22 +79,28 @@ public final class ExperimentPage {
     }
 
     /// Adds the results from virtual time.
-    public void add(MultiSeedRun.CampaignResults campaign) {
+    public void add(VariantResults campaign) {
         if (!report.isRequested()) return;
-        var seedsPage = new SeedsPage(scenario, campaign.summaries(), nameOrFile, settings);
+        worlds.add(campaign);
+var seedsPage = new SeedsPage(campaign, new CommandLineBuilder(nameOrFile, new TreeMap<>(settings), List.of()));
         seedsPage.addTo(page);
         seedsPage.embedWorstRuns(page);
     }
 
     /// Adds the results from real processes.
     public void add(WorldKind world, List<RunResult> results) {
+        if (report.isRequested() && !results.isEmpty()) add(world, VariantResults.of(results), results);
+    }
+
+    /// @param recorded the runs that are available in full
+    void add(WorldKind world, VariantResults results, List<RunResult> recorded) {
         if (!report.isRequested()) return;
+        worlds.add(results);
 
         List<Run> runs =
-                results.stream()
-                        .map(runResult -> new Run(runResult.seed(), runResult.metrics()))
+                results.runs().stream().map(runResult -> new Run(runResult.seed(), runResult.metrics()))
                         .toList();
-        List<String> answer = OutcomeReport.of(results.stream().map(RunSummary::of).toList());
+        List<String> answer = results.answer();
         page.add(
                 new World(
                         world.toString(),
@@ -102,7 +111,7 @@ public final class ExperimentPage {
                         answer,
                         runs));
         int remainingChars = MAX_CHARS_PER_WORLD;
-        for (RunResult result : results) {
+        for (RunResult result : recorded) {
             String run = new RunData(result, command).json();
             remainingChars -= run.length();
             if (remainingChars < 0) return;
@@ -117,6 +126,7 @@ public final class ExperimentPage {
     }
 
     public void write(PrintWriter out) throws IOException {
+        page.setResult(Results.ofEach(worlds).verdict());
         report.write(page, out);
     }
 }

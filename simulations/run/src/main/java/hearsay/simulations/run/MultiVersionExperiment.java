@@ -1,7 +1,14 @@
 package hearsay.simulations.run;
 
+import hearsay.simulations.sim.CampaignRun;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import hearsay.simulations.report.ResultJson;
+import hearsay.simulations.runner.Results;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.VariantResults;
+import hearsay.simulations.answer.Verdict;
 import hearsay.node.version.ServerVersion;
-import hearsay.simulations.sim.MultiSeedRun;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.fault.Quantities;
@@ -51,7 +58,7 @@ final class MultiVersionExperiment {
     int run(int runCount, long seed, Optional<Path> directory)
             throws IOException, InterruptedException {
         var metrics = new ArrayList<WorldMetrics>();
-        var verdicts = new WorldVerdicts();
+        Map<String, VariantResults> byVersion = new LinkedHashMap<>();
         for (var version : versions) {
             // The comparison should predict how real servers behave, so it runs without Hearsay's
             // own improvements.
@@ -60,10 +67,9 @@ final class MultiVersionExperiment {
             out.flush();
             var world = scenario.world().withDirective("hearsay-version", exactVersion.id());
             var results =
-                    new MultiSeedRun(scenario.withWorld(world), seed, runCount, out, err)
-                            .run(directory.map(parent -> parent.resolve(version.id())));
+                    CampaignRun.ofComparison(scenario.withWorld(world), SeedRange.of(seed, runCount), directory.map(parent -> parent.resolve(version.id())), out, err);
             metrics.add(new WorldMetrics(exactVersion.id(), results.metrics()));
-            verdicts.add(exactVersion.id(), results.verdict());
+            byVersion.put(exactVersion.id(), results);
             out.println();
         }
         var comparison = new WorldComparison(metrics);
@@ -74,7 +80,9 @@ final class MultiVersionExperiment {
         for (var other : metrics.subList(1, metrics.size()))
             out.println(summary(scenario.world(), metrics.getFirst(), other));
         out.flush();
-        return verdicts.report(out);
+        Verdict verdict = Results.ofEach(byVersion.values()).verdict();
+        JsonReport.put(out, "result", ResultJson.ofWorlds(verdict, byVersion));
+        return verdict.exitCode();
     }
 
     /// Returns a sentence on what changes for clients from one version to the other.

@@ -1,10 +1,17 @@
 package hearsay.simulations.run;
 
+import hearsay.simulations.sim.CampaignRun;
+import java.util.LinkedHashMap;
+import java.util.Objects;
+import hearsay.simulations.report.ResultJson;
+import hearsay.simulations.runner.Results;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.VariantResults;
+import hearsay.simulations.answer.Verdict;
 import static hearsay.simulations.run.option.NumberOption.AT_ONCE;
 import static hearsay.simulations.run.option.NumberOption.RUNS;
 import static hearsay.simulations.run.option.NumberOption.SEEDS;
 
-import hearsay.simulations.sim.MultiSeedRun;
 import hearsay.simulations.console.IndentedJson;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.OwnedFiles;
@@ -37,26 +44,28 @@ final class MultiWorldExperiment {
     static final String COMPARISON_FILE = "comparison.json";
 
     private final Scenario scenario;
-    private final Function<WorldKind, ScenarioExperiment> experimentFactory;
+    private final Map<WorldKind, RealRuns> realRuns;
+private final boolean showAll;
     private final ExperimentOptions options;
     private final Optional<Path> outputDir;
     private final ExperimentPage page;
     private final PrintWriter out;
     private final PrintWriter err;
     private final List<WorldMetrics> metrics = new ArrayList<>();
-    private final WorldVerdicts verdicts = new WorldVerdicts();
+    private final Map<String, VariantResults> byWorld = new LinkedHashMap<>();
     private final List<WorldLogs> eventLogs = new ArrayList<>();
 
     MultiWorldExperiment(
             Scenario scenario,
-            Function<WorldKind, ScenarioExperiment> experimentFactory,
+            Map<WorldKind, RealRuns> realRuns, boolean showAll,
             ExperimentOptions options,
             Optional<Path> outputDir,
             ExperimentPage page,
             PrintWriter out,
             PrintWriter err) {
         this.scenario = scenario;
-        this.experimentFactory = experimentFactory;
+        this.realRuns = realRuns;
+this.showAll = showAll;
         this.options = options;
         this.outputDir = outputDir;
         this.page = page;
@@ -69,9 +78,8 @@ final class MultiWorldExperiment {
         List<WorldKind> worlds = options.worlds();
         List<WorldKind> realWorlds =
                 worlds.stream().filter(world -> world != WorldKind.VIRTUAL).toList();
-        for (WorldKind world : realWorlds) experimentFactory.apply(world).checkPrerequisites();
         boolean isConcurrent = options.get(AT_ONCE) > 1;
-        Map<WorldKind, List<RealRunOutcome>> outcomesByWorld = new ConcurrentHashMap<>();
+        Map<WorldKind, VariantResults> outcomesByWorld = new ConcurrentHashMap<>();
         if (isConcurrent) {
             if (worlds.contains(WorldKind.VIRTUAL)) runVirtual();
             ParallelTasks.forEach(
@@ -82,7 +90,7 @@ final class MultiWorldExperiment {
         for (WorldKind world : isConcurrent ? realWorlds : worlds) {
             out.printf("%s (%s of %s)%n%n", world, metrics.size() + 1, worlds.size());
             out.flush();
-            List<RealRunOutcome> outcomes = outcomesByWorld.get(world);
+            VariantResults outcomes = outcomesByWorld.get(world);
             if (world == WorldKind.VIRTUAL) runVirtual();
             else report(world, outcomes == null ? runReal(world) : outcomes);
             out.println();
@@ -90,52 +98,47 @@ final class MultiWorldExperiment {
         if (eventLogs.size() > 1)
             out.println(
                     new ElectionComparison(eventLogs.getFirst(), eventLogs.get(1), options.seed()));
-        printComparison(new WorldComparison(metrics));
-        return verdicts.report(out);
+        Verdict verdict = Results.ofEach(byWorld.values()).verdict();
+        printComparison(new WorldComparison(metrics), verdict);
+        return verdict.exitCode();
     }
 
     private void runVirtual() throws IOException, InterruptedException {
         int seedCount = options.find(SEEDS).orElse(options.get(RUNS));
         var results =
-                new MultiSeedRun(scenario, options.seed(), seedCount, out, err)
-                        .run(directoryOf(WorldKind.VIRTUAL));
+                CampaignRun.ofComparison(scenario, SeedRange.of(options.seed(), seedCount), directoryOf(WorldKind.VIRTUAL), out, err);
         page.add(results);
-        verdicts.add(WorldKind.VIRTUAL.toString(), results.verdict());
+        byWorld.put(WorldKind.VIRTUAL.toString(), results);
         metrics.add(new WorldMetrics(WorldKind.VIRTUAL.toString(), results.metrics()));
     }
 
-    private List<RealRunOutcome> runReal(WorldKind world) throws IOException, InterruptedException {
-        int runCount = options.get(RUNS);
-        return experimentFactory
-                .apply(world)
-                .run(
-                        runCount,
-                        options.seed(),
-                        options.get(AT_ONCE),
-                        ScenarioExperiment.writingTo(directoryOf(world), runCount));
+    private VariantResults runReal(WorldKind world) throws IOException, InterruptedException {
+        return Objects.requireNonNull(realRuns.get(world)).run(directoryOf(world), err, results -> {});
     }
 
-    private void report(WorldKind world, List<RealRunOutcome> outcomes) {
-        experimentFactory.apply(world).report(outcomes);
-        List<RunResult> results = ScenarioExperiment.results(outcomes);
-        page.add(world, results);
-        metrics.add(WorldMetrics.of(world, results));
-        verdicts.add(world.toString(), ScenarioExperiment.verdictOf(results));
-        eventLogs.add(
-                new WorldLogs(
-                        world.toString(),
-                        results.stream().map(result -> result.eventLog().entries()).toList()));
+    private void report(WorldKind world, VariantResults results) {
+        RealRuns runs = Objects.requireNonNull(realRuns.get(world));
+        runs.report(results, showAll, out);
+        List<RunResult> recorded = runs.recorded();
+        page.add(world, results, recorded);
+        metrics.add(new WorldMetrics(world.toString(), results.metrics()));
+        byWorld.put(world.toString(), results);
+        // A journal has no event logs.
+        if (recorded.size() == results.runs().size())
+            eventLogs.add(new WorldLogs(world.toString(), recorded.stream().map(run -> run.eventLog().entries()).toList()));
     }
 
     private Optional<Path> directoryOf(WorldKind world) {
         return outputDir.map(parent -> parent.resolve(world.toString()));
     }
 
-    private void printComparison(WorldComparison comparison) throws IOException {
+    private void printComparison(WorldComparison comparison, Verdict verdict) throws IOException {
         out.print(comparison.table());
         out.println();
         out.println(comparison.summary());
-        Map<String, Object> json = comparison.toJson(scenario.name(), scenario.parameters());
+        Map<String, Object> json = new LinkedHashMap<>(comparison.toJson(scenario.name(), scenario.parameters()));
+json.put("outcome", verdict.outcome().label());
+JsonReport.put(out, "result", ResultJson.ofWorlds(verdict, byWorld));
         JsonReport.putAll(out, json);
         if (outputDir.isPresent()) {
             Path file = Files.createDirectories(outputDir.get()).resolve(COMPARISON_FILE);

@@ -1,5 +1,15 @@
 package hearsay.simulations.run;
 
+import hearsay.simulations.sim.CriteriaOptions;
+import java.util.EnumMap;
+import hearsay.simulations.program.LocalSystem;
+import hearsay.simulations.runner.RunJournal;
+import java.util.SortedMap;
+import hearsay.simulations.runner.Sweep;
+import hearsay.simulations.sim.SweepRun;
+import hearsay.simulations.sim.TerminalRunner;
+import hearsay.simulations.runner.Variant;
+import hearsay.simulations.runner.VariantResults;
 import static hearsay.simulations.run.option.NumberOption.AT_ONCE;
 import static hearsay.simulations.run.option.NumberOption.PORT;
 import static hearsay.simulations.run.option.NumberOption.RUNS;
@@ -16,7 +26,6 @@ import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.runner.SeedRunner;
 import hearsay.simulations.sim.ServerOption;
 import hearsay.simulations.sim.SimCommand;
-import hearsay.simulations.sim.Sweep;
 import hearsay.simulations.sim.SweepOptions;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.CommandOptions;
@@ -83,8 +92,8 @@ import picocli.CommandLine.Spec;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:no invariant was violated; the output says how many were checked",
-            "1:an invariant was violated",
-            "2:an invariant could not be decided",
+            "1:an invariant was violated, or a limit exceeded",
+            "2:an invariant or a limit could not be decided",
             "4:inconclusive: what the scenario set out to try did not happen",
             "64:the scenario cannot be run"
         })
@@ -118,6 +127,8 @@ public class RunCommand implements Callable<Integer> {
     @Mixin private VersionsOption versions = new VersionsOption();
 
     @Mixin private SweepOptions sweep = new SweepOptions();
+
+    @Mixin private CriteriaOptions criteria = new CriteriaOptions();
 
     @Mixin private ServerOption servers = new ServerOption();
 
@@ -161,6 +172,9 @@ public class RunCommand implements Callable<Integer> {
             description = "Shows each invariant with its evidence, and each fault with its result.")
     private boolean showAll;
 
+    @Option(names = "--resume", description = "Keeps the runs on real processes that --out already has. Sweeps and virtual time always do.")
+    private boolean resume;
+
     @Mixin private ReportOption report = new ReportOption();
 
     @Override
@@ -173,6 +187,7 @@ public class RunCommand implements Callable<Integer> {
         if (problem.isPresent())
             throw CommandFailedException.usage("--out: " + problem.get() + ".");
         if (!report.validationError().isEmpty()) throw options.usageError(report.validationError());
+        if (resume && outputDir == null) throw options.usageError("--resume requires the --out of the interrupted command.");
         List<WorldKind> worlds = options.worlds();
         boolean isVirtualOnly = worlds.equals(List.of(WorldKind.VIRTUAL));
         if (options.find(SEEDS).isPresent() && worlds.size() == 1)
@@ -186,14 +201,14 @@ public class RunCommand implements Callable<Integer> {
             throw options.usageError(
                     "--tls and --login do not apply to virtual time. Use --on jvms or --on redis-server.");
         if (isVirtualOnly || versions.isPresent())
-            CommandOptions.refuse(spec, "virtual time", "--until-failover", "--port", "--timeout");
-        if (versions.isPresent()) CommandOptions.refuse(spec, "--version", "--parallel");
-        Scenario loaded = find(name, Map.of());
+            CommandOptions.ignore(spec, "virtual time", "--until-failover", "--port", "--timeout");
+        if (versions.isPresent()) CommandOptions.ignore(spec, "--version", "--parallel");
+        Scenario loaded = find(Map.of());
         loaded.seed().ifPresent(options::setDefaultSeed);
-        if ((!sweep.limitsOf(loaded).isEmpty() || sweep.isSweep())
+        if (sweep.isSweep()
                 && (versions.isPresent() || worlds.size() > 1))
             throw options.usageError(
-                    "Sweeps and limits take one world at a time. To compare versions, use --sweep version=A,B.");
+                    "A sweep takes one world at a time. To compare versions, use --sweep version=A,B.");
         if (versions.isPresent()) return runVersions(loaded, isVirtualOnly);
         if (isVirtualOnly) return runVirtual(name);
         try {
@@ -229,129 +244,79 @@ public class RunCommand implements Callable<Integer> {
                 ExperimentPage.reproduceCommand(spec));
     }
 
-    private Scenario find(String name, Map<String, String> overrides) {
+    private Scenario find(Map<String, String> overrides) {
         var parameters = new TreeMap<>(settings);
         parameters.putAll(overrides);
+        return load(parameters);
+    }
+
+    private Scenario load(SortedMap<String, String> parameters) {
+        String name = scenarioName.orElseThrow();
         String baseName = name.replaceFirst("\\.conf$", "");
-        try {
-            boolean inCatalogue =
-                    ScenarioCatalogue.names().contains(baseName) && !Files.exists(Path.of(name));
-            return inCatalogue
-                    ? ScenarioCatalogue.scenario(baseName, parameters)
-                    : ScenarioCatalogue.find(
-                            name,
-                            parameters,
-                            !versions.isPresent()
-                                    && options.worlds().stream()
-                                            .allMatch(this::hasOnlyRealServers));
-        } catch (BadStory e) {
-            throw new CommandFailedException(BadStory.EXIT_CODE, String.valueOf(e.getMessage()));
-        }
+        if (ScenarioCatalogue.names().contains(baseName) && !Files.exists(Path.of(name)))
+            return criteria.applyTo(ScenarioCatalogue.scenario(baseName, parameters));
+        boolean isForRealServers = !versions.isPresent() && options.worlds().stream().allMatch(this::hasOnlyRealServers);
+        return criteria.applyTo(ScenarioCatalogue.find(name, parameters, isForRealServers));
     }
 
     private int runReal(Scenario loaded, WorldKind world) throws Exception {
         PrintWriter out = spec.commandLine().getOut();
-        ScenarioExperiment experiment = newExperiment(loaded, world, newPortAllocator(loaded));
-        experiment.checkPrerequisites();
-        if (outputDir != null && options.get(RUNS) == 1) {
-            Optional<String> conflict = OutputDirectory.findConflict(outputDir, false);
+        RealRuns runs = realRuns(loaded, world, newPortAllocator(loaded));
+        if (outputDir != null) {
+            Optional<String> conflict = options.get(RUNS) == 1 ? OutputDirectory.findConflict(outputDir, false) : OutputDirectory.findSummaryConflict(outputDir);
             if (conflict.isPresent()) throw options.usageError(conflict.get());
         }
         out.println(loaded.name() + ": " + loaded.description());
-        int runs = options.get(RUNS);
-        var writer = ScenarioExperiment.writingTo(Optional.ofNullable(outputDir), runs);
-        List<RealRunOutcome> outcomes =
-                experiment.run(runs, options.seed(), options.get(AT_ONCE), writer);
-        experiment.report(outcomes);
-        List<RunResult> results = ScenarioExperiment.results(outcomes);
-        JsonReport.put(out, "story", loaded.name());
-        JsonReport.put(out, "result", ScenarioExperiment.verdictOf(results).toJson());
-        JsonReport.put(out, "runs", results.stream().map(ResultJson::of).toList());
+        VariantResults results = runs.run(Optional.ofNullable(outputDir), spec.commandLine().getErr(), finished -> {
+            runs.report(finished, showAll, out);
+            JsonReport.put(out, "story", loaded.name());
+            JsonReport.putAll(out, ResultJson.of(finished.verdict()).members());
+            JsonReport.put(out, "runs", finished.runs().stream().map(runs::toJson).toList());
+        });
         ExperimentPage page = newPage(loaded);
-        page.add(world, results);
+        page.add(world, results, runs.recorded());
         page.write(out);
-        return sweep.check(loaded, results.stream().map(SeedResult::of).toList(), out);
+        return results.verdict().exitCode();
     }
 
-    private int runSweep(Scenario loaded, WorldKind world)
-            throws IOException, InterruptedException {
+    private int runSweep(Scenario loaded, WorldKind world) throws IOException, InterruptedException {
         CommandOptions.refuse(spec, "--sweep", "--all");
-        return new Sweep(
-                        sweep,
-                        new RealSweep(world, newPortAllocator(loaded)),
-                        new SeedRange(options.seed(), options.seed() + options.get(RUNS) - 1),
-                        spec)
-                .run(Optional.ofNullable(outputDir), report);
+        Sweep grid = sweep.toSweep(settings);
+        PortRangeAllocator ports = newPortAllocator(loaded);
+        List<Variant> variants = grid.variants(this::load, seeds(), world.usesRedisServer()).stream().map(point -> realRuns(point.scenario(), world, ports).asPoint(point)).toList();
+        Optional<Path> directory = Optional.ofNullable(outputDir);
+        var journal = directory.map(path -> new RunJournal(path, serverPaths(world), /* resumes= */ true));
+        return new SweepRun(variants, (variant, seed) -> commandOf(world, grid.settingsOf(variant), seed), spec)
+                .run(TerminalRunner.local(journal, spec.commandLine().getErr()), directory, report);
     }
 
-    private final class RealSweep implements Sweep.Subject {
-        private final WorldKind world;
-        private final PortRangeAllocator ports;
+    private SeedRange seeds() {
+        return SeedRange.of(options.seed(), options.get(RUNS));
+    }
 
-        RealSweep(WorldKind world, PortRangeAllocator ports) {
-            this.world = world;
-            this.ports = ports;
-        }
+    private RealRuns realRuns(Scenario scenario, WorldKind world, PortRangeAllocator ports) {
+        var plan = new RealRuns.Plan(seeds(), options.get(AT_ONCE), runtimeArguments(world), serverPaths(world), resume);
+        return new RealRuns(scenario, world, each -> newExperiment(each, world, ports), plan);
+    }
 
-        @Override
-        public String runtime() {
-            return Stream.concat(
-                            Stream.of(
-                                    "--on",
-                                    world.toString(),
-                                    tls ? "--tls" : "",
-                                    login ? "--login" : "",
-                                    endsAtFailover ? "--until-failover" : ""),
-                            servers.toArguments().stream())
-                    .filter(word -> !word.isEmpty())
-                    .map(ShellQuoting::quote)
-                    .collect(Collectors.joining(" "));
-        }
+    private List<Path> serverPaths(WorldKind world) {
+        if (!world.usesRedisServer()) return List.of();
+        if (realServer().isPresent()) return List.of(realServer().get().path());
+        return Stream.of("redis-server", "redis-sentinel").flatMap(name -> LocalSystem.findOnPath(name).stream()).toList();
+    }
 
-        @Override
-        public boolean hasRealServers() {
-            return world.usesRedisServer();
-        }
+    private String runtimeArguments(WorldKind world) {
+        List<String> words = new ArrayList<>(List.of("--on", world.toString()));
+        if (tls) words.add("--tls");
+        if (login) words.add("--login");
+        if (endsAtFailover) words.add("--until-failover");
+        words.addAll(servers.toArguments());
+        return words.stream().map(ShellQuoting::quote).collect(Collectors.joining(" "));
+    }
 
-        @Override
-        public Set<String> fixedNames() {
-            return settings.keySet();
-        }
-
-        @Override
-        public Scenario load(Map<String, String> point) {
-            Scenario scenario = find(scenarioName.orElseThrow(), point);
-            newExperiment(scenario, world, ports).checkPrerequisites();
-            return scenario;
-        }
-
-        @Override
-        public SeedRunner runnerFor(Scenario scenario, SeedProgressBar bar) {
-            return (seeds, onComplete) ->
-                    newExperiment(scenario, world, ports)
-                            .runQuietly(
-                                    seeds.count(),
-                                    seeds.from(),
-                                    options.get(AT_ONCE),
-                                    (run, outcome) ->
-                                            onComplete.accept(SeedResult.of(outcome.result())));
-        }
-
-        @Override
-        public String commandOf(Map<String, String> point, long seed) {
-            String sets =
-                    Stream.of(settings, point)
-                            .flatMap(each -> each.entrySet().stream())
-                            .map(entry -> " --set " + ShellQuoting.quote(entry))
-                            .collect(Collectors.joining());
-            return "%s run %s %s%s --seed %s --report"
-                    .formatted(
-                            ProgramName.NAME,
-                            ShellQuoting.quote(scenarioName.orElseThrow()),
-                            runtime(),
-                            sets,
-                            seed);
-        }
+    private String commandOf(WorldKind world, Map<String, String> point, long seed) {
+        String sets = point.entrySet().stream().map(entry -> " --set " + ShellQuoting.quote(entry)).collect(Collectors.joining());
+        return "%s run %s %s%s --seed %s --report".formatted(ProgramName.NAME, ShellQuoting.quote(scenarioName.orElseThrow()), runtimeArguments(world), sets, seed);
     }
 
     private boolean hasOnlyRealServers(WorldKind world) {
@@ -375,13 +340,13 @@ public class RunCommand implements Callable<Integer> {
                         realServer().map(ServerProgram::path));
         var experiment =
                 new ScenarioExperiment(run -> loaded, launch, ports, spec.commandLine().getOut())
-                        .showingEvidence(showAll);
+                        ;
         return endsAtFailover ? experiment.untilFailover() : experiment;
     }
 
     private int runWorlds(Scenario loaded) throws Exception {
         PortRangeAllocator shared = newPortAllocator(loaded);
-        Scenario virtual = find(scenarioName.orElseThrow(), virtualSettings);
+        Scenario virtual = find(virtualSettings);
         Optional<ReportedVersion> installed =
                 options.worlds().stream().anyMatch(WorldKind::usesRedisServer)
                         ? InstalledServerVersion.find(
@@ -398,15 +363,13 @@ public class RunCommand implements Callable<Integer> {
             installed.ifPresent(
                     version -> out.printf("Hearsay runs as %s.%n%n", version.describe()));
         Scenario emulated = emulating(installed, loaded);
-        return new MultiWorldExperiment(
-                        virtual,
-                        world ->
-                                newExperiment(
-                                        world.usesRedisServer() ? loaded : emulated,
-                                        world,
-                                        options.get(AT_ONCE) > 1
-                                                ? shared
-                                                : newPortAllocator(loaded)),
+        Map<WorldKind, RealRuns> realRuns = new EnumMap<>(WorldKind.class);
+        for (WorldKind world : options.worlds()) {
+            if (world == WorldKind.VIRTUAL) continue;
+            PortRangeAllocator ports = options.get(AT_ONCE) > 1 ? shared : newPortAllocator(loaded);
+            realRuns.put(world, realRuns(world.usesRedisServer() ? loaded : emulated, world, ports));
+        }
+        return new MultiWorldExperiment(virtual, realRuns, showAll,
                         options,
                         Optional.ofNullable(outputDir),
                         newPage(loaded),
@@ -454,6 +417,7 @@ public class RunCommand implements Callable<Integer> {
         if (showAll) arguments.add("--all");
         arguments.addAll(servers.toArguments());
         arguments.addAll(sweep.toArguments());
+arguments.addAll(criteria.criteria().toArguments());
         arguments.addAll(report.toArgs());
         var commandLine = CommandLines.of(new SimCommand());
         commandLine.setOut(spec.commandLine().getOut()).setErr(spec.commandLine().getErr());

@@ -42,8 +42,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
-/// Runs a scenario on real processes: launches the nodes that it requires, runs it the requested
-/// number of times, and reports the results.
+/// Runs a scenario on real processes: launches the nodes that it requires, and runs it the requested
+/// number of times.
 public final class ScenarioExperiment {
 
     private static final List<MetricId> PER_RUN_METRICS =
@@ -65,7 +65,6 @@ public final class ScenarioExperiment {
     private final PrintWriter out;
     private Predicate<RealScenarioRun.Progress> stopCondition = progress -> false;
     private boolean mayEndEarly;
-    private boolean showsEvidence;
 
     /// Receives each run's outcome as soon as it is known. Concurrent clusters call it from their
     /// own threads.
@@ -87,11 +86,7 @@ public final class ScenarioExperiment {
         this.out = out;
     }
 
-    /// Sets whether the report lists each invariant and each fault.
-    ScenarioExperiment showingEvidence(boolean shows) {
-        showsEvidence = shows;
-        return this;
-    }
+
 
     /// Ends each run early. See [RealScenarioRun#until].
     public ScenarioExperiment until(Predicate<RealScenarioRun.Progress> condition) {
@@ -267,62 +262,17 @@ public final class ScenarioExperiment {
         return line.toString();
     }
 
-    /// Prints the conclusion of all runs, and the statistics of each metric.
-    public void report(List<RealRunOutcome> outcomes) {
-        out.println();
-        List<RunResult> results = results(outcomes);
-        for (String sentence : OutcomeReport.of(results.stream().map(RunSummary::of).toList()))
-            out.println(sentence);
-        scenarios
-                .apply(0)
-                .fix()
-                .ifPresent(fix ->
-                        out.println(
-                                "The scenario's fix was not run; only sim does that. To try it here, pass its parameters with --set."));
-        out.println();
-        var metrics = WorldMetrics.of(launch.world(), results);
-        var table = new Table("metric", "min", "median", "p90", "max", "runs");
-        for (MetricId id : metrics.ids()) {
-            Sample sample = Sample.of(metrics.of(id));
-            table.addRow(
-                    id.title(),
-                    formatNumber(sample.min()),
-                    formatNumber(sample.median()),
-                    formatNumber(sample.p90()),
-                    formatNumber(sample.max()),
-                    Integer.toString(sample.size()));
-        }
-        out.print(table);
-        out.println();
-        Verdict verdict = verdictOf(results);
-        if (showsEvidence) out.println(verdict.details());
-        out.println(verdict.conclusion() + ".");
-        out.flush();
-    }
 
-    private static String formatNumber(double number) {
-        return Durations.formatDecimal(number, number == Math.rint(number) ? 0 : 1);
-    }
+
+
 
     public static List<RunResult> results(List<RealRunOutcome> outcomes) {
         return outcomes.stream().map(RealRunOutcome::result).toList();
     }
 
-    /// Returns a listener that writes each run's event log, in a subdirectory if there are several.
-    static Listener writingTo(Optional<Path> directory, int runCount) {
-        return (run, outcome) -> {
-            if (directory.isEmpty()) return;
-            Path outputDir =
-                    runCount == 1 ? directory.get() : directory.get().resolve("run-" + (run + 1));
-            new OutputDirectory(outputDir).write(outcome.result());
-        };
-    }
 
-    static int exitCode(List<RunResult> results) {
-        return verdictOf(results).exitCode();
-    }
 
-    static Verdict verdictOf(List<RunResult> results) {
-        return Verdict.ofAll(results.stream().map(Verdict::of).toList());
-    }
+
+
+
 }

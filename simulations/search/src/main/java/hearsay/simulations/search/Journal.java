@@ -28,7 +28,13 @@ final class Journal {
     /// @param runCount the runs since the search began, this one included
     /// @param millis the time that the search has run, over all its interruptions
     /// @param trial of a run that had a symptom, reduced to the steps of its [Trigger]
-    record Line(long runCount, long millis, Optional<Trial> trial, Optional<Symptom> symptom) {}
+    /// @param notJudged why a run could not be judged
+    record Line(long runCount, long millis, Optional<Trial> trial, Optional<Symptom> symptom, Optional<String> notJudged) {
+
+        Line(long runCount, long millis, Optional<Trial> trial, Optional<Symptom> symptom) {
+            this(runCount, millis, trial, symptom, Optional.empty());
+        }
+    }
 
     private final Path file;
 
@@ -91,6 +97,7 @@ final class Journal {
     void append(Line line) {
         var json = new JsonObject().put("runs", line.runCount()).put("millis", line.millis());
         line.trial().ifPresent(trial -> json.put("trial", toJson(trial)));
+        line.notJudged().ifPresent(reason -> json.put("notJudged", reason));
         line.symptom()
                 .ifPresent(symptom ->
                         json.put("invariant", symptom.invariant()).put("symptom", symptom.text()));
@@ -110,8 +117,7 @@ final class Journal {
                         : Optional.empty(),
                 json.hasPath("symptom")
                         ? Optional.of(
-                                new Symptom(json.getString("invariant"), json.getString("symptom")))
-                        : Optional.empty());
+                                new Symptom(json.getString("invariant"), json.getString("symptom"))) : Optional.empty(), json.hasPath("notJudged") ? Optional.of(json.getString("notJudged")) : Optional.empty());
     }
 
     private static JsonObject toJson(Trial trial) {

@@ -78,6 +78,7 @@ final class Search implements Exploration {
         this.realTime = realTime;
         this.progress = progress;
         for (Journal.Line line : earlier) {
+            line.notJudged().ifPresent(reason -> failures.merge(reason, 1, Integer::sum));
             // A folder is missing if its shrinking was interrupted, or if fewer were asked for.
             Optional<Tally.Finding> finding = tally.add(line);
             if (finding.filter(each -> each.runCount() == 1 && lacksFolder(each)).isPresent())
@@ -180,6 +181,7 @@ final class Search implements Exploration {
     /// Keeps the first run with each reason, because a server that hangs may be a finding too.
     private synchronized void onFailure(Trial trial, String failure) {
         String reason = Symptom.withoutNames(failure.lines().findFirst().orElse(""));
+        journal.append(new Journal.Line(tally.runCount(), millis(), Optional.empty(), Optional.empty(), Optional.of(reason)));
         if (failures.merge(reason, 1, Integer::sum) > 1) return;
         try {
             progress.accept(

@@ -39,7 +39,7 @@ record Symptom(String invariant, String text) {
 
     /// Runs a scenario with its seed. One that the simulator cannot run has no symptom.
     static Optional<Symptom> of(Scenario scenario) {
-        var runner = new LocalSeedRunner(seed -> ScenarioRun.of(scenario, seed), 1);
+        var runner = new LocalSeedRunner(seed -> ScenarioRun.of(scenario, seed));
         return of(runner.runSeed(scenario.seed().orElseThrow()).failedVerdicts());
     }
 

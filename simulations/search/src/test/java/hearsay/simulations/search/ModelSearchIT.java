@@ -301,7 +301,7 @@ class ModelSearchIT {
     @Test
     void neither_a_failure_nor_the_seed_of_an_old_agent_counts_as_a_trial() {
         Scenario scenario = new Trial(THREE_SHARDS, List.of(), 17).toScenario();
-        var oldAgent = new LocalSeedRunner(seed -> ScenarioRun.of(scenario, seed), 1);
+        var oldAgent = new LocalSeedRunner(seed -> ScenarioRun.of(scenario, seed));
 
         assertThat(
                         List.of(
@@ -347,9 +347,8 @@ class ModelSearchIT {
                             new LocalSeedRunner(
                                     seed -> {
                                         throw new ServerException(message);
-                                    },
-                                    1);
-                    return Symptom.of(runner.runSeed(1).failedVerdicts());
+                                    });
+return Symptom.of(runner.runSeed(1).failedVerdicts());
                 };
 
         assertThat(symptomOf.apply(ServerException.ENDLESS_TURN + " in 5 s"))

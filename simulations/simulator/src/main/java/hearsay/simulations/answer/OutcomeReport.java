@@ -46,7 +46,8 @@ public final class OutcomeReport {
 
     /// Returns the summary of one run.
     public static List<String> of(RunResult result) {
-        return of(List.of(RunSummary.of(result)));
+        List<String> sentences = of(List.of(RunSummary.of(result)));
+        return result.scenario().criteria().limits().isEmpty() ? sentences : Verdict.of(result).addLimitsTo(sentences);
     }
 
     /// Returns the summary of one or more runs of a scenario with different seeds, one sentence per

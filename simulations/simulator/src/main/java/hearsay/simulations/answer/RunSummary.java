@@ -1,5 +1,8 @@
 package hearsay.simulations.answer;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
+import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.scenario.FailoverTimeline;
 import hearsay.simulations.scenario.RunResult;
@@ -68,6 +71,18 @@ public record RunSummary(
     /// Whether the run went wrong in a way that its invariants may allow.
     public boolean hasProblems() {
         return verdict.hasAllowedFailure();
+    }
+
+    public RunRow toRow(List<Metric> metrics) {
+        Map<String, Double> values = new LinkedHashMap<>();
+        metrics.forEach(metric -> values.put(metric.name(), metric.value()));
+        // Clients that had stopped before a fault have not measured it.
+        if (unobservedFault.isPresent()) {
+            values.remove(MetricId.OUTAGE.name());
+            values.remove(MetricId.AVAILABILITY.name());
+        }
+        if (verdict.endsInOutage()) values.put(MetricId.OUTAGE.name(), Double.POSITIVE_INFINITY);
+        return new RunRow(seed, verdict.outcome(), values);
     }
 
     public static RunSummary of(RunResult result) {

@@ -1,5 +1,9 @@
 package hearsay.simulations.answer;
 
+import java.util.Collections;
+import java.util.Comparator;
+import hearsay.simulations.limit.Criteria;
+import java.util.Objects;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.console.JsonObject;
@@ -21,6 +25,7 @@ import java.util.Set;
 /// @param gaps sentences about what makes the result inconclusive
 /// @param hasAllowedFailure whether something went wrong that no invariant forbids
 /// @param endsInOutage whether a shard still refused writes when the clients stopped
+/// @param limits the result of each limit; none in the verdict on one run among several
 public record Verdict(
         List<InvariantResult> failures,
         Map<String, Long> held,
@@ -29,15 +34,58 @@ public record Verdict(
         List<FaultResult> faults,
         List<String> gaps,
         boolean hasAllowedFailure,
-        boolean endsInOutage) {
+        boolean endsInOutage, List<LimitResult> limits) {
 
+    public Verdict {
+        // The journals of 6e5424234 and earlier lack the field.
+        limits = List.copyOf(Objects.requireNonNullElse(limits, List.of()));
+    }
+
+
+    /// Judges a run by itself, with the limits of its scenario.
     public static Verdict of(RunResult result) {
-        return RunSummary.of(result).verdict();
+        RunSummary summary = RunSummary.of(result);
+        Verdict verdict = summary.verdict();
+        return verdict.with(verdict.gaps, checkLimits(result.scenario().criteria(), List.of(summary.toRow(result.metrics())), 1));
+    }
+
+    /// Judges the runs of one scenario together.
+    ///
+    /// @param rows their metrics
+    /// @param plannedCount the number of runs that should have been made
+    public static Verdict ofRuns(List<Verdict> runs, List<RunRow> rows, int plannedCount, Criteria criteria) {
+        Verdict all = ofAll(runs);
+        List<String> gaps = new ArrayList<>(criteria.needsAllConclusive() ? gapsOf(runs) : all.gaps);
+        if (runs.size() < plannedCount) gaps.add("Only %s of %s runs were made.".formatted(runs.size(), plannedCount));
+        return all.with(gaps, checkLimits(criteria, rows, plannedCount));
+    }
+
+    /// Combines variants of which each must pass.
+    public static Verdict ofEach(List<Verdict> variants) {
+        return ofAll(variants).with(gapsOf(variants), variants.stream().flatMap(each -> each.limits.stream()).toList());
+    }
+
+    /// Combines variants among which the user chooses. The limits are those of the best one, and any other problem counts in all.
+    public static Verdict ofChoice(List<Verdict> variants) {
+        Verdict best = Collections.min(variants, Comparator.comparing(Verdict::outcome));
+        return ofAll(variants).with(gapsOf(variants), best.limits);
+    }
+
+    private static List<LimitResult> checkLimits(Criteria criteria, List<RunRow> rows, int plannedCount) {
+        return criteria.limits().stream().map(limit -> LimitCheck.of(limit, criteria, rows, plannedCount)).toList();
+    }
+
+    private static List<String> gapsOf(List<Verdict> verdicts) {
+        return verdicts.stream().flatMap(each -> each.gaps.stream()).distinct().toList();
+    }
+
+    private Verdict with(List<String> newGaps, List<LimitResult> newLimits) {
+        return new Verdict(failures, held, notExercised, notObservable, faults, newGaps, hasAllowedFailure, endsInOutage, newLimits);
     }
 
     /// Returns the verdict on work of which only the failures are known.
     public static Verdict of(List<InvariantResult> failures, List<String> gaps) {
-        return new Verdict(failures, Map.of(), List.of(), Map.of(), List.of(), gaps, false, false);
+        return new Verdict(failures, Map.of(), List.of(), Map.of(), List.of(), gaps, false, false, List.of());
     }
 
     static Verdict of(RunResult run, boolean hasAllowedFailure, boolean endsInOutage) {
@@ -63,13 +111,12 @@ public record Verdict(
                 notObservable,
                 run.faultResults(),
                 run.coverageGaps(),
-                hasAllowedFailure,
-                endsInOutage);
+                hasAllowedFailure, endsInOutage, List.of());
     }
 
     /// Combines the runs of one scenario. They are inconclusive only if each of them is, and an
     /// invariant has held if some run checked it and none failed it.
-    public static Verdict ofAll(List<Verdict> runs) {
+    static Verdict ofAll(List<Verdict> runs) {
         List<InvariantResult> failures = new ArrayList<>();
         Map<String, Long> held = new LinkedHashMap<>();
         Set<String> notExercised = new LinkedHashSet<>();
@@ -95,15 +142,31 @@ public record Verdict(
                 List.copyOf(faults.values()),
                 isConclusive
                         ? List.of()
-                        : runs.stream().flatMap(run -> run.gaps.stream()).distinct().toList(),
+                        : gapsOf(runs),
                 runs.stream().anyMatch(Verdict::hasAllowedFailure),
-                runs.stream().anyMatch(Verdict::endsInOutage));
+                runs.stream().anyMatch(Verdict::endsInOutage), List.of());
     }
 
     public Outcome outcome() {
-        if (!violated().isEmpty()) return Outcome.VIOLATED;
+        if (!violated().isEmpty() || hasLimit(Outcome.VIOLATED)) return Outcome.VIOLATED;
         if (!gaps.isEmpty()) return Outcome.INCONCLUSIVE;
-        return failures.isEmpty() ? Outcome.PASSED : Outcome.UNDECIDED;
+        return failures.isEmpty() && !hasLimit(Outcome.UNDECIDED) ? Outcome.PASSED : Outcome.UNDECIDED;
+    }
+
+    private boolean hasLimit(Outcome outcome) {
+        return limits.stream().anyMatch(limit -> limit.outcome() == outcome);
+    }
+
+    /// Adds the limits to the sentences about the runs: first those that decide a bad outcome, and last the others.
+    public List<String> addLimitsTo(List<String> sentences) {
+        List<String> first = new ArrayList<>();
+        List<String> rest = new ArrayList<>(sentences);
+        for (LimitResult limit : limits) {
+            boolean decides = limit.outcome() != Outcome.PASSED && limit.outcome() == outcome();
+            (decides ? first : rest).addAll(limit.sentences());
+        }
+        first.addAll(rest);
+        return first;
     }
 
     public int exitCode() {
@@ -142,7 +205,13 @@ public record Verdict(
                 + count(violated().size(), "violated")
                 + count(undecided().size(), "undecided")
                 + count(notExercised.size(), "not exercised")
-                + count(notObservable.size(), "not observable");
+                + count(notObservable.size(), "not observable")
+ + countLimits(Outcome.VIOLATED, "EXCEEDED") + countLimits(Outcome.UNDECIDED, "undecided") + countLimits(Outcome.PASSED, "met");
+    }
+
+    private String countLimits(Outcome outcome, String result) {
+        long count = limits.stream().filter(limit -> limit.outcome() == outcome).count();
+        return count == 0 ? "" : "; %s %s %s".formatted(count, count == 1 ? "limit was" : "limits were", result);
     }
 
     private static String count(int count, String result) {
@@ -180,7 +249,11 @@ public record Verdict(
                 .put("notObservable", notObservable)
                 .put("faults", faults.stream().map(Verdict::toJson).toList())
                 .put("allowedFailure", hasAllowedFailure)
-                .put("endsInOutage", endsInOutage);
+                .put("endsInOutage", endsInOutage).put("limits", limitsJson());
+}
+
+public List<JsonObject> limitsJson() {
+return limits.stream().map(LimitResult::toJson).toList();
     }
 
     private static JsonObject toJson(FaultResult fault) {

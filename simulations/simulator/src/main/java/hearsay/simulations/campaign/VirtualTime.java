@@ -1,5 +1,13 @@
 package hearsay.simulations.campaign;
 
+import hearsay.simulations.limit.Criteria;
+import hearsay.simulations.runner.Experiment;
+import java.io.IOException;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.SeedResult;
+import java.io.UncheckedIOException;
+import hearsay.simulations.runner.Variant;
+import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.report.CommandLineBuilder;
 import hearsay.simulations.report.ViolationFormatter;
 import hearsay.simulations.runner.WorldPool;
@@ -39,7 +47,7 @@ public final class VirtualTime {
     ///
     /// @param scenario a file or a catalogue name; its classes are loaded from the test's class
     ///   path
-    /// @throws AssertionError if an invariant is violated or a run is inconclusive; the message has
+    /// @throws AssertionError if an invariant is violated, a limit is not met or a run is inconclusive; the message has
     ///   the details and the replay command
     /// @throws hearsay.simulations.story.BadStory if the scenario is invalid
     public static void check(String scenario, int seeds) {
@@ -66,22 +74,23 @@ public final class VirtualTime {
         if (seeds < 1)
             throw new IllegalArgumentException("seeds must be at least 1, but was " + seeds);
         Scenario found = ScenarioCatalogue.find(scenario, new TreeMap<>());
-        Scenario parsed = assertion == null ? found : found.withCommandLog();
+        Scenario parsed = (assertion == null ? found : found.withCommandLog()).withCriteria(Criteria.ALL_CONCLUSIVE.with(found.criteria()));
         var failures = new ConcurrentSkipListMap<Long, Failure>();
-        try (var pool = new WorldPool(WorldPool.maxParallelism(parsed, WorldPool.CORES))) {
-            pool.forEachSeed(
-                    1,
-                    seeds,
-                    seed -> {
-                        if (failures.lowerKey(seed) != null) return;
-                        findFailure(ScenarioRun.of(parsed, seed), assertion)
-                                .ifPresent(failure -> failures.put(seed, failure));
-                    });
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new AssertionError("interrupted before all seeds had run", e);
+        Variant variant = Variant.of(parsed, SeedRange.of(1, seeds)).simulatedBy(seed -> {
+            RunResult run = ScenarioRun.of(parsed.withoutCriteria(), seed);
+            SeedResult summary = SeedResult.of(run);
+            Outcome outcome = summary.verdict().outcome();
+            if (outcome != Outcome.INCONCLUSIVE || parsed.criteria().needsAllConclusive())
+                findFailure(run, outcome, assertion).ifPresent(failure -> failures.put(seed, failure));
+            return summary;
+        });
+        VariantResults results = run(new Experiment(List.of(variant)).until(run -> failures.containsKey(run.seed())));
+        if (failures.isEmpty()) {
+            if (results.verdict().outcome() != Outcome.PASSED)
+                throw new AssertionError(String.join("\n", results.answer()) + "\n" + commandOf(scenario, parsed).seeds(variant.seeds().toString()));
+            results.verdict().limits().forEach(limit -> limit.describeWarning().ifPresent(System.err::println));
+            return;
         }
-        if (failures.isEmpty()) return;
         Failure first = failures.firstEntry().getValue();
         String reason =
                 first.cause == null
@@ -91,9 +100,23 @@ public final class VirtualTime {
         throw new AssertionError(reason + failureMessage(scenario, first.result), first.cause);
     }
 
-    private static Optional<Failure> findFailure(
-            RunResult result, @Nullable Consumer<VirtualRun> assertion) {
-        if (Verdict.of(result).outcome() != Outcome.PASSED)
+    private static VariantResults run(Experiment experiment) {
+        try {
+            return experiment.run().first();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new AssertionError("interrupted before all seeds had run", e);
+        }
+    }
+
+    private static CommandLineBuilder commandOf(String name, Scenario scenario) {
+        return new CommandLineBuilder(name, new TreeMap<>(), List.of(), classPath(scenario), Optional.empty(), List.of(), Criteria.NONE);
+    }
+
+    private static Optional<Failure> findFailure(RunResult result, Outcome outcome, @Nullable Consumer<VirtualRun> assertion) {
+        if (outcome != Outcome.PASSED)
             return Optional.of(new Failure(result, null));
         try {
             if (assertion != null) assertion.accept(new VirtualRun(result));
@@ -104,15 +127,7 @@ public final class VirtualTime {
     }
 
     private static String failureMessage(String scenario, RunResult result) {
-        var command =
-                new CommandLineBuilder(
-                        scenario,
-                        new TreeMap<>(),
-                        List.of(),
-                        classPath(result.scenario()),
-                        Optional.empty(),
-                        List.of());
-        String replayCommand = command.replayCommand(result.seed());
+        String replayCommand = commandOf(scenario, result.scenario()).replayCommand(result.seed());
         String summary = String.join("\n", OutcomeReport.of(result));
         return summary
                 + "\n"

@@ -121,6 +121,11 @@ public record MetricId(String name, String unit) {
         return id;
     }
 
+    /// Returns whether the worst run is the one with the lowest value.
+    public boolean isLowWorse() {
+        return List.of(AVAILABILITY, OPERATIONS, ACKNOWLEDGED_WRITES, CONFIRMED_WRITES, LINEARIZABILITY_KEYS).contains(this);
+    }
+
     /// Returns a measurement of this metric.
     public Metric of(double value) {
         return new Metric(name, value, unit);

@@ -12,10 +12,14 @@ public final class StandardMetrics {
 
     /// Resolves a name from a user's file. Empty if no standard metric has that name.
     public static Optional<MetricId> parse(String name) {
+        return all().stream().filter(id -> id.name().equals(name)).findFirst();
+    }
+
+    public static List<MetricId> all() {
         List<MetricId> all = new ArrayList<>(MetricId.constants());
         all.addAll(lossDetails());
         Invariants.all().forEach(invariant -> all.add(MetricId.violationsOf(invariant)));
-        return all.stream().filter(id -> id.name().equals(name)).findFirst();
+        return all;
     }
 
     public static List<String> names() {

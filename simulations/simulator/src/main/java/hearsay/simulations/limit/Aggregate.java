@@ -1,5 +1,6 @@
 package hearsay.simulations.limit;
 
+import java.util.OptionalDouble;
 import hearsay.simulations.statistics.Sample;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -11,6 +12,11 @@ import java.util.stream.Stream;
 ///
 /// @param prefix that word and a space; "" for the median
 public record Aggregate(String prefix) {
+
+    static final Aggregate UNNAMED = new Aggregate("");
+    static final Aggregate MAXIMUM = new Aggregate("most ");
+    static final Aggregate MINIMUM = new Aggregate("least ");
+    static final Aggregate SUM = new Aggregate("all ");
 
     private static final Pattern PREFIX =
             Pattern.compile("^(most|least|all|share|mean|median|p[1-9][0-9]?(\\.[0-9]{1,3})?) ");
@@ -31,6 +37,24 @@ public record Aggregate(String prefix) {
             case "share", "mean" -> sample.mean();
             case "", "median" -> sample.median();
             default -> sample.percentile(percent());
+        };
+    }
+
+    /// Returns the share of runs that lie below the result; empty unless it is the median or a percentile.
+    public OptionalDouble quantile() {
+        if (prefix.startsWith("p")) return OptionalDouble.of(percent() / 100);
+        return name().equals("median") ? OptionalDouble.of(0.5) : OptionalDouble.empty();
+    }
+
+    /// Returns the usual name of the statistic.
+    public String name() {
+        return switch (prefix.strip()) {
+            case "most" -> "maximum";
+            case "least" -> "minimum";
+            case "all" -> "sum";
+            case "share" -> "mean";
+            case "" -> "median";
+            default -> prefix.strip();
         };
     }
 

@@ -1,5 +1,6 @@
 package hearsay.simulations.limit;
 
+import java.util.Locale;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.text.Typography;
 import java.util.regex.Matcher;
@@ -13,16 +14,17 @@ import java.util.regex.Pattern;
 public record Bound(String metric, String comparison, double limit, String unit) {
 
     private static final Pattern SYNTAX =
-            Pattern.compile("([^<>=]+?) ?([<>]=?|=) ?(-?[0-9]*\\.?[0-9]+|[0-9]+\\.) ?([a-z]*|%)");
+            Pattern.compile("([^<>=!]+?) ?([<>]=?|=) ?(-?[0-9]*\\.?[0-9]+|[0-9]+\\.) ?([a-zA-Zµ]*|%)");
 
     /// @throws IllegalArgumentException if the text is not a bound
     public static Bound parse(String text) {
-        Matcher matcher = SYNTAX.matcher(Typography.toAscii(text).strip().replaceAll("\\s+", " "));
+        String plain = Typography.toAscii(text).strip().replaceAll("\\s+", " ").replace("==", "=").replaceAll("≤|=<", "<=").replaceAll("≥|=>", ">=");
+        Matcher matcher = SYNTAX.matcher(plain);
         if (!matcher.matches())
             throw new IllegalArgumentException(
                     "'%s' is not a comparison; expected a metric and a bound, as in 'failover < 5000'"
                             .formatted(text));
-        String unit = matcher.group(4);
+        String unit = matcher.group(4).toLowerCase(Locale.ROOT);
         return unit.matches("%?")
                 ? new Bound(
                         matcher.group(1),
@@ -44,5 +46,13 @@ public record Bound(String metric, String comparison, double limit, String unit)
             case "<=" -> value <= limit;
             default -> value == limit;
         };
+    }
+
+    public boolean excludesHighValues() {
+        return !comparison.startsWith(">");
+    }
+
+    public boolean excludesLowValues() {
+        return !comparison.startsWith("<");
     }
 }

@@ -11,7 +11,7 @@ import org.apache.commons.statistics.distribution.TDistribution;
 /// ends.
 public record Estimate(double value, double low, double high) {
 
-    private static final int MIN_RUN_COUNT = 6;
+    public static final int MIN_RUN_COUNT = 6;
 
     /// Times have a median, which a run that never recovers does not make infinite. Counts have a
     /// mean, because rare events must not vanish.

@@ -1,11 +1,9 @@
 package hearsay.simulations.limit;
 
-import hearsay.simulations.check.MetricId;
-import hearsay.simulations.check.StandardMetrics;
-import hearsay.simulations.statistics.Sample;
-import hearsay.simulations.syntax.SpellingSuggester;
 import java.util.Optional;
-import java.util.stream.DoubleStream;
+import java.util.List;
+import hearsay.simulations.check.MetricId;
+import java.util.OptionalDouble;
 
 /// A bound that the runs of a scenario must meet.
 ///
@@ -14,40 +12,41 @@ public record Limit(String text, Aggregate aggregate, MetricId metric, Bound bou
 
     /// @throws IllegalArgumentException if the text is not a bound on a standard metric
     public static Limit parse(String text) {
-        Bound bound = Bound.parse(text);
-        String name = "";
-        for (Aggregate aggregate : Aggregate.candidatesFor(bound.metric())) {
-            name = bound.metric().substring(aggregate.prefix().length());
-            MetricId metric = StandardMetrics.parse(name).orElse(null);
-            if (metric == null) continue;
-            if (!bound.unit().isEmpty() && !bound.unit().equals(metric.unit()))
-                throw new IllegalArgumentException(
-                        "'%s' has the wrong unit for %s".formatted(text, metric.title()));
-            return new Limit(text.strip(), aggregate, metric, bound);
-        }
-        throw new IllegalArgumentException(
-                "unknown metric '%s'; expected %s"
-                        .formatted(
-                                name,
-                                SpellingSuggester.formatChoices(name, StandardMetrics.names())));
+        return LimitSyntax.parse(text);
     }
 
-    /// Returns why these runs cannot decide the limit; empty if they can.
+    /// Returns the share of runs that may be beyond the bound; empty unless the statistic is a percentile.
+    public OptionalDouble allowedShare() {
+        return aggregate.quantile().stream()
+                .map(below -> Math.min(bound.excludesHighValues() ? 1 - below : 1, bound.excludesLowValues() ? below : 1))
+                .findFirst();
+    }
+
+    /// Returns whether the bound says anything about one run. That of a sum of counts does not.
+    public boolean appliesToEachRun() {
+        return !aggregate.equals(Aggregate.SUM) || !metric.unit().isEmpty() || bound.limit() == 0;
+    }
+
+    /// Returns why meeting this limit may mean less than its author thinks.
     ///
-    /// @param values NaN for a run that has not measured the metric
-    public Optional<String> whyUndecided(double[] values) {
-        long missingCount = DoubleStream.of(values).filter(Double::isNaN).count();
-        if (missingCount > 0)
-            return Optional.of(
-                    "%s of %s runs did not measure it".formatted(missingCount, values.length));
-        return values.length < aggregate.minRunCount()
-                ? Optional.of(
-                        "it needs at least %s seeds, but had %s"
-                                .formatted(aggregate.minRunCount(), values.length))
-                : Optional.empty();
+    /// @param hasRunsBeyond whether some run is beyond the bound
+    public Optional<String> findWeakness(boolean hasRunsBeyond) {
+        double quantile = aggregate.quantile().orElse(0.5);
+        boolean isAtGoodEnd = metric.isLowWorse() ? quantile > 0.5 && bound.excludesLowValues() : quantile < 0.5 && bound.excludesHighValues();
+        if (isAtGoodEnd)
+            return Optional.of("%s is at the good end of %s. Write p%s or worst for the bad runs".formatted(
+                    aggregate.name(), metric.name(), Share.formatPercent(1 - quantile)));
+        if (!hasRunsBeyond || !appliesToEachRun()) return Optional.empty();
+        if (aggregate.equals(Aggregate.UNNAMED))
+            return Optional.of("it names no statistic over the runs, so only their median counts. Write %s before it for every run, or median to accept the others".formatted(wordForEveryRun()));
+        if (List.of(Aggregate.MAXIMUM, Aggregate.MINIMUM, Aggregate.SUM).contains(aggregate))
+            return Optional.of("only the %s counts. Write %s for every run".formatted(aggregate.name(), wordForEveryRun()));
+        return Optional.empty();
     }
 
-    public double measure(double[] values) {
-        return aggregate.of(Sample.of(values));
+    private String wordForEveryRun() {
+        if (!bound.excludesHighValues()) return metric.isLowWorse() ? "worst" : "min";
+        if (!bound.excludesLowValues() || bound.limit() == 0) return metric.isLowWorse() ? "max" : "worst";
+        return "min and max, in two limits,";
     }
 }

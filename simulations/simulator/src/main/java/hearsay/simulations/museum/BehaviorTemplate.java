@@ -1,5 +1,6 @@
 package hearsay.simulations.museum;
 
+import hearsay.simulations.check.Metric;
 import hearsay.simulations.answer.RunSummary;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.StandardMetrics;
@@ -35,7 +36,7 @@ public final class BehaviorTemplate {
     }
 
     private static String format(MetricId id, RunResult result) {
-        OptionalDouble value = value(id, result);
+        OptionalDouble value = value(id, result.metrics(), RunSummary.of(result));
         if (value.isEmpty()) return "(not measured)";
         return id.unit().equals("ms")
                 ? Durations.formatMillis(value.getAsDouble())
@@ -49,9 +50,8 @@ public final class BehaviorTemplate {
 
     /// Returns a metric's value in a run. The outage is defined as in the run's summary: the time
     /// for which a shard accepted no writes, or else the slowest write.
-    static OptionalDouble value(MetricId id, RunResult result) {
-        if (!id.equals(MetricId.OUTAGE)) return id.find(result.metrics());
-        RunSummary summary = RunSummary.of(result);
+    static OptionalDouble value(MetricId id, List<Metric> metrics, RunSummary summary) {
+        if (!id.equals(MetricId.OUTAGE)) return id.find(metrics);
         long nanos =
                 summary.outages().isEmpty()
                         ? summary.slowestWriteNanos()

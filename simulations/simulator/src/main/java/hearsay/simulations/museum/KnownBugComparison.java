@@ -13,19 +13,7 @@ import java.util.List;
 /// rule that fixed the bug.
 public record KnownBugComparison(KnownBug knownBug, RunResult before, RunResult now) {
 
-    /// Runs both scenarios in parallel.
-    ///
-    /// @param before the scenario under the old rule
-    /// @param after the scenario under the new rule
-    public static KnownBugComparison of(
-            KnownBug knownBug, Scenario before, Scenario after, long seed)
-            throws InterruptedException {
-        var runs =
-                ResultPair.of(
-                        () -> ScenarioRun.runRecorded(before, seed),
-                        () -> ScenarioRun.runRecorded(after, seed));
-        return new KnownBugComparison(knownBug, runs.first(), runs.second());
-    }
+
 
     /// Returns whether the bug appears only under the old rule, and no invariant is violated under
     /// the new one.

@@ -1,5 +1,6 @@
 package hearsay.simulations.page;
 
+import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.answer.ReferenceValue;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.console.JsonObject;
@@ -73,6 +74,11 @@ public final class ManyRunsData implements PageData {
     /// Adds a world with all its runs.
     public void add(World world) {
         worlds.add(world);
+    }
+
+    /// Sets the judgement of all runs in all worlds.
+    public void setResult(Verdict result) {
+        extraMembers.put("result", result.toJson().put("counts", result.counts()));
     }
 
     /// Sets the verdict: one sentence on how closely the worlds agree.

@@ -1,5 +1,6 @@
 package hearsay.simulations.page;
 
+import hearsay.simulations.answer.Verdict;
 import static hearsay.simulations.page.PageData.millis;
 
 import hearsay.simulations.answer.MetricExplanations;
@@ -98,9 +99,9 @@ public final class RunData implements PageData {
         if (scenario.world().isCluster())
             json.put("patience", scenario.world().nodeTimeout().toMillis());
         if (scenario.hasSteps()) json.put("steps", StepsData.of(result));
-        RunSummary summary = RunSummary.of(result);
-        return json.put("answer", pods.replacePorts(OutcomeReport.of(List.of(summary))))
-                .put("result", summary.verdict().toJson().put("counts", summary.verdict().counts()))
+        Verdict verdict = Verdict.of(result);
+        return json.put("answer", pods.replacePorts(OutcomeReport.of(result)))
+                .put("result", verdict.toJson().put("counts", verdict.counts()))
                 .put("begin", millis(startNanos))
                 .put("end", millis(result.nanos()))
                 .putAll(historyJson(startNanos))

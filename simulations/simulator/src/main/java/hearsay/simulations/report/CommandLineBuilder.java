@@ -1,5 +1,7 @@
 package hearsay.simulations.report;
 
+import java.util.stream.Collectors;
+import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.console.ShellQuoting;
 import hearsay.simulations.fault.Quantities;
@@ -17,25 +19,30 @@ import java.util.SortedMap;
 /// @param classPath location of the scenario's custom classes; "" if it has none
 /// @param heartbeatMode the mode that overrides the scenario's own, if any
 /// @param servers the arguments of `--server`
+/// @param criteria those that were added to the scenario's own
 public record CommandLineBuilder(
         String scenario,
         SortedMap<String, String> settings,
         List<String> invariants,
         String classPath,
         Optional<HeartbeatMode> heartbeatMode,
-        List<String> servers) {
+        List<String> servers, Criteria criteria) {
 
     public CommandLineBuilder(
             String scenario, SortedMap<String, String> settings, List<String> invariants) {
-        this(scenario, settings, invariants, "", Optional.empty(), List.of());
+        this(scenario, settings, invariants, "", Optional.empty(), List.of(), Criteria.NONE);
+}
+
+public CommandLineBuilder withSettings(SortedMap<String, String> newSettings) {
+return new CommandLineBuilder(scenario, newSettings, invariants, classPath, heartbeatMode, servers, criteria);
     }
 
     public String replayCommand(long seed) {
-        return ProgramName.NAME + " replay " + seed + " " + scenarioArguments();
+        return ProgramName.NAME + " replay " + seed + " " + scenarioArguments() + criteriaArguments();
     }
 
     public String simCommand(long seed) {
-        return ProgramName.NAME + " sim " + scenarioArguments() + " --seed " + seed;
+        return ProgramName.NAME + " sim " + scenarioArguments() + criteriaArguments() + " --seed " + seed;
     }
 
     /// Returns the command that shows a run in the browser. The caller appends the seed.
@@ -49,8 +56,12 @@ public record CommandLineBuilder(
         return text.toString();
     }
 
-    String seeds(String range) {
-        return ProgramName.NAME + " sim " + scenarioArguments() + " --seeds " + range;
+    public String seeds(String range) {
+        return ProgramName.NAME + " sim " + scenarioArguments() + criteriaArguments() + " --seeds " + range;
+}
+
+private String criteriaArguments() {
+return criteria.toArguments().stream().map(word -> " " + ShellQuoting.quote(word)).collect(Collectors.joining());
     }
 
     private String scenarioArguments() {

@@ -65,7 +65,7 @@ public final class MetricTable {
         distributions.forEach((id, measured) -> {
             if (!selection.shown().contains(id)) return;
             Distribution distribution = withUnrecovered(id, measured);
-            boolean isLowWorse = id.equals(MetricId.AVAILABILITY);
+            boolean isLowWorse = id.isLowWorse();
             var worst = isLowWorse ? distribution.sorted().getFirst() : distribution.max();
             Sample sample = distribution.sample();
             table.addRow(

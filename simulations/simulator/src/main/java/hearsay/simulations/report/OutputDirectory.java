@@ -1,6 +1,10 @@
 package hearsay.simulations.report;
 
-import hearsay.simulations.runner.RunRow;
+import hearsay.simulations.statistics.Distribution;
+import hearsay.simulations.console.JsonObject;
+import java.util.Map;
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.runner.SeedResult;
 import hearsay.node.fault.CommandFilter;
 import hearsay.node.fault.CommandLog;
@@ -53,6 +57,8 @@ public final class OutputDirectory {
     private static final List<String> CAMPAIGN_FILES =
             List.of(SCENARIO_FILE, METRICS_FILE, "figures.txt", RunsCsv.FILE);
 
+    private static final List<String> SUMMARY_FILES = List.of(METRICS_FILE, RunsCsv.FILE);
+
     private final Path directory;
 
     public OutputDirectory(Path directory) throws IOException {
@@ -64,6 +70,10 @@ public final class OutputDirectory {
     public static Optional<String> findConflict(Path directory, boolean isCampaign)
             throws IOException {
         return filesOf(directory).findConflict(isCampaign ? CAMPAIGN_FILES : RUN_FILES);
+    }
+
+    public static Optional<String> findSummaryConflict(Path directory) throws IOException {
+        return filesOf(directory).findConflict(SUMMARY_FILES);
     }
 
     private static OwnedFiles filesOf(Path directory) {
@@ -107,32 +117,43 @@ public final class OutputDirectory {
         Files.writeString(directory.resolve(SCENARIO_FILE), ScenarioFormatter.of(scenario));
     }
 
-    /// Writes the results of many seeds, with a plot of each metric that varies.
-    public void write(Scenario scenario, List<SeedResult> summaries, MetricTable table)
-            throws IOException {
+    /// Writes the results of many seeds.
+    ///
+    /// @param hasPlots whether to plot each metric that varies
+    public void write(VariantResults results, boolean hasPlots) throws IOException {
+        var table = new MetricTable(results.runs());
+        Map<MetricId, Distribution> plotted = hasPlots ? table.varyingMetrics() : Map.of();
         List<String> names = new ArrayList<>(CAMPAIGN_FILES);
-        table.varyingMetrics()
-                .keySet()
-                .forEach(metric -> names.add(DistributionPlot.fileNameOf(metric)));
-        filesOf(directory).write(names, () -> writeCampaign(scenario, summaries, table));
+        for (MetricId metric : plotted.keySet()) names.add(DistributionPlot.fileNameOf(metric));
+        filesOf(directory).write(names, () -> {
+            for (var metric : plotted.entrySet())
+                DistributionPlot.write(metric.getKey(), metric.getValue().sample(), results.scenario().name(), directory);
+            write(results.scenario());
+            Files.writeString(directory.resolve("figures.txt"), table.format(true));
+            RunsCsv.write(List.of(results), directory);
+            ResultJson.of(results).writeTo(directory.resolve(METRICS_FILE));
+        });
     }
 
-    private void writeCampaign(Scenario scenario, List<SeedResult> summaries, MetricTable table)
-            throws IOException {
-        write(scenario);
-        Files.writeString(directory.resolve("figures.txt"), table.format(true));
-        RunsCsv.write(
-                List.of(
-                        new SweepPoint(
-                                scenario.parameters(),
-                                List.of(),
-                                summaries.stream().map(RunRow::of).toList())),
-                directory);
-        ResultJson.of(scenario, summaries).writeTo(directory.resolve(METRICS_FILE));
-        for (var metric : table.varyingMetrics().entrySet())
-            DistributionPlot.write(
-                    metric.getKey(), metric.getValue().sample(), scenario.name(), directory);
+
+
+    public void write(SweepReport sweep) throws IOException {
+        writeSummary(sweep.results().variants(), sweep.toJson());
     }
+
+    /// Writes only the verdict and the metrics.
+    public void writeSummary(VariantResults results) throws IOException {
+        writeSummary(List.of(results), ResultJson.of(results));
+    }
+
+    private void writeSummary(List<VariantResults> variants, JsonObject json) throws IOException {
+        filesOf(directory).write(SUMMARY_FILES, () -> {
+            RunsCsv.write(variants, directory);
+            json.writeTo(directory.resolve(METRICS_FILE));
+        });
+    }
+
+
 
     /// Returns the sorted times of failed operations: the completion time, or the invocation time
     /// if no node replied.

@@ -1,5 +1,7 @@
 package hearsay.simulations.report;
 
+import hearsay.simulations.runner.VariantResults;
+import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.answer.MetricExplanations;
 import hearsay.simulations.answer.OutcomeReport;
 import hearsay.simulations.answer.RunSummary;
@@ -13,7 +15,7 @@ import java.util.List;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
-/// Formats the result of one run: the summary first, then metrics and invariants.
+/// Formats results: the summary first, then metrics and invariants.
 public final class ResultFormatter {
 
     private ResultFormatter() {}
@@ -23,14 +25,14 @@ public final class ResultFormatter {
     /// @param showAll true to include all metrics and list every invariant by name
     public static String of(RunResult result, boolean showAll) {
         var text = new StringBuilder();
-        RunSummary summary = RunSummary.of(result);
-        for (String sentence : OutcomeReport.of(List.of(summary)))
+        Verdict verdict = Verdict.of(result);
+        for (String sentence : OutcomeReport.of(result))
             text.append(sentence).append('\n');
         text.append('\n');
         if (showAll || hasNoFailure(result) && result.scenario().fix().isEmpty())
             text.append(metricTable(result, showAll)).append('\n');
-        if (showAll) text.append(summary.verdict().details()).append('\n');
-        text.append(summary.verdict().conclusion()).append(".\n");
+        if (showAll) text.append(verdict.details()).append('\n');
+        text.append(verdict.conclusion()).append(".\n");
         return text.append(formatUnchecked(result.scenario())).toString();
     }
 
@@ -99,5 +101,19 @@ public final class ResultFormatter {
 
     private static String value(Metric metric) {
         return (MetricTable.formatNumber(metric.value()) + " " + metric.unit()).strip();
+    }
+
+    /// Formats the results of many seeds.
+    ///
+    /// @param isBrief true to keep the report within one screen
+    public static String of(VariantResults results, boolean showAll, boolean isBrief) {
+        var text = new StringBuilder();
+        results.answer().forEach(sentence -> text.append(sentence).append('\n'));
+        text.append('\n');
+        var violations = new ViolationTable(results.runs());
+        if (!isBrief || violations.isEmpty()) text.append(new MetricTable(results.runs()).format(showAll, isBrief)).append('\n');
+        if (showAll) text.append(results.verdict().details()).append('\n');
+        text.append(violations.isEmpty() ? results.verdict().conclusion() + ".\n" : violations);
+        return text.append(formatUnchecked(results.scenario())).toString();
     }
 }

@@ -1,5 +1,7 @@
 package hearsay.simulations.report;
 
+import java.util.Map;
+import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.InvariantResult;
@@ -29,7 +31,7 @@ public final class ResultJson {
         return json.put("seed", result.seed())
                 .put("hash", result.hashText())
                 .put(HASH_FORMAT, 2)
-                .put("result", Verdict.of(result).toJson())
+                .putAll(of(Verdict.of(result)))
                 .put(
                         "verdicts",
                         result.verdicts().stream()
@@ -40,10 +42,15 @@ public final class ResultJson {
     }
 
     /// Converts the results of many seeds, each with only the invariants that did not hold.
-    public static JsonObject of(Scenario scenario, List<SeedResult> summaries) {
-        return describe(scenario)
-                .put("result", SeedResult.verdictOf(summaries).toJson())
-                .put("seeds", summaries.stream().map(ResultJson::of).toList());
+    public static JsonObject of(VariantResults results) {
+        JsonObject json = describe(results.scenario());
+        if (results.variant().isInVirtualTime()) json.put("ranOn", results.scenario().world().describeServers());
+        return json.putAll(of(results.verdict())).put("seeds", results.runs().stream().map(ResultJson::of).toList());
+    }
+
+    public static JsonObject of(Verdict verdict) {
+        var json = new JsonObject().put("result", verdict.toJson());
+        return verdict.limits().isEmpty() ? json : json.put("limits", verdict.limitsJson());
     }
 
     private static JsonObject describe(Scenario scenario) {
@@ -54,7 +61,7 @@ public final class ResultJson {
                 .put("notChecked", scenario.uncheckedInvariants());
     }
 
-    private static JsonObject of(SeedResult summary) {
+    public static JsonObject of(SeedResult summary) {
         return new JsonObject()
                 .put("seed", summary.seed())
                 .put("hash", "%016x".formatted(summary.hash()))
@@ -91,5 +98,12 @@ public final class ResultJson {
             json.put(name, metric.value());
         }
         return json;
+    }
+
+    /// Converts the verdict on one scenario in several worlds or versions, with that of each.
+    public static JsonObject ofWorlds(Verdict verdict, Map<String, VariantResults> worlds) {
+        var byWorld = new JsonObject();
+        worlds.forEach((name, results) -> byWorld.put(name, results.verdict().toJson()));
+        return verdict.toJson().put("worlds", byWorld);
     }
 }

@@ -1,6 +1,8 @@
 package hearsay.simulations.report;
 
-import hearsay.simulations.runner.RunRow;
+import java.util.Map;
+import hearsay.simulations.answer.RunRow;
+import hearsay.simulations.runner.VariantResults;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -17,29 +19,34 @@ public final class RunsCsv {
 
     private RunsCsv() {}
 
-    public static void write(List<SweepPoint> points, Path directory) throws IOException {
+    public static void write(List<VariantResults> points, Path directory) throws IOException {
         List<String> metrics =
                 points.stream()
-                        .flatMap(point -> point.runs().stream())
+                        .flatMap(point -> point.rows().stream())
                         .flatMap(run -> run.values().keySet().stream())
                         .distinct()
                         .toList();
         try (var out = Files.newBufferedWriter(directory.resolve(FILE))) {
             out.write(
                     line(
-                            points.getFirst().settings().keySet(),
+                            settingsOf(points.getFirst()).keySet(),
                             List.of("seed", "verdict"),
                             metrics));
-            for (SweepPoint point : points)
-                for (RunRow run : point.runs())
+            for (VariantResults point : points)
+                for (RunRow run : point.rows())
                     out.write(
                             line(
-                                    point.settings().values(),
+                                    settingsOf(point).values(),
                                     List.of(Long.toString(run.seed()), run.outcome().label()),
                                     metrics.stream()
                                             .map(name -> format(run.values().get(name)))
                                             .toList()));
         }
+    }
+
+    private static Map<String, String> settingsOf(VariantResults point) {
+        Map<String, String> swept = point.variant().settings();
+        return swept.isEmpty() ? point.scenario().parameters() : swept;
     }
 
     private static String format(@Nullable Double value) {

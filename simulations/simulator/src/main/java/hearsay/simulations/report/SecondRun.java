@@ -15,9 +15,7 @@ import java.util.stream.Collectors;
 /// The run of a scenario's [Fix], with the seed of the first run.
 public record SecondRun(Fix fix, RunResult first, RunResult result) {
 
-    public static SecondRun of(Fix fix, RunResult first) {
-        return new SecondRun(fix, first, ScenarioRun.of(fix.scenario(), first.seed()));
-    }
+
 
     /// Returns the change and its effect, followed by the answer of this run.
     public List<String> sentences() {
@@ -35,7 +33,7 @@ public record SecondRun(Fix fix, RunResult first, RunResult result) {
 
     private String effect() {
         if (fails(result)) return fails(first) ? "still fails." : "fails, unlike the first.";
-        if (Verdict.of(result).outcome() != Outcome.PASSED) return "cannot be judged.";
+        if (RunSummary.of(result).verdict().outcome() != Outcome.PASSED) return "cannot be judged.";
         return fails(first) ? "avoids this failure." : "gives this result:";
     }
 

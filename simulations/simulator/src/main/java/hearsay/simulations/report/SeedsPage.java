@@ -1,5 +1,6 @@
 package hearsay.simulations.report;
 
+import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.answer.ReferenceValue;
 import hearsay.simulations.check.MetricId;
@@ -39,39 +40,28 @@ public final class SeedsPage {
                     MetricId.TIME_TO_FIRST_WRITE,
                     MetricId.LOST_WRITES);
 
+    private final VariantResults results;
     private final Scenario scenario;
     private final List<SeedResult> summaries;
     private final CommandLineBuilder command;
 
-    public SeedsPage(Scenario scenario, List<SeedResult> summaries, CommandLineBuilder command) {
-        this.scenario = scenario;
-        this.summaries = summaries;
+    public SeedsPage(VariantResults results, CommandLineBuilder command) {
+        this.results = results;
         this.command = command;
-    }
-
-    /// @param nameOrFile the scenario, as given on the command line
-    public SeedsPage(
-            Scenario scenario,
-            List<SeedResult> results,
-            String nameOrFile,
-            Map<String, String> settings) {
-        this(
-                scenario,
-                results,
-                new CommandLineBuilder(nameOrFile, new TreeMap<>(settings), List.of()));
+        scenario = results.scenario();
+        summaries = results.runs();
     }
 
     /// Returns a page with only this campaign.
-    ///
-    /// @param range the seed range, as given on the command line
-    public ManyRunsData toPage(String range) {
+    public ManyRunsData toPage() {
         var page =
                 new ManyRunsData(
                         scenario.name(),
                         scenario.description(),
-                        command.seeds(range),
+                        command.seeds(results.variant().seeds().toString()),
                         ReferenceValue.of(scenario));
         addTo(page);
+        page.setResult(results.verdict());
         return page;
     }
 
@@ -88,7 +78,7 @@ public final class SeedsPage {
                         "",
                         "seed",
                         command.watchCommandPrefix(),
-                        SeedResult.summarize(summaries),
+                        results.answer(),
                         runs));
     }
 
@@ -97,7 +87,7 @@ public final class SeedsPage {
         int budget = SIZE_BUDGET;
         for (long seed : notableSeeds()) {
             String run =
-                    new RunData(ScenarioRun.runRecorded(scenario, seed), command.simCommand(seed))
+                    new RunData(results.variant().replay(seed), command.simCommand(seed))
                             .json();
             budget -= run.length();
             if (budget < 0) return;
@@ -120,7 +110,7 @@ public final class SeedsPage {
                 if (rank == 1) seeds.add(sorted.get(sorted.size() / 2).seed());
             }
         }
-        if (seeds.isEmpty()) seeds.add(summaries.getFirst().seed());
+        if (seeds.isEmpty() && summaries.getFirst().runSummary().isPresent()) seeds.add(summaries.getFirst().seed());
         return new LinkedHashSet<>(seeds.stream().limit(MAX_RUNS).toList());
     }
 }

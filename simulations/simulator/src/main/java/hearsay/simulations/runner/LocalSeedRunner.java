@@ -9,21 +9,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
-/// Runs seeds on the local CPU cores, with one world per thread at a time.
+/// Runs seeds in this JVM, so that a failure of the simulator affects only its own seed.
 ///
 /// @param run runs one seed on the calling thread
-/// @param threadCount at least one
-public record LocalSeedRunner(LongFunction<RunResult> run, int threadCount) implements SeedRunner {
+public record LocalSeedRunner(LongFunction<RunResult> run) {
 
     static final Invariant RUNS_TO_COMPLETION =
             new Invariant("runs-to-its-end", "The simulator itself does not fail.");
 
-    @Override
-    public void run(SeedRange seeds, Consumer<SeedResult> onComplete) throws InterruptedException {
-        try (var pool = new WorldPool(threadCount)) {
-            pool.forEachSeed(seeds.from(), seeds.count(), seed -> onComplete.accept(runSeed(seed)));
-        }
-    }
+
 
     /// Runs one seed. If the simulator fails, the verdict is unknown and the other seeds continue.
     public SeedResult runSeed(long seed) {
@@ -34,7 +28,7 @@ public record LocalSeedRunner(LongFunction<RunResult> run, int threadCount) impl
         }
     }
 
-    static SeedResult failed(long seed, Throwable cause) {
+    public static SeedResult failed(long seed, Throwable cause) {
         return new SeedResult(
                 seed,
                 List.of(new InvariantResult.Unknown(RUNS_TO_COMPLETION, describeFailure(cause))),

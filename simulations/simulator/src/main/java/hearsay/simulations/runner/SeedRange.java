@@ -32,6 +32,10 @@ public record SeedRange(long from, long to) {
         }
     }
 
+    public static SeedRange of(long first, int count) {
+        return new SeedRange(first, first + count - 1);
+    }
+
     public int count() {
         return (int) (to - from + 1);
     }

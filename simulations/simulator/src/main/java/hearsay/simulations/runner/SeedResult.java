@@ -1,5 +1,7 @@
 package hearsay.simulations.runner;
 
+import java.util.Map;
+import hearsay.simulations.answer.RunRow;
 import hearsay.simulations.answer.OutcomeReport;
 import hearsay.simulations.answer.RunSummary;
 import hearsay.simulations.answer.Verdict;
@@ -65,14 +67,9 @@ public record SeedResult(
                 .orElseGet(() -> Verdict.of(failedVerdicts, List.of()));
     }
 
-    public static Verdict verdictOf(List<SeedResult> results) {
-        return Verdict.ofAll(results.stream().map(SeedResult::verdict).toList());
+    public RunRow toRow() {
+        return runSummary.map(summary -> summary.toRow(metrics)).orElseGet(() -> new RunRow(seed, verdict().outcome(), Map.of()));
     }
 
-    /// Returns the sentences that summarize all runs.
-    public static List<String> summarize(List<SeedResult> summaries) {
-        List<RunSummary> runs =
-                summaries.stream().flatMap(summary -> summary.runSummary().stream()).toList();
-        return runs.isEmpty() ? List.of() : OutcomeReport.of(runs);
-    }
+
 }

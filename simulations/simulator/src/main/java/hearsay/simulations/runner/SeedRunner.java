@@ -3,8 +3,7 @@ package hearsay.simulations.runner;
 import java.io.IOException;
 import java.util.function.Consumer;
 
-/// Runs the seeds of a [Campaign] on this machine or on several. The result of a seed does not
-/// depend on the implementation.
+/// Runs the seeds of a variant outside this JVM: on other machines, or on real processes.
 public interface SeedRunner {
 
     /// Blocks until every seed has run.

@@ -1,5 +1,6 @@
 package hearsay.simulations.scenario;
 
+import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.fault.When;
 import hearsay.simulations.limit.Limit;
@@ -15,13 +16,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The behaviour that a scenario requires, beyond its invariants.
-public record Expectations(List<Step> steps, List<Limit> limits) {
+public record Expectations(List<Step> steps, Criteria criteria) {
 
-    public static final Expectations NONE = new Expectations(List.of(), List.of());
+    public static final Expectations NONE = new Expectations(List.of(), Criteria.NONE);
 
     public Expectations {
         steps = List.copyOf(steps);
-        limits = List.copyOf(limits);
     }
 
     /// Returns the faults of the steps, and their commands as faults.
@@ -45,8 +45,7 @@ public record Expectations(List<Step> steps, List<Limit> limits) {
         return new Expectations(
                 steps.stream()
                         .map(step -> step.shiftPorts(offset, world.allPorts()::contains))
-                        .toList(),
-                limits);
+                        .toList(), criteria);
     }
 
     /// Names what the steps need and an observer cannot see, as in `the message ping in line 7`.

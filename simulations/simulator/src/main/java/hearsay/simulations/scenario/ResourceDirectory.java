@@ -1,5 +1,6 @@
 package hearsay.simulations.scenario;
 
+import java.net.JarURLConnection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -30,8 +31,10 @@ public final class ResourceDirectory {
         try {
             URI uri = directory.toURI();
             if (!uri.getScheme().equals("jar")) return names(Path.of(uri), suffix);
-            try (FileSystem jar = FileSystems.newFileSystem(uri, new TreeMap<>())) {
-                return names(jar.getPath(path), suffix);
+            // Opening a jar by its URI would fail while another thread has it open.
+            var entry = (JarURLConnection) directory.openConnection();
+            try (FileSystem jar = FileSystems.newFileSystem(Path.of(entry.getJarFileURL().toURI()))) {
+                return names(jar.getPath("/" + entry.getEntryName()), suffix);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,5 +1,6 @@
 package hearsay.simulations.scenario;
 
+import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.fault.ArgumentChecks;
 import hearsay.simulations.fault.Fault;
@@ -275,6 +276,20 @@ public record Scenario(
                 requiredInvariants,
                 expectations,
                 schedule);
+    }
+
+    public Criteria criteria() {
+        return expectations.criteria();
+    }
+
+    /// Returns a copy that has the same runs and the same fix, and is judged in another way.
+    public Scenario withCriteria(Criteria criteria) {
+        return new Scenario(name, description, parameters, world, workloads, programs, faults, invariants, duration, settleTime, seed, commandLog, requiredInvariants, new Expectations(expectations.steps(), criteria), schedule, fix);
+    }
+
+    /// Returns the scenario of one run among several. Limits apply only to them all.
+    public Scenario withoutCriteria() {
+        return withCriteria(Criteria.NONE);
     }
 
     public boolean hasSteps() {

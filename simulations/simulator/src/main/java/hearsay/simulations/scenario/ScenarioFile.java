@@ -1,5 +1,7 @@
 package hearsay.simulations.scenario;
 
+import hearsay.simulations.limit.Criteria;
+import java.util.OptionalDouble;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
@@ -150,7 +152,7 @@ public final class ScenarioFile {
                 readInvariants(invariantSection, required, world, workloads, programs, commandLog);
         if (!steps.isEmpty())
             invariants.removeIf(name -> Invariants.needsSettling(name) && !required.contains(name));
-        List<Limit> limits = readLimits(root);
+        Criteria criteria = readCriteria(root);
         Schedule schedule = Schedule.read(root);
         ScenarioSection fix = root.section("fix");
         String fixDescription = root.has("fix") ? fix.required("about", "", String::strip) : "";
@@ -176,7 +178,7 @@ public final class ScenarioFile {
                                 seed,
                                 commandLog,
                                 required,
-                                new Expectations(steps, limits),
+                                new Expectations(steps, criteria),
                                 schedule));
         errors.throwIfAny();
         if (isFixed || values.entrySet().containsAll(fixSettings.entrySet()))
@@ -189,7 +191,7 @@ public final class ScenarioFile {
         return scenario.orElseThrow().withFix(new Fix(fixDescription, fixSettings, fixed));
     }
 
-    private List<Limit> readLimits(ScenarioSection root) {
+    private Criteria readCriteria(ScenarioSection root) {
         List<Limit> limits = new ArrayList<>();
         for (String text : root.lines("limits")) {
             try {
@@ -198,7 +200,7 @@ public final class ScenarioFile {
                 errors.add(root.originOf("limits"), "limits: " + e.getMessage());
             }
         }
-        return limits;
+        return new Criteria(limits, root.read("confidence", OptionalDouble.empty(), Criteria::parseConfidence), root.flag("strict", false), root.read("conclusive", Optional.empty(), text -> Optional.of(Criteria.Conclusive.parse(text))));
     }
 
     private static Duration defaultSettleTime(WorldPlan world) {

@@ -42,10 +42,11 @@ public final class ScenarioFormatter {
         if (scenario.hasSteps())
             text.appendList(
                     "steps", scenario.expectations().steps().stream().map(StepFormatter::of));
-        if (!scenario.expectations().limits().isEmpty())
+        if (!scenario.criteria().limits().isEmpty())
             text.appendList(
                     "limits",
-                    scenario.expectations().limits().stream().map(limit -> quote(limit.text())));
+                    scenario.criteria().limits().stream().map(limit -> quote(limit.text())));
+        scenario.criteria().options().forEach((name, value) -> text.appendLine(name + " = " + value));
         if (scenario.commandLog().isOn())
             text.appendLine(CommandLogReader.formatCapacity(scenario.commandLog()));
         text.appendInvariants(scenario);

@@ -1,5 +1,8 @@
 package hearsay.simulations.scenario;
 
+import java.util.stream.Collectors;
+import java.util.Map;
+import java.util.stream.Stream;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.util.SortedSet;
@@ -23,6 +26,13 @@ public final class ScenarioKeys {
                     || !defaults.getValue(entry.getKey()).equals(entry.getValue()))
                 keys.add(entry.getKey());
         return keys;
+    }
+
+    /// Returns the paths of the keys in which two scenarios differ.
+    public static SortedSet<String> difference(Scenario first, Scenario second) {
+        var before = toConfig(first).entrySet();
+        var after = toConfig(second).entrySet();
+        return Stream.concat(before.stream(), after.stream()).filter(entry -> !before.contains(entry) || !after.contains(entry)).map(Map.Entry::getKey).collect(Collectors.toCollection(TreeSet::new));
     }
 
     /// Returns whether a key is the given one, or lies within its section.

@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Lets `--set` and `--sweep` change the world of a scenario that has no parameter for it.
-final class WorldSettings {
+public final class WorldSettings {
     private WorldSettings() {}
 
     /// Returns the key that a name stands for; empty for a parameter and for an unknown name.
-    static Optional<String> pathOf(String name, Config parameters) {
+    public static Optional<String> pathOf(String name, Config parameters) {
         if (parameters.root().containsKey(name)) return Optional.empty();
         if (name.matches("world(\\.[\\w-]+)+")) return Optional.of(name);
         return switch (name) {

@@ -1,5 +1,9 @@
 package hearsay.simulations.sim;
 
+import hearsay.simulations.runner.ExhibitResults;
+import hearsay.simulations.runner.Experiment;
+import hearsay.simulations.runner.Results;
+import hearsay.simulations.runner.Variant;
 import hearsay.simulations.report.CommandLineBuilder;
 import hearsay.simulations.report.OutputDirectory;
 import hearsay.simulations.report.ResultFormatter;
@@ -65,6 +69,10 @@ final class KnownBugRunner {
         out.print(table);
     }
 
+    private List<Scenario> scenarios() {
+        return List.of(loadScenario(knownBug.oldRule()), loadScenario(knownBug.newRule()));
+    }
+
     private Scenario loadScenario(String rule) {
         return options.withSetting(KnownBug.RULES_PARAMETER, rule).loadScenario(knownBug.name());
     }
@@ -76,10 +84,8 @@ final class KnownBugRunner {
 
     int runSeed(long seed, boolean showAll, @Nullable Path directory, PageOptions pageOptions)
             throws IOException, InterruptedException {
-        Scenario oldScenario = loadScenario(knownBug.oldRule());
-        KnownBugComparison comparison =
-                KnownBugComparison.of(
-                        knownBug, oldScenario, loadScenario(knownBug.newRule()), seed);
+        List<RunResult> runs = Experiment.record(scenarios(), seed);
+        var comparison = new KnownBugComparison(knownBug, runs.getFirst(), runs.getLast());
         out.printf("%s%n%s%n%n", knownBug.description(), knownBug.url());
         out.printf("%s: %s%n%n", knownBug.affectedVersions(), comparison.describeBefore());
         out.printf("%s: %s%n%n", knownBug.fixedVersion(), comparison.describeAfter());
@@ -128,6 +134,7 @@ final class KnownBugRunner {
                 Durations.formatExactSeconds(comparison.divergedAt().truncatedTo(MILLIS));
         out.printf("%nBoth runs have seed %s, and are identical until %s.%n", seed, divergence);
         var commands = new Table("", "");
+        commands.addRow("Test the fix:", options.commandLineBuilder(name).seeds("20"));
         commands.addRow("See it:", options.commandLineBuilder(name).simCommand(seed) + " --watch");
         commands.addRow(
                 "Share it:",
@@ -145,42 +152,30 @@ final class KnownBugRunner {
                 + Quantities.of(comparison.divergedAt().truncatedTo(SECONDS));
     }
 
-    /// Reports which seeds reproduce the bug.
-    int runSeeds(SeedRange range, int threads, PrintWriter errors) throws InterruptedException {
-        Scenario oldScenario = loadScenario(knownBug.oldRule());
-        Scenario fixedScenario = loadScenario(knownBug.newRule());
-        SortedSet<Long> reproduced = new ConcurrentSkipListSet<>();
-        SortedSet<Long> stillReproduced = new ConcurrentSkipListSet<>();
-        try (var bar = new SeedProgressBar(knownBug.name(), range.count(), errors);
-                var pool = new WorldPool(WorldPool.maxParallelism(oldScenario, threads))) {
-            pool.forEachSeed(
-                    range.from(),
-                    range.count(),
-                    seed -> {
-                        if (knownBug.symptom().appearsIn(ScenarioRun.of(oldScenario, seed)))
-                            reproduced.add(seed);
-                        RunResult fixedResult = ScenarioRun.of(fixedScenario, seed);
-                        if (knownBug.symptom().appearsIn(fixedResult)) stillReproduced.add(seed);
-                        bar.onComplete(SeedResult.of(fixedResult));
-                    });
-        }
-        out.printf("%s%n%s%n%n", knownBug.description(), knownBug.url());
-        out.printf(
-                "%s: reproduced with %s.%n", knownBug.affectedVersions(), seeds(reproduced, range));
-        out.printf(
-                "%s: reproduced with %s.%n",
-                knownBug.fixedVersion(), seeds(stillReproduced, range));
-        out.flush();
-        JsonReport.put(out, "seedsReproducedWithOldRule", reproduced);
-        JsonReport.put(out, "seedsReproducedWithFixedRule", stillReproduced);
-        return !reproduced.isEmpty() && stillReproduced.isEmpty()
-                ? Outcome.PASSED.exitCode()
-                : Outcome.VIOLATED.exitCode();
+    /// Compares the two rules over many seeds.
+    int runSeeds(SeedRange range, TerminalRunner runner) throws IOException, InterruptedException {
+        List<Variant> variants = scenarios().stream().map(scenario -> Variant.of(scenario, range)).toList();
+        Results results = runner.run(variants, /* isChoice= */ false, this::report);
+        return new ExhibitResults(knownBug.symptom(), results).outcome().exitCode();
     }
 
-    private static String seeds(SortedSet<Long> reproduced, SeedRange range) {
-        if (reproduced.isEmpty()) return "none of " + range.count() + " seeds";
-        if (reproduced.size() == range.count()) return "each of " + range.count() + " seeds";
+    private void report(Results results) {
+        var exhibit = new ExhibitResults(knownBug.symptom(), results);
+        SortedSet<Long> withBug = exhibit.seedsWithSymptom(exhibit.withBug());
+        SortedSet<Long> withFix = exhibit.seedsWithSymptom(exhibit.withFix());
+        out.printf("%s%n%s%n%n", knownBug.description(), knownBug.url());
+        out.printf("%s: reproduced with %s.%n", knownBug.affectedVersions(), seeds(withBug, exhibit.withBug().runs().size()));
+        out.printf("%s: reproduced with %s.%n", knownBug.fixedVersion(), seeds(withFix, exhibit.withFix().runs().size()));
+        out.println(exhibit.conclusion());
+        out.flush();
+        JsonReport.put(out, "seedsReproducedWithOldRule", withBug);
+        JsonReport.put(out, "seedsReproducedWithFixedRule", withFix);
+        JsonReport.put(out, "result", new JsonObject().put("outcome", exhibit.outcome().label()));
+    }
+
+    private static String seeds(SortedSet<Long> reproduced, int runCount) {
+        if (reproduced.isEmpty()) return "none of " + runCount + " seeds";
+        if (reproduced.size() == runCount) return "each of " + runCount + " seeds";
         List<String> listedSeeds =
                 reproduced.stream()
                         .limit(MAX_SEEDS_LISTED)
@@ -189,6 +184,6 @@ final class KnownBugRunner {
         String ellipsis = reproduced.size() > listedSeeds.size() ? ", …" : "";
         return "%s of %s seeds: %s%s"
                 .formatted(
-                        reproduced.size(), range.count(), String.join(", ", listedSeeds), ellipsis);
+                        reproduced.size(), runCount, String.join(", ", listedSeeds), ellipsis);
     }
 }

@@ -1,5 +1,6 @@
 package hearsay.simulations.sim;
 
+import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.report.CommandLineBuilder;
 import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.report.SeedsPage;
@@ -51,24 +52,20 @@ final class PageOptions {
     }
 
     /// Writes or serves the page for many seeds.
-    ///
-    /// @param range the seed range, as given on the command line
     void show(
-            Scenario scenario,
-            List<SeedResult> summaries,
-            String range,
+            VariantResults results,
             CommandLineBuilder command,
             PrintWriter out)
             throws IOException {
         if (!report.isRequested() && !watch) return;
-        var seeds = new SeedsPage(scenario, summaries, command);
-        ManyRunsData page = seeds.toPage(range);
+        var seeds = new SeedsPage(results, command);
+        ManyRunsData page = seeds.toPage();
         if (report.isRequested()) {
             seeds.embedWorstRuns(page);
             report.write(page, out);
         }
         if (!watch) return;
-        try (var site = new SeedsSite(scenario, page, command, port)) {
+        try (var site = new SeedsSite(results.scenario().withoutCriteria(), page, command, port)) {
             serve(site.address(), out);
         }
     }

@@ -1,5 +1,6 @@
 package hearsay.simulations.sim;
 
+import hearsay.simulations.runner.Experiment;
 import hearsay.simulations.report.OutputDirectory;
 import hearsay.simulations.report.ResultJson;
 import hearsay.simulations.runner.SeedRange;
@@ -61,8 +62,8 @@ import picocli.CommandLine.Spec;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:no invariant was violated; the output says how many were checked",
-            "1:an invariant was violated, or the runs differed",
-            "2:an invariant could not be decided; the output gives the reason",
+            "1:an invariant was violated, a limit was exceeded, or the runs differed",
+            "2:an invariant or a limit could not be decided; the output gives the reason",
             "4:inconclusive: what the scenario set out to try did not happen",
             "64:the scenario or the command line is invalid",
             "70:a bug in this program",
@@ -170,26 +171,28 @@ public final class ReplayCommand implements Callable<Integer> {
     }
 
     /// Replays a scenario file that names its seed, as written by sim --save.
-    private int replayFile(String file) throws IOException {
+    private int replayFile(String file) throws IOException, InterruptedException {
         Scenario scenario = options.loadScenario(file);
         if (scenario.seed().isEmpty())
             throw usageError(file + " names no seed: " + ProgramName.NAME + " replay SEED " + file);
         return replay(scenario, file, scenario.seed().getAsLong(), hash);
     }
 
-    private int replay(Scenario scenario, String file, long seed, @Nullable String recordedHash)
-            throws IOException {
-        RunResult result = ScenarioRun.runRecorded(scenario, seed);
+    private int replay(Scenario scenario, String file, long seed, @Nullable String recordedHash) throws IOException, InterruptedException {
+        RunResult result = Experiment.record(List.of(scenario), seed).getFirst();
+Verdict verdict = Verdict.of(result);
         print(result);
         writer().print(
                         ViolationFormatter.formatAll(
                                 result, options.commandLineBuilder(file).replayCommand(seed)));
+        List<String> reasons = verdict.addLimitsTo(verdict.gaps());
+        if (!reasons.isEmpty()) writer().printf("%n%s%n%s.%n", String.join("\n", reasons), verdict.conclusion());
         boolean isSame = verifyHash(scenario, seed, result, recordedHash);
-        if (earlierMetrics.isPresent()) isSame &= verifyMetrics(earlierMetrics.get(), result);
+        earlierMetrics.ifPresent(metrics -> compareMetrics(metrics, result));
         report.write(
                 new RunData(result, options.commandLineBuilder(file).simCommand(seed)), writer());
         writer().flush();
-        return isSame ? Verdict.of(result).exitCode() : Outcome.VIOLATED.exitCode();
+        return isSame ? verdict.exitCode() : Outcome.VIOLATED.exitCode();
     }
 
     private void print(RunResult result) {
@@ -250,7 +253,7 @@ public final class ReplayCommand implements Callable<Integer> {
         return hashMatches;
     }
 
-    private boolean verifyMetrics(Map<String, Object> recorded, RunResult result) {
+    private void compareMetrics(Map<String, Object> recorded, RunResult result) {
         var current =
                 ConfigFactory.parseString(ResultJson.of(result.metrics()).toString())
                         .root()
@@ -269,7 +272,6 @@ public final class ReplayCommand implements Callable<Integer> {
                                                 .formatted(String.join(", ", different))));
         JsonReport.put(writer(), "recordedByAnotherVersion", true);
         JsonReport.put(writer(), "differentMetrics", different);
-        return different.isEmpty();
     }
 
     /// The scenario file does not name real servers, because their paths belong to one machine.

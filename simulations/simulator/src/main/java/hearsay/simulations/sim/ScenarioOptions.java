@@ -1,5 +1,9 @@
 package hearsay.simulations.sim;
 
+import java.io.File;
+import java.util.Optional;
+import java.nio.file.Path;
+import java.util.stream.Stream;
 import hearsay.simulations.report.CommandLineBuilder;
 import hearsay.simulations.usercode.UserClasses;
 import hearsay.simulations.check.Invariants;
@@ -40,12 +44,19 @@ final class ScenarioOptions {
 
     @Mixin private HeartbeatsOption heartbeats = new HeartbeatsOption();
 
+    @Mixin private CriteriaOptions criteria = new CriteriaOptions();
+
     @Mixin private ServerOption servers = new ServerOption();
 
     /// @throws BadStory listing all errors in the scenario
     Scenario loadScenario(String nameOrFile) {
+        return loadScenario(nameOrFile, settings());
+    }
+
+    /// Loads the scenario with other values in place of those of `--set`.
+    Scenario loadScenario(String nameOrFile, SortedMap<String, String> values) {
         if (!classPath.isEmpty()) UserClasses.install(classPath);
-        Scenario scenario = ScenarioCatalogue.find(nameOrFile, settings(), servers.areAllReal());
+        Scenario scenario = ScenarioCatalogue.find(nameOrFile, values, servers.areAllReal());
         Scenario adjusted = applyOverrides(scenario);
         return scenario.fix()
                 .map(fix ->
@@ -56,7 +67,7 @@ final class ScenarioOptions {
 
     private Scenario applyOverrides(Scenario original) {
         Scenario scenario =
-                servers.applyTo(original.withWorld(heartbeats.applyTo(original.world())));
+                criteria.applyTo(servers.applyTo(original.withWorld(heartbeats.applyTo(original.world()))));
         scenario.requireObservableMessages();
         return invariantOverrides.isEmpty()
                 ? scenario
@@ -66,6 +77,14 @@ final class ScenarioOptions {
 
     boolean hasServers() {
         return !servers.names().isEmpty();
+    }
+
+    boolean hasRealServers() {
+        return servers.programs().stream().anyMatch(Optional::isPresent);
+    }
+
+    List<Path> classPathEntries() {
+        return hasUserClasses() ? Stream.of(classPath.split(File.pathSeparator)).map(Path::of).toList() : List.of();
     }
 
     boolean hasUserClasses() {
@@ -81,6 +100,7 @@ final class ScenarioOptions {
         copy.classPath = classPath;
         copy.heartbeats = heartbeats;
         copy.servers = servers;
+copy.criteria = criteria;
         return copy;
     }
 
@@ -93,7 +113,7 @@ final class ScenarioOptions {
         new TreeMap<>(invariantOverrides)
                 .forEach((invariant, state) -> overrides.add(invariant + "=" + state));
         return new CommandLineBuilder(
-                nameOrFile, settings(), overrides, classPath, heartbeats.mode(), servers.names());
+                nameOrFile, settings(), overrides, classPath, heartbeats.mode(), servers.names(), criteria.criteria());
     }
 
     private List<String> enabledInvariants(Scenario scenario) {

@@ -1,5 +1,13 @@
 package hearsay.simulations.sim;
 
+import hearsay.simulations.runner.Experiment;
+import hearsay.simulations.scenario.Fix;
+import hearsay.simulations.runner.RunJournal;
+import java.util.stream.Stream;
+import hearsay.simulations.runner.Sweep;
+import hearsay.simulations.runner.Variant;
+import hearsay.simulations.runner.VariantResults;
+import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.report.BranchFormatter;
 import hearsay.simulations.report.CommandLineBuilder;
 import hearsay.simulations.report.OutputDirectory;
@@ -8,7 +16,6 @@ import hearsay.simulations.report.ResultJson;
 import hearsay.simulations.report.SecondRun;
 import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.runner.SeedResult;
-import hearsay.simulations.runner.SweepJournal;
 import hearsay.simulations.report.ViolationFormatter;
 import hearsay.simulations.runner.WorldPool;
 import hearsay.simulations.answer.Outcome;
@@ -89,7 +96,6 @@ import picocli.CommandLine.Spec;
 public final class SimCommand implements Callable<Integer> {
 
     private static final int MAX_SHOWN_VIOLATIONS = 3;
-    private static final String DEFAULT_SWEEP_SEEDS = "30";
     private static final String KNOWN_BUGS_ARGUMENT = "museum";
 
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -176,13 +182,13 @@ public final class SimCommand implements Callable<Integer> {
                             + " ${ROOT-COMMAND-NAME} host --help.")
     private Optional<String> runOn = Optional.empty();
 
-    @Option(names = "--resume", description = "Resumes an interrupted run of --seeds --on hosts.")
+    @Option(names = "--resume", description = "Resumes an interrupted run of --seeds --on hosts. With --out, any experiment resumes by itself.")
     private boolean resume;
 
     @Override
     public Integer call() throws Exception {
         if (list && !scenarioName.isEmpty())
-            throw usageError("--list runs nothing. Remove it, or the scenario.");
+            CommandOptions.warn(spec, "--list runs nothing, so " + scenarioName + " is ignored.");
         if (list) return listScenarios();
         if (scenarioName.isEmpty())
             throw usageError(
@@ -203,7 +209,6 @@ public final class SimCommand implements Callable<Integer> {
         if (isKnownBugComparison())
             return runKnownBug(new KnownBugRunner(scenarioName, options, writer()));
         Scenario scenario = options.loadScenario(scenarioName);
-        var unused = sweep.limitsOf(scenario); // Fails before the runs.
 
         if (seeds != null) return runSeeds(scenario, parseRange(seeds));
         long seedValue = seed == null ? scenario.seed().orElse(1) : parseSeed(seed);
@@ -213,28 +218,24 @@ public final class SimCommand implements Callable<Integer> {
     }
 
     private int runSweep() throws IOException, InterruptedException {
-        CommandOptions.refuse(
-                spec, "--sweep", "--seed", "--at", "--save", "--shrink", "--watch", "--all");
-        if (resume && outputDirectory == null)
-            throw usageError("A sweep resumes from its --out directory; name that.");
-        if (options.hasUserClasses()
-                && outputDirectory != null
-                && !resume
-                && Files.exists(outputDirectory.resolve(SweepJournal.FILE)))
-            throw usageError(
-                    "Your classes may have changed since the runs in --out. Add --resume if they have not, or name another directory.");
-        var subject =
-                new SimulatedSweep(
-                        options,
-                        scenarioName,
-                        threadCount.orElse(runOn.isPresent() ? Integer.MAX_VALUE : WorldPool.CORES),
-                        runOn.map(hosts -> new RemoteCampaignOptions(loadMachines(), false)));
-        return new Sweep(
-                        sweep,
-                        subject,
-                        parseRange(Objects.requireNonNullElse(seeds, DEFAULT_SWEEP_SEEDS)),
-                        spec)
-                .run(Optional.ofNullable(outputDirectory), pageOptions.report());
+        CommandOptions.refuse(spec, "--sweep", "--seed", "--at", "--save", "--shrink", "--watch", "--all");
+        Sweep grid = sweep.toSweep(options.settings());
+        SeedRange range = seeds == null ? SeedRange.of(1, Sweep.DEFAULT_SEED_COUNT) : parseRange(seeds);
+        List<Variant> variants = grid.variants(settings -> options.loadScenario(scenarioName, settings), range, options.hasRealServers());
+        CommandLineBuilder command = options.commandLineBuilder(scenarioName);
+        return new SweepRun(variants, (variant, runSeed) -> command.withSettings(grid.settingsOf(variant)).watchCommandPrefix() + runSeed, spec)
+                .run(runner(), Optional.ofNullable(outputDirectory), pageOptions.report());
+    }
+
+    private TerminalRunner runner() {
+        Optional<Path> directory = Optional.ofNullable(outputDirectory);
+        // The journal in --out has all that the agents' database has.
+        boolean hasJournal = directory.filter(path -> Files.exists(path.resolve(RunJournal.FILE))).isPresent();
+        return new TerminalRunner(
+                threadCount.orElse(runOn.isPresent() ? Integer.MAX_VALUE : WorldPool.CORES),
+                runOn.map(hosts -> new RemoteCampaignOptions(loadMachines(), resume && !hasJournal)),
+                directory.map(path -> new RunJournal(path, options.classPathEntries(), /* resumes= */ true)),
+                errors());
     }
 
     private int listKnownBugs() {
@@ -257,21 +258,11 @@ public final class SimCommand implements Callable<Integer> {
 
     private int runKnownBug(KnownBugRunner run) throws Exception {
         CommandOptions.refuse(spec, "a museum scenario", "--limit");
-        if (seeds != null)
-            CommandOptions.refuse(
-                    spec,
-                    "a museum scenario with --seeds",
-                    "--out",
-                    "--report",
-                    "--watch",
-                    "--all");
-        if (seeds != null)
-            return run.runSeeds(parseRange(seeds), threadCount.orElse(WorldPool.CORES), errors());
-        return run.runSeed(
-                seed == null ? run.defaultSeed() : parseSeed(seed),
-                showAll,
-                outputDirectory,
-                pageOptions);
+        if (seeds != null) {
+            CommandOptions.ignore(spec, "a museum scenario with --seeds", "--report", "--watch", "--all");
+            return run.runSeeds(parseRange(seeds), runner());
+        }
+        return run.runSeed(seed == null ? run.defaultSeed() : parseSeed(seed), showAll, outputDirectory, pageOptions);
     }
 
     private void checkBranch() {
@@ -313,14 +304,12 @@ public final class SimCommand implements Callable<Integer> {
     }
 
     private void checkRunOn() {
-        if (resume && runOn.isEmpty() && !sweep.isSweep())
-            throw usageError("--resume requires --on hosts.");
+        if (resume && outputDirectory == null && (runOn.isEmpty() || sweep.isSweep())) throw usageError(sweep.isSweep() ? "A sweep resumes from its --out directory; name that." : "--resume requires --on hosts or --out.");
         if (runOn.isEmpty()) return;
         if (!runOn.get().equals("hosts"))
             throw usageError("--on: '" + runOn.get() + "' is unknown; expected hosts");
-        if (seeds == null) throw usageError("--on hosts requires --seeds, as in --seeds 1..1000");
-        if (isKnownBugComparison())
-            throw usageError("Museum scenarios run only on this machine; remove --on.");
+        if (seeds == null && !sweep.isSweep()) throw usageError("--on hosts requires --seeds, as in --seeds 1..1000");
+        
 
         if (options.hasUserClasses())
             throw usageError("Classes from --class-path run only on this machine; remove --on.");
@@ -366,21 +355,22 @@ public final class SimCommand implements Callable<Integer> {
         return Outcome.PASSED.exitCode();
     }
 
-    private int runSeed(Scenario scenario, long seedValue) throws IOException {
+    private int runSeed(Scenario scenario, long seedValue) throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
-        RunResult result = ScenarioRun.runRecorded(scenario, seedValue);
+        List<Scenario> scenarios = Stream.concat(Stream.of(scenario), scenario.fix().map(Fix::scenario).stream()).toList();
+        List<RunResult> runs = Experiment.record(scenarios, seedValue);
+        RunResult result = runs.getFirst();
         double seconds = (System.nanoTime() - startNanos) / 1e9;
         writer().printf(
                         Locale.ROOT,
-                        "%s, seed %s: %.1f s of virtual time in %.2f s%n%n",
+                        "%s, seed %s: %.1f s of virtual time in %.2f s, on %s%n%n",
                         scenario.name(),
                         seedValue,
-                        result.nanos() / 1e9,
-                        seconds);
+                        result.nanos() / 1e9, seconds, scenario.world().describeServers());
         writer().print(ResultFormatter.of(result, showAll));
         writer().println();
         writer().flush();
-        Optional<SecondRun> second = scenario.fix().map(fix -> SecondRun.of(fix, result));
+        Optional<SecondRun> second = scenario.fix().map(fix -> new SecondRun(fix, result, runs.getLast()));
         if (second.isPresent()) {
             writer().println(second.get().format(showAll));
             JsonReport.put(writer(), "secondRun", ResultJson.of(second.get().result()));
@@ -459,8 +449,9 @@ public final class SimCommand implements Callable<Integer> {
         if (JsonReport.isRequested(writer()))
             JsonReport.putAll(writer(), ResultJson.of(result).members());
         writer().flush();
+        JsonReport.put(writer(), "ranOn", scenario.world().describeServers());
         if (shrink) shrink(scenario, result);
-        return sweep.check(scenario, List.of(SeedResult.of(result)), writer());
+        return Verdict.of(result).exitCode();
     }
 
     private String formatViolations(RunResult result, String replayCommand) {
@@ -470,31 +461,15 @@ public final class SimCommand implements Callable<Integer> {
     }
 
     private int runSeeds(Scenario scenario, SeedRange range) throws Exception {
-        var results =
-                new MultiSeedRun(
-                                scenario,
-                                range,
-                                threadCount.orElse(
-                                        runOn.isPresent() ? Integer.MAX_VALUE : WorldPool.CORES),
-                                showAll,
-                                runOn.map(
-                                        hosts -> new RemoteCampaignOptions(loadMachines(), resume)),
-                                writer(),
-                                errors())
-                        .run(
-                                Optional.ofNullable(outputDirectory),
-                                completed -> putJson(scenario, completed));
-        putJson(scenario, results.summaries());
-        showViolations(scenario, results.summaries());
-        int exitCode = sweep.check(scenario, results.summaries(), writer());
-        CommandLineBuilder command = options.commandLineBuilder(scenarioName);
-        pageOptions.show(scenario, results.summaries(), range.toString(), command, writer());
-        return exitCode;
+        VariantResults results = new CampaignRun(Variant.of(scenario, range), showAll, !showAll, writer()).run(runner(), Optional.ofNullable(outputDirectory), this::putJson);
+        showViolations(scenario.withoutCriteria(), results.runs());
+        pageOptions.show(results, options.commandLineBuilder(scenarioName), writer());
+        return results.verdict().exitCode();
     }
 
-    private void putJson(Scenario scenario, List<SeedResult> summaries) {
+    private void putJson(VariantResults results) {
         if (JsonReport.isRequested(writer()))
-            JsonReport.putAll(writer(), ResultJson.of(scenario, summaries).members());
+            JsonReport.putAll(writer(), ResultJson.of(results).members());
     }
 
     /// Loads the classes that connect to other machines. They are not loaded anywhere else.

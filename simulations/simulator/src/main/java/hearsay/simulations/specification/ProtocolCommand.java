@@ -1,5 +1,10 @@
 package hearsay.simulations.specification;
 
+import hearsay.simulations.sim.CriteriaOptions;
+import hearsay.simulations.runner.Experiment;
+import hearsay.simulations.runner.Results;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.runner.WorldPool;
@@ -107,6 +112,8 @@ public final class ProtocolCommand implements Callable<Integer> {
             description = "Writes the results as JUnit XML.")
     private @Nullable Path junitFile;
 
+    @Mixin private CriteriaOptions criteria = new CriteriaOptions();
+
     @Mixin JsonOption jsonOption = new JsonOption();
 
     @Mixin private ReportOption report = new ReportOption();
@@ -156,61 +163,41 @@ public final class ProtocolCommand implements Callable<Integer> {
         return 0;
     }
 
-    private RuleTable runAll(List<ProtocolTest> tests, List<TestedServer> servers, PrintWriter out)
-            throws InterruptedException {
-        List<Scenario> scenarios =
-                tests.stream()
-                        .flatMap(test ->
-                                servers.stream().map(server -> server.apply(test.scenario())))
-                        .toList();
+    private RuleTable runAll(List<ProtocolTest> tests, List<TestedServer> servers, PrintWriter out) throws IOException, InterruptedException {
+        List<RuleRuns> runs = new ArrayList<>();
+        for (ProtocolTest test : tests) {
+            var seeds = SeedRange.of(firstSeed != null ? firstSeed : test.scenario().seed().orElse(1), seedCount);
+            for (TestedServer server : servers) runs.add(new RuleRuns(criteria.applyTo(test.scenario()), server, seeds, report.isRequested()));
+        }
         int nameWidth = tests.stream().mapToInt(test -> test.name().length()).max().orElseThrow();
         printRow("", nameWidth, servers.stream().map(TestedServer::label), out);
         List<RuleTable.Row> rows = new ArrayList<>();
-        try (var pool =
-                new WorldPool(
-                        scenarios.stream()
-                                .mapToInt(each -> WorldPool.maxParallelism(each, WorldPool.CORES))
-                                .min()
-                                .orElseThrow())) {
-            Queue<Future<RuleResult>> pending = new ArrayDeque<>();
-            for (int i = 0; i < scenarios.size(); i++) {
-                Scenario scenario = scenarios.get(i);
-                TestedServer server = servers.get(i % servers.size());
-                pending.add(pool.submit(() -> runSeeds(scenario, server)));
-            }
-            for (ProtocolTest test : tests) {
-                List<RuleTable.Cell> cells = new ArrayList<>();
-                for (TestedServer server : servers) {
-                    RuleResult result = WorldPool.await(pending.remove());
-                    cells.add(
-                            new RuleTable.Cell(
-                                    result,
-                                    command(
-                                            Stream.of(
-                                                    test.name(),
-                                                    "--server",
-                                                    server.name(),
-                                                    "--seed",
-                                                    Long.toString(result.seed()),
-                                                    "--report"))));
-                }
-                printRow(
-                        test.name(),
-                        nameWidth,
-                        cells.stream()
-                                .map(cell -> cell.result().status())
-                                .map(status ->
-                                        status == Status.FAILED ? status.name() : status.label()),
-                        out);
-                rows.add(new RuleTable.Row(test, cells));
+        List<RuleTable.Cell> cells = new ArrayList<>();
+        var printer = new Experiment.Listener() {
+            @Override
+            public void onFinish(int variant, VariantResults results) {
+                ProtocolTest test = tests.get(rows.size());
+                cells.add(cellOf(test, servers.get(cells.size()), runs.get(variant), results));
+                if (cells.size() < servers.size()) return;
+                printRow(test.name(), nameWidth, cells.stream().map(RuleTable.Cell::label), out);
+                rows.add(new RuleTable.Row(test, List.copyOf(cells)));
                 JsonReport.add(out, "rules", rows.getLast().toJson(false));
+                cells.clear();
             }
-        }
+        };
+        Results results = new Experiment(runs.stream().map(RuleRuns::variant).toList()).listener(printer).keepingOnlyVerdicts().run();
         var arguments = new ArrayList<>(names);
         serverNames.forEach(name -> arguments.addAll(List.of("--server", name)));
         if (firstSeed != null) arguments.addAll(List.of("--seed", firstSeed.toString()));
+        arguments.addAll(criteria.criteria().toArguments());
         arguments.addAll(List.of("--seeds", Integer.toString(seedCount), "--report"));
-        return new RuleTable(servers, rows, command(arguments.stream()));
+        return new RuleTable(servers, rows, results.verdict(), command(arguments.stream()));
+    }
+
+    private RuleTable.Cell cellOf(ProtocolTest test, TestedServer server, RuleRuns runs, VariantResults results) {
+        RuleResult result = runs.resultOf(results.verdict());
+        var arguments = Stream.of(test.name(), "--server", server.name(), "--seed", Long.toString(result.seed()), "--report");
+        return new RuleTable.Cell(result, results.scenario().world().describeServers(), command(arguments));
     }
 
     private static void printRow(
@@ -223,36 +210,9 @@ public final class ProtocolCommand implements Callable<Integer> {
         out.flush();
     }
 
-    private RuleResult runSeeds(Scenario scenario, TestedServer server) {
-        long first = firstSeed != null ? firstSeed : scenario.seed().orElse(1);
-        RuleResult worst =
-                RuleResult.worstOf(
-                        LongStream.range(0, seedCount)
-                                .mapToObj(index ->
-                                        run(
-                                                scenario,
-                                                server,
-                                                first + index,
-                                                index == 0 && report.isRequested()))
-                                .toList());
-        if (worst.seed() == first || !report.isRequested()) return worst;
-        return new RuleResult(
-                worst.status(),
-                worst.seed(),
-                worst.detail(),
-                run(scenario, server, worst.seed(), true).diagram());
-    }
 
-    private static RuleResult run(
-            Scenario scenario, TestedServer server, long seed, boolean needsDiagram) {
-        try {
-            return RuleResult.of(
-                    ScenarioRun.of(scenario, seed), server.releaseIn(scenario), needsDiagram);
-        } catch (ServerException e) {
-            return new RuleResult(
-                    Status.CANNOT_TELL, seed, String.valueOf(e.getMessage()), Optional.empty());
-        }
-    }
+
+
 
     private String command(Stream<String> arguments) {
         return Stream.concat(
@@ -269,7 +229,7 @@ public final class ProtocolCommand implements Callable<Integer> {
         for (var row : table.rows())
             for (int server = 0; server < row.cells().size(); server++) {
                 RuleTable.Cell cell = row.cells().get(server);
-                if (cell.result().status() == Status.PASSED) continue;
+                if (cell.result().detail().isEmpty()) continue;
                 out.printf(
                         "%n%s, %s: %s%n",
                         row.test().name(),
@@ -279,11 +239,13 @@ public final class ProtocolCommand implements Callable<Integer> {
                 if (cell.result().status().compareTo(Status.CANNOT_TELL) >= 0)
                     out.println("    see it: " + cell.command());
             }
-        out.printf("%n%s%n", table.summary());
+        out.printf("%n%s%n%s%n", table.describeServers(), table.summary());
         JsonReport.put(out, "servers", table.servers().stream().map(TestedServer::label).toList());
         if (junitFile != null) JUnitXml.write(table, junitFile);
         report.write(table, out);
-        if (table.has(Status.FAILED)) return Outcome.VIOLATED.exitCode();
-        return (table.has(Status.CANNOT_TELL) ? Outcome.INCONCLUSIVE : Outcome.PASSED).exitCode();
+        JsonReport.put(out, "result", table.verdict().toJson());
+        // In this command, 2 is the code of an invalid command line.
+        Outcome outcome = table.verdict().outcome();
+        return (outcome == Outcome.UNDECIDED ? Outcome.INCONCLUSIVE : outcome).exitCode();
     }
 }

@@ -49,8 +49,7 @@ record ProtocolTest(String name, Scenario scenario) {
                     throw error(
                             name,
                             "tests nothing; expected steps with an expect, a never or a reply");
-                if (!scenario.expectations().limits().isEmpty())
-                    throw error(name, "has limits, which only sim and run check; remove them");
+                
                 tests.add(new ProtocolTest(name, scenario));
             } catch (BadStory e) {
                 errors.addAll(e.mistakes());
@@ -60,7 +59,8 @@ record ProtocolTest(String name, Scenario scenario) {
         return tests;
     }
 
-    private static List<String> expand(String argument) throws IOException {
+    /// Returns the tests in a file, a directory or a part of the specification.
+    public static List<String> expand(String argument) throws IOException {
         if (Files.isRegularFile(Path.of(argument))) return List.of(argument);
         if (Files.isDirectory(Path.of(argument))) {
             try (Stream<Path> files = Files.walk(Path.of(argument), FileVisitOption.FOLLOW_LINKS)) {

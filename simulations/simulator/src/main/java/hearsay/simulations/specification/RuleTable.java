@@ -1,5 +1,7 @@
 package hearsay.simulations.specification;
 
+import java.util.StringJoiner;
+import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.page.PageData;
 import hearsay.simulations.specification.RuleResult.Status;
@@ -12,38 +14,29 @@ import java.util.stream.Stream;
 /// The results of all tests on all servers.
 ///
 /// @param command repeats them
-record RuleTable(List<TestedServer> servers, List<Row> rows, String command) implements PageData {
+record RuleTable(List<TestedServer> servers, List<Row> rows, Verdict verdict, String command) implements PageData {
 
+    /// @param ranOn the server, or the version of the model
     /// @param command repeats the reported run
-    record Cell(RuleResult result, String command) {}
+    record Cell(RuleResult result, String ranOn, String command) {
+
+        String label() {
+            return result.status() == Status.FAILED ? result.status().name() : result.status().label();
+        }
+
+        JsonObject toJson(boolean withDiagram) {
+            var json = new JsonObject().put("status", ScenarioSection.keyword(result.status())).put("seed", result.seed()).put("detail", result.detail()).put("ranOn", ranOn).put("command", command);
+            if (withDiagram) result.diagram().ifPresent(steps -> json.put("steps", steps));
+            return json;
+        }
+    }
 
     /// @param cells one for each server
     record Row(ProtocolTest test, List<Cell> cells) {
+
         JsonObject toJson(boolean withDiagrams) {
-            return new JsonObject()
-                    .put("name", test.name())
-                    .put("section", test.section())
-                    .put("rule", test.scenario().description())
-                    .put(
-                            "results",
-                            cells.stream()
-                                    .map(cell -> {
-                                        var json =
-                                                new JsonObject()
-                                                        .put(
-                                                                "status",
-                                                                ScenarioSection.keyword(
-                                                                        cell.result.status()))
-                                                        .put("seed", cell.result.seed())
-                                                        .put("detail", cell.result.detail())
-                                                        .put("command", cell.command);
-                                        if (withDiagrams)
-                                            cell.result
-                                                    .diagram()
-                                                    .ifPresent(steps -> json.put("steps", steps));
-                                        return json;
-                                    })
-                                    .toList());
+            return new JsonObject().put("name", test.name()).put("section", test.section()).put("rule", test.scenario().description())
+                    .put("results", cells.stream().map(cell -> cell.toJson(withDiagrams)).toList());
         }
     }
 
@@ -51,8 +44,8 @@ record RuleTable(List<TestedServer> servers, List<Row> rows, String command) imp
         return rows.stream().filter(row -> row.cells.get(server).result.status() == status).count();
     }
 
-    boolean has(Status status) {
-        return IntStream.range(0, servers.size()).anyMatch(server -> count(server, status) > 0);
+    String describeServers() {
+        return rows.stream().flatMap(row -> row.cells.stream()).map(Cell::ranOn).distinct().collect(Collectors.joining(", ", "The tests ran on ", "."));
     }
 
     @Override
@@ -63,23 +56,16 @@ record RuleTable(List<TestedServer> servers, List<Row> rows, String command) imp
     /// Returns one line for each server.
     @Override
     public String summary() {
-        return IntStream.range(0, servers.size())
-                .mapToObj(server ->
-                        Stream.of(Status.values())
-                                .filter(status ->
-                                        count(server, status) > 0 || status == Status.FAILED)
-                                .map(status ->
-                                        count(server, status)
-                                                + " "
-                                                + status.label()
-                                                + (status.label().startsWith("known")
-                                                                && count(server, status) > 1
-                                                        ? "s"
-                                                        : ""))
-                                .collect(
-                                        Collectors.joining(
-                                                ", ", servers.get(server).label() + ": ", ".")))
-                .collect(Collectors.joining("\n"));
+        return IntStream.range(0, servers.size()).mapToObj(this::summarize).collect(Collectors.joining("\n"));
+    }
+
+    private String summarize(int server) {
+        var line = new StringJoiner(", ", servers.get(server).label() + ": ", ".");
+        for (Status status : Status.values()) {
+            long count = count(server, status);
+            if (count > 0 || status == Status.FAILED) line.add(count + " " + status.label() + (status.isKnownFailure() && count > 1 ? "s" : ""));
+        }
+        return line.toString();
     }
 
     @Override
@@ -89,7 +75,7 @@ record RuleTable(List<TestedServer> servers, List<Row> rows, String command) imp
                         title(),
                         "Each row is a rule with its test. Click a result to see its run.",
                         command)
-                .put("answer", summary().lines().toList())
+                .put("answer", (summary() + "\n" + describeServers()).lines().toList()).put("result", verdict.toJson())
                 .put("servers", servers.stream().map(TestedServer::label).toList())
                 .put("rules", rows.stream().map(row -> row.toJson(true)).toList())
                 .toString();

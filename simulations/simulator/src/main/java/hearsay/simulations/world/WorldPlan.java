@@ -1,5 +1,6 @@
 package hearsay.simulations.world;
 
+import hearsay.node.version.ServerVersion;
 import hearsay.gossip.model.Slot;
 import hearsay.gossip.topology.ClusterPlan;
 import hearsay.node.config.ConfigTokenizer;
@@ -194,6 +195,16 @@ public record WorldPlan(
         if (!observedNodes.isEmpty())
             all.putAll(observedNodes.get(port - firstPort).overrides().directives());
         return all;
+    }
+
+    /// Returns the name of the version that modelled nodes have, unless they set their own.
+    public String modelVersion() {
+        return directives.getOrDefault("hearsay-version", ServerVersion.DEFAULT.id());
+    }
+
+    /// Names what the nodes run, such as `the model of redis-7.2` or `Valkey 9.1.0`.
+    public String describeServers() {
+        return String.join(" and ", servers().describe()).replace("the model", "the model of " + modelVersion());
     }
 
     public Durability durabilityOf(int port) {

@@ -20,9 +20,9 @@ export function showAnswer(run, moment, box, toggleTheme) {
   const sentences = (run.answer ?? []).filter((sentence) => !isAdvice(sentence)).map((sentence, i) => make(i ? "span" : "strong", {}, `${sentence} `));
   const which = run.which ?? (run.seed ? `seed ${run.seed}` : "");
   box.replaceChildren(
-    make("div", { className: "title" }, make("h1", {}, run.title), make("span", { className: "hint" }, which), run.among ? make("a", { href: "#" }, run.among.says) : "", make("button", { type: "button", className: "theme", title: "Dark or light theme", onclick: toggleTheme }, "◐")),
+    make("div", { className: "title" }, make("h1", {}, run.title), run.result && run.result.outcome !== "passed" ? make("span", { className: "chip bad outcome" }, make("b", {}, run.result.outcome)) : "", make("span", { className: "hint" }, which), run.among ? make("a", { href: "#" }, run.among.says) : "", make("button", { type: "button", className: "theme", title: "Dark or light theme", onclick: toggleTheme }, "◐")),
     make("p", { className: "about" }, run.about ?? ""),
-    make("p", { className: run.logStart ? "sentences cited" : "sentences" }, ...sentences),
+    make("p", { className: run.logStart || run.kind === "sweep" ? "sentences cited" : "sentences" }, ...sentences),
     ...advice,
     run.secondRun ? make("p", { className: "advice" }, make("b", {}, `${run.secondRun[0]} `), run.secondRun.slice(1).join(" ")) : "",
     figures(run, moment),
@@ -41,7 +41,7 @@ function figures(run, moment) {
       : run.result?.outcome === "inconclusive"
       ? [make("span", { className: "chip bad" }, make("b", {}, "inconclusive"))]
       : run.result
-      ? [make("span", { className: "chip" }, run.result.counts)]
+      ? [make("span", { className: run.result.outcome === "passed" ? "chip" : "chip bad" }, run.result.counts)]
       : [];
   if (all.length === 0) return "";
   return make("div", { className: "figures" }, ...laws, ...chips, details(run, moment));

@@ -1,5 +1,6 @@
 package hearsay.simulations.museum;
 
+import hearsay.simulations.limit.Limit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -12,7 +13,7 @@ class BugSymptomTest {
     void rejects_unknown_metric_and_invariant_names() {
         assertThat(KnownBug.all()).isNotEmpty();
         assertThat(BugSymptom.parse("failovers < 1"))
-                .isEqualTo(new BugSymptom.Threshold(MetricId.FAILOVERS, false, 1));
+                .isEqualTo(new BugSymptom.Threshold(Limit.parse("failovers < 1")));
         assertThatIllegalArgumentException().isThrownBy(() -> BugSymptom.parse("failowers < 1"));
         assertThatIllegalArgumentException().isThrownBy(() -> BugSymptom.parse("views-convrge"));
         assertThatIllegalArgumentException()

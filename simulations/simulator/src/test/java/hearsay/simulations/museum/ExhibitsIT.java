@@ -1,5 +1,6 @@
 package hearsay.simulations.museum;
 
+import hearsay.simulations.runner.Experiment;
 import static hearsay.simulations.museum.ExhibitsTest.manualPath;
 import static hearsay.simulations.museum.ExhibitsTest.scenario;
 import static hearsay.simulations.museum.ExhibitsTest.shortName;
@@ -26,12 +27,8 @@ class ExhibitsIT {
     void bug_reproduces_only_under_old_rule(String name) throws IOException, InterruptedException {
         var exhibit = KnownBug.of(name);
 
-        var comparison =
-                KnownBugComparison.of(
-                        exhibit,
-                        scenario(name, exhibit.oldRule()),
-                        scenario(name, exhibit.newRule()),
-                        exhibit.seed());
+        var runs = Experiment.record(List.of(scenario(name, exhibit.oldRule()), scenario(name, exhibit.newRule())), exhibit.seed());
+var comparison = new KnownBugComparison(exhibit, runs.getFirst(), runs.getLast());
 
         assertThat(exhibit.symptom().appearsIn(comparison.before()))
                 .as(comparison.describeBefore())

@@ -33,7 +33,8 @@ class SecondRunIT {
                                 .formatted(before, after),
                         "test.conf",
                         new TreeMap<>());
-        var second = SecondRun.of(scenario.fix().orElseThrow(), ScenarioRun.of(scenario, 1));
+        var fix = scenario.fix().orElseThrow();
+var second = new SecondRun(fix, ScenarioRun.of(scenario, 1), ScenarioRun.of(fix.scenario(), 1));
         assertThat(second.sentences().getFirst())
                 .isEqualTo("A second run with a budget (--set pods=" + after + ") " + effect);
     }

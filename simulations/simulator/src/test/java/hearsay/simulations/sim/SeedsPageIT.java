@@ -1,5 +1,9 @@
 package hearsay.simulations.sim;
 
+import hearsay.simulations.runner.Experiment;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.Variant;
+import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.report.CommandLineBuilder;
 import hearsay.simulations.report.MetricTable;
 import hearsay.simulations.runner.SeedResult;
@@ -47,6 +51,7 @@ class SeedsPageIT {
     private Scenario scenario;
     private Browser browser;
     private List<SeedResult> summaries;
+    private VariantResults results;
     private Path pageFile;
 
     @BeforeAll
@@ -55,13 +60,10 @@ class SeedsPageIT {
         scenario =
                 ScenarioCatalogue.find("kill-master", new TreeMap<>(SETTINGS))
                         .withDuration(Duration.ofSeconds(18));
-        var nullWriter = new PrintWriter(Writer.nullWriter());
-        summaries =
-                new MultiSeedRun(scenario, 1, SEED_COUNT, nullWriter, nullWriter)
-                        .run(Optional.empty())
-                        .summaries();
-        var seeds = new SeedsPage(scenario, summaries, command());
-        ManyRunsData page = seeds.toPage("1.." + SEED_COUNT);
+        results = new Experiment(List.of(Variant.of(scenario, SeedRange.of(1, SEED_COUNT)))).run().first();
+        summaries = results.runs();
+        var seeds = new SeedsPage(results, command());
+        ManyRunsData page = seeds.toPage();
         seeds.embedWorstRuns(page);
         pageFile = tempDir.resolve("seeds.html");
         new SavedPage(pageFile).write(page);
@@ -172,7 +174,7 @@ class SeedsPageIT {
     @Test
     void served_page_reruns_selected_seed() throws Exception {
         ManyRunsData page =
-                new SeedsPage(scenario, summaries, command()).toPage("1.." + SEED_COUNT);
+                new SeedsPage(results, command()).toPage();
         try (var site = new SeedsSite(scenario, page, command(), Optional.of(0))) {
             browser.open(URI.create(site.address()));
             browser.clickText("seed " + worstSeed());
@@ -184,7 +186,7 @@ class SeedsPageIT {
     @Test
     void page_for_thousand_seeds_stays_under_five_megabytes() throws Exception {
         // The file already contains the embedded runs; each further seed adds only its metrics.
-        String metrics = new SeedsPage(scenario, summaries, command()).toPage("1..30").json();
+        String metrics = new SeedsPage(results, command()).toPage().json();
         assertThat(Files.size(pageFile) + 1000.0 / SEED_COUNT * metrics.length())
                 .isLessThan(5_000_000);
     }

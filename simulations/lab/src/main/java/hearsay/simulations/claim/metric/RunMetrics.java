@@ -19,12 +19,9 @@ import java.util.stream.Stream;
 /// @param measurements metrics that have no value in a run that lacks them, such as the duration of
 ///   a failover
 /// @param tallies metrics of events, which are 0 in a run that lacks them, such as `MOVED errors`
-/// @param gaps what makes the run inconclusive
-public record RunMetrics(List<Metric> measurements, List<Metric> tallies, List<String> gaps) {
+public record RunMetrics(List<Metric> measurements, List<Metric> tallies) {
 
-    public RunMetrics(List<Metric> measurements, List<Metric> tallies) {
-        this(measurements, tallies, List.of());
-    }
+
 
     /// The kind of entry that a worker [records][hearsay.client.demonstration.Worker#notes] to add
     /// to a counter. The entry's subject becomes the name of a metric.
@@ -58,7 +55,7 @@ public record RunMetrics(List<Metric> measurements, List<Metric> tallies, List<S
         for (MetricCollector collector : collectors)
             (collector == MetricCollector.VIOLATIONS ? tallies : measurements)
                     .addAll(collector.collect(run));
-        return new RunMetrics(measurements, tallies, run.coverageGaps());
+        return new RunMetrics(measurements, tallies);
     }
 
     /// Returns the totals of the workers' counters; see [#COUNTER_ENTRY].

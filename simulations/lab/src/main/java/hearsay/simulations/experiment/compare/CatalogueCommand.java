@@ -1,5 +1,7 @@
 package hearsay.simulations.experiment.compare;
 
+import hearsay.simulations.sim.TerminalRunner;
+import hearsay.simulations.runner.Variant;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.binary.ServerProgram;
@@ -229,21 +231,9 @@ final class CatalogueCommand implements Callable<Integer> {
                 comparison.isModelSafer() && !comparison.hasWarning());
     }
 
-    private void runUpTo(int count, Scenario scenario, List<SeedResult> results)
-            throws InterruptedException {
+    private void runUpTo(int count, Scenario scenario, List<SeedResult> results) throws IOException, InterruptedException {
         var seeds = new SeedRange(options.seed() + results.size(), options.seed() + count - 1);
-        var shared = Collections.synchronizedList(results);
-        try (var bar =
-                new SeedProgressBar(scenario.name(), seeds.count(), spec.commandLine().getErr())) {
-            new LocalSeedRunner(
-                            seed -> ScenarioRun.of(scenario, seed),
-                            WorldPool.maxParallelism(scenario, WorldPool.CORES))
-                    .run(
-                            seeds,
-                            result -> {
-                                shared.add(result);
-                                bar.onComplete(result);
-                            });
-        }
+        TerminalRunner.local(Optional.empty(), spec.commandLine().getErr())
+                .run(List.of(Variant.of(scenario, seeds)), /* isChoice= */ false, finished -> results.addAll(finished.first().runs()));
     }
 }

@@ -1,30 +1,17 @@
-package hearsay.simulations.runner;
+package hearsay.simulations.answer;
 
-import hearsay.simulations.answer.Outcome;
-import hearsay.simulations.answer.RunSummary;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.StandardMetrics;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// The results of one run that limits and sweeps need.
+/// The metrics of one run, as limits and comparisons see them.
 ///
 /// @param values by the metric's name; infinite for a recovery that never came
 public record RunRow(long seed, Outcome outcome, Map<String, Double> values) {
 
-    public static RunRow of(SeedResult result) {
-        Map<String, Double> values = new LinkedHashMap<>();
-        result.metrics().forEach(metric -> values.put(metric.name(), metric.value()));
-        // Clients that had stopped before a fault have not measured it.
-        if (result.runSummary().flatMap(RunSummary::unobservedFault).isPresent())
-            Stream.of(MetricId.OUTAGE, MetricId.AVAILABILITY)
-                    .map(MetricId::name)
-                    .forEach(values::remove);
-        if (result.verdict().endsInOutage())
-            values.put(MetricId.OUTAGE.name(), Double.POSITIVE_INFINITY);
-        return new RunRow(result.seed(), result.verdict().outcome(), values);
-    }
+
 
     /// Returns NaN if the run has not measured the metric, as when it is inconclusive.
     public double valueOf(MetricId metric) {

@@ -1,0 +1,116 @@
+package hearsay.simulations.run;
+
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
+import hearsay.simulations.text.Durations;
+import java.util.function.Function;
+import java.io.IOException;
+import hearsay.simulations.console.JsonObject;
+import java.util.List;
+import hearsay.simulations.check.MetricId;
+import java.util.Optional;
+import hearsay.simulations.report.OutputDirectory;
+import java.nio.file.Path;
+import java.io.PrintWriter;
+import hearsay.simulations.report.ResultJson;
+import hearsay.simulations.runner.RunJournal;
+import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.statistics.Sample;
+import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.runner.SeedRunner;
+import java.util.SortedMap;
+import hearsay.simulations.console.Table;
+import hearsay.simulations.sim.TerminalRunner;
+import hearsay.simulations.runner.Variant;
+import hearsay.simulations.runner.VariantResults;
+import hearsay.simulations.realtime.WorldKind;
+
+/// Makes the runs of an experiment on real processes, and keeps them in full, because they cannot be repeated.
+final class RealRuns {
+
+    private final Scenario scenario;
+    private final WorldKind world;
+    private final ScenarioExperiment processes;
+    private final Plan plan;
+    private final SortedMap<Long, RunResult> recorded = new ConcurrentSkipListMap<>();
+
+    /// @param clusterCount the number of clusters that share the runs
+    /// @param runtime the options of the command that choose the processes
+    /// @param servers the real servers that they run
+    record Plan(SeedRange seeds, int clusterCount, String runtime, List<Path> servers, boolean resumes) {}
+
+    RealRuns(Scenario scenario, WorldKind world, Function<Scenario, ScenarioExperiment> launcher, Plan plan) {
+        this.scenario = scenario;
+        this.world = world;
+        this.plan = plan;
+        processes = launcher.apply(isSingle() ? scenario : scenario.withoutCriteria());
+        processes.checkPrerequisites();
+    }
+
+    /// Returns the runs as a point of a sweep, which neither prints nor keeps them.
+    Variant asPoint(Variant point) {
+        return point.runBy(plan.runtime, (seeds, onComplete) ->
+                processes.runQuietly(seeds.count(), seeds.from(), plan.clusterCount, (run, outcome) -> onComplete.accept(SeedResult.of(outcome.result()))));
+    }
+
+    /// @param onResults also receives those of an interrupted experiment
+    VariantResults run(Optional<Path> directory, PrintWriter errors, Consumer<VariantResults> onResults) throws IOException, InterruptedException {
+        SeedRunner runner = (seeds, onComplete) ->
+                processes.run(seeds.count(), seeds.from(), plan.clusterCount, (run, outcome) -> onComplete.accept(keep(outcome.result(), directory)));
+        Variant variant = Variant.of(scenario, plan.seeds).runBy(plan.runtime, runner);
+        Optional<Path> shared = directory.filter(path -> !isSingle());
+        TerminalRunner.Reporter reporter = results -> {
+            onResults.accept(results.first());
+            if (shared.isPresent()) new OutputDirectory(shared.get()).writeSummary(results.first());
+        };
+        var journal = shared.map(path -> new RunJournal(path, plan.servers, plan.resumes));
+        return TerminalRunner.local(journal, errors).run(List.of(variant), /* isChoice= */ false, reporter).first();
+    }
+
+    private boolean isSingle() {
+        return plan.seeds.count() == 1;
+    }
+
+    private SeedResult keep(RunResult run, Optional<Path> directory) throws IOException {
+        recorded.put(run.seed(), run);
+        if (directory.isPresent()) {
+            String folder = isSingle() ? "" : "run-" + (run.seed() - plan.seeds.from() + 1);
+            new OutputDirectory(directory.get().resolve(folder)).write(run);
+        }
+        return SeedResult.of(run);
+    }
+
+    /// Returns the runs that were made now, without those from a journal.
+    List<RunResult> recorded() {
+        return List.copyOf(recorded.values());
+    }
+
+    JsonObject toJson(SeedResult run) {
+        RunResult whole = recorded.get(run.seed());
+        return whole != null ? ResultJson.of(whole) : ResultJson.of(run).putAll(ResultJson.of(run.verdict()));
+    }
+
+    /// Prints the conclusion of all runs, and the statistics of each metric.
+    void report(VariantResults results, boolean showsEvidence, PrintWriter out) {
+        out.println();
+        results.answer().forEach(out::println);
+        if (scenario.fix().isPresent()) out.println("The scenario's fix was not run; only sim does that. To try it here, pass its parameters with --set.");
+        out.println();
+        var metrics = new WorldMetrics(world.toString(), results.metrics());
+        var table = new Table("metric", "min", "median", "p90", "max", "runs");
+        for (MetricId id : metrics.ids()) {
+            Sample sample = Sample.of(metrics.of(id));
+            table.addRow(id.title(), formatNumber(sample.min()), formatNumber(sample.median()), formatNumber(sample.p90()), formatNumber(sample.max()), Integer.toString(sample.size()));
+        }
+        out.println(table);
+        if (showsEvidence) out.println(results.verdict().details());
+        out.println(results.verdict().conclusion() + ".");
+        out.flush();
+    }
+
+    private static String formatNumber(double number) {
+        return Durations.formatDecimal(number, number == Math.rint(number) ? 0 : 1);
+    }
+}

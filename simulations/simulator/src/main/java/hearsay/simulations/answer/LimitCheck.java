@@ -1,0 +1,116 @@
+package hearsay.simulations.answer;
+
+import java.util.ArrayList;
+import java.math.BigDecimal;
+import java.util.Comparator;
+import hearsay.simulations.limit.Criteria;
+import java.util.stream.DoubleStream;
+import hearsay.simulations.limit.Limit;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import hearsay.simulations.statistics.Sample;
+import hearsay.simulations.limit.Share;
+import java.math.MathContext;
+
+/// Judges one limit, and collects what the runs have shown about it.
+final class LimitCheck {
+
+    private static final double DEFAULT_CONFIDENCE = 0.95;
+
+    private final Limit limit;
+    private final Criteria criteria;
+    private final List<RunRow> runs;
+    private final List<String> details = new ArrayList<>();
+    private Optional<LimitResult.Evidence> evidence = Optional.empty();
+    private OptionalInt seedsNeeded = OptionalInt.empty();
+    private Optional<String> warning = Optional.empty();
+
+    private LimitCheck(Limit limit, Criteria criteria, List<RunRow> runs) {
+        this.limit = limit;
+        this.criteria = criteria;
+        this.runs = runs;
+    }
+
+    /// @param plannedCount the number of runs that should have been made
+    static LimitResult of(Limit limit, Criteria criteria, List<RunRow> runs, int plannedCount) {
+        var check = new LimitCheck(limit, criteria, runs);
+        Outcome outcome = check.judge(plannedCount);
+        return new LimitResult(limit.text(), limit.aggregate().name(), outcome, String.join("; ", check.details), check.evidence, check.seedsNeeded, check.warning);
+    }
+
+    private Outcome judge(int plannedCount) {
+        double[] values = runs.stream().mapToDouble(run -> run.valueOf(limit.metric())).filter(value -> !Double.isNaN(value)).toArray();
+        int beyondCount = (int) DoubleStream.of(values).filter(value -> !limit.bound().holds(value)).count();
+        if (values.length < plannedCount) {
+            details.add("%s of %s runs did not measure it".formatted(plannedCount - values.length, plannedCount));
+            if (beyondCount > 0 && limit.appliesToEachRun()) details.add("%s of the others %s it".formatted(beyondCount, verb()));
+            return Outcome.UNDECIDED;
+        }
+        double value = limit.aggregate().of(Sample.of(values));
+        var beyond = new Share(beyondCount, values.length);
+        describe(value, beyond);
+        boolean holds = limit.bound().holds(value);
+        Outcome outcome = criteria.confidence().isPresent() ? judgeAllSeeds(holds, beyond, criteria.confidence().getAsDouble()) : judgeTheseRuns(holds);
+        if (outcome != Outcome.PASSED) return outcome;
+        warning = limit.findWeakness(beyondCount > 0);
+        return warning.isPresent() && criteria.isStrict() ? undecided("strict mode accepts no limit with a warning") : Outcome.PASSED;
+    }
+
+    private Outcome judgeTheseRuns(boolean holds) {
+        int needed = limit.aggregate().minRunCount();
+        if (runs.size() >= needed) return holds ? Outcome.PASSED : Outcome.VIOLATED;
+        seedsNeeded = OptionalInt.of(needed);
+        return undecided("it needs at least %s seeds, but had %s".formatted(needed, runs.size()));
+    }
+
+    /// One rare run can move a maximum or a mean by any amount, so only a percentile can be established.
+    private Outcome judgeAllSeeds(boolean holds, Share beyond, double confidence) {
+        if (limit.allowedShare().isEmpty())
+            return holds ? undecided("no number of seeds establishes a %s, so write a percentile or leave out the confidence".formatted(limit.aggregate().name())) : Outcome.VIOLATED;
+        double allowed = limit.allowedShare().getAsDouble();
+        if (holds && beyond.isShownBelow(allowed, confidence)) return Outcome.PASSED;
+        if (beyond.isShownAbove(allowed, confidence))
+            return holds ? undecided("too many runs have another value, so write <= or >=") : Outcome.VIOLATED;
+        seedsNeeded = beyond.runsNeeded(allowed, confidence);
+        if (seedsNeeded.isEmpty())
+            return undecided("that share is just what the %s allows, so try at least twice the seeds".formatted(limit.aggregate().name()));
+        return undecided("%s %% confidence needs %s %s seeds".formatted(Share.formatPercent(confidence), beyond.count() == 0 ? "at least" : "about", seedsNeeded.getAsInt()));
+    }
+
+    private Outcome undecided(String reason) {
+        details.add(reason);
+        return Outcome.UNDECIDED;
+    }
+
+    private void describe(double value, Share beyond) {
+        double confidence = criteria.confidence().orElse(DEFAULT_CONFIDENCE);
+        double maxShare = beyond.upperBound(confidence);
+        evidence = Optional.of(new LimitResult.Evidence(value, beyond, maxShare, confidence));
+        details.add(limit.aggregate().name() + ": " + format(value));
+        if (!limit.appliesToEachRun()) return;
+        String count = "%s of %s runs %s it".formatted(beyond.count(), beyond.runCount(), verb());
+        details.add(maxShare == 1 ? count : "%s, so at most %s %% would".formatted(count, Share.formatPercent(Share.roundUp(maxShare))));
+        if (runs.size() > 1)
+            runs.stream().filter(run -> !limit.bound().holds(run.valueOf(limit.metric())))
+                    .max(Comparator.comparingDouble(run -> Math.abs(run.valueOf(limit.metric()) - limit.bound().limit())))
+                    .ifPresent(run -> details.add("see seed " + run.seed()));
+    }
+
+    private String verb() {
+        return limit.bound().excludesLowValues() ? "miss" : "exceed";
+    }
+
+    /// Uses as many digits as it takes to show on which side of the bound the value is.
+    private String format(double value) {
+        if (Double.isInfinite(value)) return "it never ended";
+        String unit = limit.metric().unit();
+        var exact = BigDecimal.valueOf(value);
+        int digits = unit.equals("ms") ? 3 : Math.max(5, exact.precision() - exact.scale());
+        BigDecimal rounded;
+        do rounded = exact.round(new MathContext(digits++));
+        while (Math.signum(rounded.doubleValue() - limit.bound().limit()) != Math.signum(value - limit.bound().limit()));
+        if (unit.equals("ms") && value >= 1000) return rounded.movePointLeft(3).stripTrailingZeros().toPlainString() + " s";
+        return (rounded.stripTrailingZeros().toPlainString() + " " + unit).strip();
+    }
+}

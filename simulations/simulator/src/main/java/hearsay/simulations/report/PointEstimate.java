@@ -1,0 +1,67 @@
+package hearsay.simulations.report;
+
+import java.util.ArrayList;
+import hearsay.simulations.limit.Estimate;
+import java.util.function.Function;
+import hearsay.simulations.console.JsonObject;
+import java.util.List;
+import hearsay.simulations.check.MetricId;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import hearsay.simulations.runner.VariantResults;
+
+/// One metric at one point of a sweep.
+///
+/// @param baseline the nearest earlier point that differs in one setting
+record PointEstimate(MetricId metric, VariantResults point, Optional<VariantResults> baseline) {
+
+    static List<PointEstimate> of(MetricId metric, List<VariantResults> points) {
+        List<PointEstimate> estimates = new ArrayList<>();
+        for (VariantResults point : points) {
+            var earlier = points.subList(0, estimates.size()).reversed().stream();
+            estimates.add(new PointEstimate(metric, point, earlier.filter(other -> areNeighbours(point, other)).findFirst()));
+        }
+        return estimates;
+    }
+
+    private static boolean areNeighbours(VariantResults first, VariantResults second) {
+        var settings = first.variant().settings().entrySet();
+        return second.variant().settings().entrySet().stream().filter(entry -> !settings.contains(entry)).count() == 1;
+    }
+
+    static String headingOf(MetricId metric) {
+        return (Estimate.isMedian(metric) ? "median " : "mean ") + metric.title();
+    }
+
+    List<String> cells() {
+        Optional<Estimate> estimate = point.estimate(metric);
+        return List.of(point.label(),
+                estimate.map(each -> MetricTable.formatNumber(each.value())).orElse("-"),
+                estimate.map(this::describeInterval).orElse("not in every run"),
+                point.runs().isEmpty() ? "-" : Long.toString(point.worstSeed(metric)),
+                baseline.filter(other -> estimate.isPresent() && other.estimate(metric).isPresent()).map(this::describeChange).orElse(""));
+    }
+
+    JsonObject toJson() {
+        return new JsonObject().put("value", finite(Estimate::value)).put("low", finite(Estimate::low)).put("high", finite(Estimate::high)).put("cells", cells());
+    }
+
+    private @Nullable Double finite(Function<Estimate, Double> part) {
+        return point.estimate(metric).map(part).filter(Double::isFinite).orElse(null);
+    }
+
+    private String describeInterval(Estimate estimate) {
+        if (estimate.low() == Double.NEGATIVE_INFINITY) return "needs 6 seeds";
+        if (estimate.low() == estimate.high() && !Estimate.isMedian(metric)) return "all runs equal";
+        double high = metric.unit().equals("%") ? Math.min(100, estimate.high()) : estimate.high();
+        return MetricTable.formatNumber(Math.max(0, estimate.low())) + " to " + MetricTable.formatNumber(high);
+    }
+
+    private String describeChange(VariantResults other) {
+        Estimate change = Estimate.ofChange(metric, other.valuesOf(metric), point.valuesOf(metric));
+        if (point.runs().size() < Estimate.MIN_RUN_COUNT) return "";
+        if (!change.excludesZero()) return "no difference shown from " + other.label();
+        String size = Double.isFinite(change.value()) ? MetricTable.formatNumber(Math.abs(change.value())) + " " : "";
+        return size + (change.low() > 0 ? "more than " : "less than ") + other.label();
+    }
+}

@@ -1,0 +1,55 @@
+package hearsay.simulations.runner;
+
+import hearsay.simulations.museum.BugSymptom;
+import java.util.List;
+import hearsay.simulations.answer.Outcome;
+import hearsay.simulations.limit.Share;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/// The same seeds of an exhibit, with the bug and with its fix.
+public record ExhibitResults(BugSymptom symptom, VariantResults withBug, VariantResults withFix) {
+
+    private static final double CONFIDENCE = 0.95;
+
+    public ExhibitResults(BugSymptom symptom, Results results) {
+        this(symptom, results.first(), results.variants().getLast());
+    }
+
+    public SortedSet<Long> seedsWithSymptom(VariantResults variant) {
+        SortedSet<Long> seeds = new TreeSet<>();
+        for (SeedResult run : variant.runs())
+            if (run.runSummary().filter(summary -> symptom.appearsIn(run.metrics(), summary)).isPresent()) seeds.add(run.seed());
+        return seeds;
+    }
+
+    /// Returns whether the fix cures more seeds than chance explains, by the sign test on those that differ.
+    public boolean isSignificant() {
+        SortedSet<Long> before = seedsWithSymptom(withBug);
+        SortedSet<Long> after = seedsWithSymptom(withFix);
+        int cured = (int) before.stream().filter(seed -> !after.contains(seed)).count();
+        int harmed = (int) after.stream().filter(seed -> !before.contains(seed)).count();
+        return cured > 0 && new Share(cured, cured + harmed).isShownAbove(0.5, CONFIDENCE);
+    }
+
+    /// The exhibit passes if the fix removes the symptom from all seeds, or significantly from at least half of them.
+    public Outcome outcome() {
+        if (!isComplete(withBug) || !isComplete(withFix)) return Outcome.UNDECIDED;
+        int before = seedsWithSymptom(withBug).size();
+        int after = seedsWithSymptom(withFix).size();
+        boolean isShown = before > 0 && (after == 0 || (2 * after <= before && isSignificant()));
+        return isShown && withFix.verdict().violated().isEmpty() ? Outcome.PASSED : Outcome.VIOLATED;
+    }
+
+    public String conclusion() {
+        if (outcome() == Outcome.UNDECIDED) return "Undecided: some runs did not reach their end.";
+        List<String> violated = withFix.verdict().violated();
+        if (!violated.isEmpty()) return "Violated with the fix: " + String.join(", ", violated) + ".";
+        if (outcome() == Outcome.VIOLATED) return "These seeds do not show that the fix helps.";
+        return isSignificant() ? "The fix helps in more seeds than chance explains." : "Warning: the difference could be chance. Use more seeds.";
+    }
+
+    private static boolean isComplete(VariantResults results) {
+        return results.runs().stream().filter(run -> run.runSummary().isPresent()).count() == results.variant().seeds().count();
+    }
+}

@@ -1,0 +1,68 @@
+package hearsay.simulations.runner;
+
+import java.util.stream.Collectors;
+import hearsay.simulations.limit.Criteria;
+import java.util.function.LongFunction;
+import java.util.Map;
+import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.ScenarioRun;
+import java.util.stream.Stream;
+
+/// One scenario of an [Experiment], with its seeds and the place where they run.
+///
+/// @param settings distinguish it from the other variants; empty if there are none
+public record Variant(Map<String, String> settings, Scenario scenario, SeedRange seeds, Executor executor) {
+
+    public sealed interface Executor {}
+
+    /// Simulates on the cores of this machine. An exception ends the experiment.
+    public record Local(LongFunction<SeedResult> simulation) implements Executor {}
+
+    /// @param runtime identifies the runtime with its options and programs; "" for virtual time
+    public record External(String runtime, SeedRunner runner) implements Executor {}
+
+    public static Variant of(Scenario scenario, SeedRange seeds) {
+        boolean isStrict = !scenario.criteria().limits().isEmpty() && isStrictMode();
+        Scenario judged = isStrict ? scenario.withCriteria(scenario.criteria().with(Criteria.STRICT)) : scenario;
+        var runner = new LocalSeedRunner(seed -> ScenarioRun.of(scenario, seed));
+        return new Variant(Map.of(), judged, seeds, new Local(runner::runSeed));
+    }
+
+    /// As in the test kit, an unknown value switches the mode on, so that a typo cannot switch a check off.
+    private static boolean isStrictMode() {
+        return Stream.of(System.getProperty("hearsay.strict", ""), System.getenv().getOrDefault("HEARSAY_STRICT", ""))
+                .anyMatch(value -> !value.strip().matches("(?i)|0|false|no|off"));
+    }
+
+    public Variant withSettings(Map<String, String> newSettings) {
+        return new Variant(newSettings, scenario, seeds, executor);
+    }
+
+    /// For callers that need more of a run than its summary. Several threads call the function at once.
+    public Variant simulatedBy(LongFunction<SeedResult> simulation) {
+        return new Variant(settings, scenario, seeds, new Local(simulation));
+    }
+
+    public Variant runBy(String runtime, SeedRunner runner) {
+        return new Variant(settings, scenario, seeds, new External(runtime, runner));
+    }
+
+    String runtime() {
+        return executor instanceof External external ? external.runtime : "";
+    }
+
+    public boolean isInVirtualTime() {
+        return runtime().isEmpty();
+    }
+
+    /// Repeats one of its simulated runs, with all that a page shows.
+    public RunResult replay(long seed) {
+        return ScenarioRun.runRecorded(scenario.withoutCriteria(), seed);
+    }
+
+    /// Returns the settings as in `timeout=1s replicas=2`.
+    public String label() {
+        return settings.entrySet().stream().map(Object::toString).collect(Collectors.joining(" "));
+    }
+}

@@ -1,0 +1,104 @@
+package hearsay.simulations.runner;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.stream.DoubleStream;
+import hearsay.simulations.limit.Estimate;
+import java.util.List;
+import hearsay.simulations.check.Metric;
+import hearsay.simulations.check.MetricId;
+import java.util.Optional;
+import hearsay.simulations.answer.OutcomeReport;
+import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.answer.RunRow;
+import hearsay.simulations.answer.RunSummary;
+import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.answer.Verdict;
+
+/// The runs of one variant in the order of their seeds, and the verdict on them.
+public final class VariantResults {
+
+    private final Variant variant;
+    private final List<SeedResult> runs;
+    private final List<RunRow> rows;
+    private final Verdict verdict;
+
+    public VariantResults(Variant variant, Collection<SeedResult> runs) {
+        this.variant = variant;
+        this.runs = List.copyOf(runs);
+        rows = runs.stream().map(SeedResult::toRow).toList();
+        verdict = Verdict.ofRuns(runs.stream().map(SeedResult::verdict).toList(), rows, variant.seeds().count(), variant.scenario().criteria());
+    }
+
+    private VariantResults(Variant variant, Verdict verdict) {
+        this.variant = variant;
+        this.verdict = verdict;
+        runs = List.of();
+        rows = List.of();
+    }
+
+    VariantResults withoutRuns() {
+        return new VariantResults(variant, verdict);
+    }
+
+    /// Judges finished runs of one scenario with consecutive seeds.
+    public static VariantResults of(List<RunResult> runs) {
+        RunResult first = runs.getFirst();
+        return new VariantResults(Variant.of(first.scenario(), SeedRange.of(first.seed(), runs.size())), runs.stream().map(SeedResult::of).toList());
+    }
+
+    public Variant variant() {
+        return variant;
+    }
+
+    public Scenario scenario() {
+        return variant.scenario();
+    }
+
+    public String label() {
+        return variant.label();
+    }
+
+    public List<SeedResult> runs() {
+        return runs;
+    }
+
+    public List<RunRow> rows() {
+        return rows;
+    }
+
+    public Verdict verdict() {
+        return verdict;
+    }
+
+    public List<List<Metric>> metrics() {
+        return runs.stream().map(SeedResult::metrics).toList();
+    }
+
+    /// Returns the sentences that summarize the runs and their limits.
+    public List<String> answer() {
+        List<RunSummary> summaries = runs.stream().flatMap(run -> run.runSummary().stream()).toList();
+        List<String> sentences = new ArrayList<>();
+        if (summaries.size() < runs.size()) sentences.add("%s of %s runs did not reach their end.".formatted(runs.size() - summaries.size(), runs.size()));
+        if (!summaries.isEmpty()) sentences.addAll(OutcomeReport.of(summaries));
+        return verdict.addLimitsTo(sentences);
+    }
+
+    /// Returns NaN for a run that has not measured the metric.
+    public double[] valuesOf(MetricId metric) {
+        return rows.stream().mapToDouble(row -> row.valueOf(metric)).toArray();
+    }
+
+    /// Is empty unless every run has measured the metric, because those that have not may be the worst.
+    public Optional<Estimate> estimate(MetricId metric) {
+        double[] values = valuesOf(metric);
+        boolean isComplete = values.length == variant.seeds().count() && DoubleStream.of(values).noneMatch(Double::isNaN);
+        return isComplete ? Optional.of(Estimate.of(metric, values)) : Optional.empty();
+    }
+
+    public long worstSeed(MetricId metric) {
+        int sign = metric.isLowWorse() ? -1 : 1;
+        return rows.stream().max(Comparator.comparingDouble(row -> sign * row.valueOf(metric))).map(RunRow::seed).orElse(variant.seeds().from());
+    }
+}

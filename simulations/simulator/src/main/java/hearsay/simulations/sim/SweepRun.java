@@ -1,0 +1,55 @@
+package hearsay.simulations.sim;
+
+import hearsay.simulations.story.BadStory;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import hearsay.simulations.console.CommandFailedException;
+import java.io.IOException;
+import hearsay.simulations.console.JsonReport;
+import java.util.List;
+import java.util.Optional;
+import hearsay.simulations.report.OutputDirectory;
+import java.nio.file.Path;
+import java.io.PrintWriter;
+import hearsay.simulations.console.ProgramName;
+import hearsay.simulations.page.ReportOption;
+import hearsay.simulations.runner.Results;
+import hearsay.simulations.console.ShellQuoting;
+import hearsay.simulations.report.SweepReport;
+import hearsay.simulations.runner.Variant;
+import picocli.CommandLine.Model.CommandSpec;
+
+/// Runs a sweep for `sim` or `run`, and prints and writes its report.
+///
+/// @param commandOf returns the command that shows the run of a variant with a seed
+public record SweepRun(List<Variant> variants, BiFunction<Variant, Long, String> commandOf, CommandSpec spec) {
+
+    /// Returns the exit code.
+    public int run(TerminalRunner runner, Optional<Path> directory, ReportOption page) throws IOException, InterruptedException {
+        if (directory.isPresent()) {
+            Optional<String> conflict = OutputDirectory.findSummaryConflict(directory.get());
+            if (conflict.isPresent()) throw new CommandFailedException(BadStory.EXIT_CODE, conflict.get());
+        }
+        Results results = runner.run(variants, /* isChoice= */ true, finished -> report(finished, directory));
+        page.write(new SweepReport(results, commandOf, command()), spec.commandLine().getOut());
+        return results.verdict().exitCode();
+    }
+
+    private void report(Results results, Optional<Path> directory) throws IOException {
+        var report = new SweepReport(results, commandOf, command());
+        PrintWriter out = spec.commandLine().getOut();
+        String servers = variants.stream().filter(Variant::isInVirtualTime).map(variant -> variant.scenario().world().describeServers()).distinct().collect(Collectors.joining(" and "));
+        out.printf("%s, seeds %s at each of %s settings%s%n%n%s", report.title(), variants.getFirst().seeds(), variants.size(), servers.isEmpty() ? "" : ", on " + servers, report.summary());
+        JsonReport.putAll(out, report.toJson().members());
+        if (directory.isPresent()) {
+            new OutputDirectory(directory.get()).write(report);
+            out.println("written to " + directory.get());
+        }
+        out.flush();
+    }
+
+    private String command() {
+        String program = spec.parent() == null ? spec.name() : ProgramName.NAME;
+        return spec.root().commandLine().getParseResult().originalArgs().stream().map(ShellQuoting::quote).collect(Collectors.joining(" ", program + " ", ""));
+    }
+}
