@@ -45,6 +45,29 @@
           <artifactId>clients</artifactId>
           <scope>test</scope>
         </dependency>
+        <!-- The contract of experiments includes `run` and claims. -->
+        <dependency>
+          <groupId>hearsay</groupId>
+          <artifactId>run</artifactId>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>hearsay</groupId>
+          <artifactId>lab</artifactId>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
         <dependency>
           <groupId>hearsay</groupId>
           <artifactId>test-helpers</artifactId>

@@ -25,6 +25,17 @@
       <groupId>hearsay</groupId>
       <artifactId>testkit-nodes</artifactId>
     </dependency>
+    <!-- For the readers of the files that a scenario's `like` names. -->
+    <dependency>
+      <groupId>hearsay</groupId>
+      <artifactId>launcher</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>
@@ -66,23 +77,36 @@
                   <include>org.scala-lang.modules:scala-java8-compat_2.13</include>
                   <include>org.slf4j:slf4j-api</include>
                   <include>org.ow2.asm:asm</include>
+                  <include>hearsay:launcher</include>
+                  <include>com.fasterxml.jackson.core:*</include>
+                  <include>com.fasterxml.jackson.datatype:jackson-datatype-jdk8</include>
+                  <include>org.apache.commons:commons-statistics-*</include>
+                  <include>org.apache.commons:commons-numbers-*</include>
+                  <include>org.apache.commons:commons-rng-*</include>
+                  <include>org.webjars.npm:uplot</include>
                 </includes>
               </artifactSet>
               <filters>
                 <filter>
                   <artifact>*:*</artifact>
                   <excludes>
-                    <exclude>META-INF/maven/**</exclude>
+                    <exclude>META-INF/maven/**/pom.xml</exclude>
                     <exclude>META-INF/versions/**</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/spring.factories</exclude>
                     <exclude>module-info.class</exclude>
                     <exclude>logback.xml</exclude>
-                    <exclude>scenarios/**</exclude>
                     <exclude>hearsay/simulations/hosting/**</exclude>
                     <exclude>hearsay/simulations/junit/**</exclude>
-                    <exclude>hearsay/simulations/page/**</exclude>
                   </excludes>
+                </filter>
+                <filter>
+                  <artifact>hearsay:launcher</artifact>
+                  <includes>
+                    <include>hearsay/simulations/deployment/**</include>
+                    <include>hearsay/simulations/process/reshard/**</include>
+                    <include>META-INF/services/*ClusterReader</include>
+                  </includes>
                 </filter>
               </filters>
               <transformers>

@@ -28,7 +28,7 @@ public final class SentinelRuleVariants {
                     NO_OFFSET_ZERO,
                     FIXED_GOSSIP_COUNT,
                     ONLY_PONGS_COUNT,
-                    MASTERS_IN_TURN,
+                    MASTERS_IN_TURN, ELECTIONS_RESTART,
                     REFUSALS_EXPLAINED ->
                     new SentinelRules(differences);
         };

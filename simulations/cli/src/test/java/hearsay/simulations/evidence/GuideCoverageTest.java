@@ -20,10 +20,10 @@ import picocli.CommandLine;
 /// command in the manual has valid syntax. [GuideCommandsIT] runs the commands.
 class GuideCoverageTest {
 
-    /// The guides whose examples `simulations/packages/check` runs.
+    /// The guides whose examples `simulations/packages/check` or the tests of the jars run.
     private static final Set<String> PACKAGE_GUIDES =
             Set.of(
-                    "test-in-java.md",
+                    "experiments-in-java.md", "test-in-java.md",
                     "test-in-node.md",
                     "test-in-python.md",
                     "test-in-virtual-time.md",

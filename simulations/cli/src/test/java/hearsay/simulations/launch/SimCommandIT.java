@@ -81,7 +81,7 @@ class SimCommandIT {
         int descriptionIndex = result.out.indexOf("Redis before 6.2.8: ");
         int metrics = result.out.indexOf("old rule");
         int watchHintIndex =
-                result.out.indexOf("hearsay sim museum/paused-clients --seed 2 --watch");
+                result.out.indexOf("hearsay sim museum/paused-clients --seed 1 --watch");
         assertTrue(
                 0 < descriptionIndex && descriptionIndex < metrics && metrics < watchHintIndex,
                 result.out);

@@ -62,9 +62,11 @@ public final class KeywordAliases {
         return new ClassLoader(Thread.currentThread().getContextClassLoader()) {
             @Override
             protected Enumeration<URL> findResources(String name) throws IOException {
-                return name.startsWith("stories/")
-                        ? getParent().getResources(name.replaceFirst("stories", "scenarios"))
-                        : Collections.emptyEnumeration();
+                String current = name.replaceFirst("^stories/", "scenarios/");
+                if (getParent().getResource(current) != null)
+                    return current.equals(name) ? Collections.emptyEnumeration() : getParent().getResources(current);
+                // The test kit keeps the built-in scenarios off the user's class path.
+                return KeywordAliases.class.getClassLoader().getResources(current);
             }
         };
     }

@@ -1,5 +1,7 @@
 package hearsay.simulations.claim;
 
+import java.util.ArrayList;
+import hearsay.simulations.check.Invariants;
 import hearsay.simulations.answer.LimitResult;
 import hearsay.simulations.answer.Outcome;
 import java.util.stream.Stream;
@@ -58,10 +60,12 @@ record ClaimOutcome(
                 && claim.trials().stream().allMatch(trial -> value(trial).isPresent());
     }
 
-    /// Returns why the runs cannot decide the claim. A violated invariant is no such reason, because a claim may be about one.
+    /// Returns why the runs cannot decide the claim. A violated invariant is no such reason, because many claims are about one.
     List<String> gaps() {
-        var unmet = verdictOfRuns.limits().stream().filter(limit -> limit.outcome() != Outcome.PASSED);
-        return Stream.concat(verdictOfRuns.gaps().stream(), unmet.map(LimitResult::describe)).toList();
+        List<String> gaps = new ArrayList<>(verdictOfRuns.gaps());
+        for (LimitResult limit : verdictOfRuns.limits()) if (limit.outcome() != Outcome.PASSED) gaps.add(limit.describe());
+        if (verdictOfRuns.violated().contains(Invariants.STEPS.name())) gaps.add("A step failed.");
+        return gaps;
     }
 
     boolean holds(Trial trial) {

@@ -155,6 +155,8 @@ public final class ClaimsCommand implements Callable<Integer> {
                 progress.close();
                 if (all) out.println(claim.id() + "  " + OutcomeFormatter.verdictSentence(outcome));
                 else out.println(OutcomeFormatter.of(outcome));
+                List<String> violated = outcome.verdictOfRuns().violated();
+                if (!all && !violated.isEmpty()) out.println("Violated in these runs: " + String.join(", ", violated) + ".");
             } catch (CommandFailedException e) {
                 skipReasons.put(claim.id(), e.text());
                 JsonReport.add(out, "claims", toJson(claim).put("skipped", e.text()));
@@ -177,7 +179,7 @@ public final class ClaimsCommand implements Callable<Integer> {
     private static JsonObject toJson(ClaimOutcome outcome) {
         return toJson(outcome.claim())
                 .put("verdict", outcome.isDecided() ? outcome.verdict() : null)
-                .put("inconclusiveBecause", outcome.gaps())
+                .put("inconclusiveBecause", outcome.gaps()).put("result", outcome.verdictOfRuns().toJson())
                 .put("asExpected", outcome.isAsExpected())
                 .put("answer", outcome.answer());
     }

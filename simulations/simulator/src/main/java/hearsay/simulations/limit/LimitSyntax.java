@@ -1,5 +1,6 @@
 package hearsay.simulations.limit;
 
+import java.util.stream.Collectors;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
@@ -30,6 +31,8 @@ public final class LimitSyntax {
             "median latency", MetricId.MEDIAN_LATENCY);
     // spotless:on
 
+    private static final Map<String, MetricId> METRICS = StandardMetrics.all().stream().distinct().collect(Collectors.toMap(id -> toWords(id.name()), id -> id));
+
     private LimitSyntax() {}
 
     static Limit parse(String text) {
@@ -58,7 +61,7 @@ public final class LimitSyntax {
     }
 
     private static Optional<MetricId> findMetric(String words) {
-        return StandardMetrics.all().stream().filter(id -> toWords(id.name()).equals(words)).findFirst().or(() -> Optional.ofNullable(ALIASES.get(words)));
+        return Optional.ofNullable(METRICS.get(words)).or(() -> Optional.ofNullable(ALIASES.get(words)));
     }
 
     private static String toWords(String text) {

@@ -30,11 +30,23 @@ public record Share(int count, int runCount) {
 
     /// Returns how many runs would show on which side of a share this one lies, if it stays the same. Empty if the two are too close.
     public OptionalInt runsNeeded(double share, double confidence) {
-        for (int runs = runCount + 1; runs <= MAX_RUN_COUNT; runs += 1 + runs / 1000) {
-            var larger = new Share((int) Math.round((double) count * runs / runCount), runs);
-            if (larger.isShownBelow(share, confidence) || larger.isShownAbove(share, confidence)) return OptionalInt.of(runs);
+        int tooFew = runCount;
+        int enough = runCount;
+        do {
+            if (enough > MAX_RUN_COUNT) return OptionalInt.empty();
+            enough *= 2;
+        } while (!wouldDecide(enough, share, confidence));
+        while (enough - tooFew > 1) {
+            int middle = (tooFew + enough) / 2;
+            if (wouldDecide(middle, share, confidence)) enough = middle;
+            else tooFew = middle;
         }
-        return OptionalInt.empty();
+        return OptionalInt.of(enough);
+    }
+
+    private boolean wouldDecide(int runs, double share, double confidence) {
+        var larger = new Share((int) Math.round((double) count * runs / runCount), runs);
+        return larger.isShownBelow(share, confidence) || larger.isShownAbove(share, confidence);
     }
 
     /// Formats 0.999 as `99.9`.

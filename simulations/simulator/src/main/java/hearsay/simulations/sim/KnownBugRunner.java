@@ -134,7 +134,7 @@ final class KnownBugRunner {
                 Durations.formatExactSeconds(comparison.divergedAt().truncatedTo(MILLIS));
         out.printf("%nBoth runs have seed %s, and are identical until %s.%n", seed, divergence);
         var commands = new Table("", "");
-        commands.addRow("Test the fix:", options.commandLineBuilder(name).seeds("20"));
+        commands.addRow("Test the fix:", options.commandLineBuilder(name).seeds("60"));
         commands.addRow("See it:", options.commandLineBuilder(name).simCommand(seed) + " --watch");
         commands.addRow(
                 "Share it:",

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /// A scenario whose steps state a rule.
 ///
 /// @param name the argument with which `sim` runs it
-record ProtocolTest(String name, Scenario scenario) {
+public record ProtocolTest(String name, Scenario scenario) {
 
     /// Returns the name of its directory.
     String section() {
@@ -30,7 +30,7 @@ record ProtocolTest(String name, Scenario scenario) {
     /// @param arguments files, directories, and sections or tests of the specification; none for
     ///   all of that
     /// @throws BadStory with the errors of all tests
-    static List<ProtocolTest> load(
+    public static List<ProtocolTest> load(
             List<String> arguments, SortedMap<String, String> settings, boolean isForRealServers)
             throws IOException {
         Set<String> names =

@@ -15,7 +15,7 @@ import java.util.Optional;
 ///
 /// @param name as it was given to `--server`
 /// @param version empty for a real server, and for the version that each test names
-record TestedServer(String name, Optional<ServerProgram> program, Optional<ServerVersion> version) {
+public record TestedServer(String name, Optional<ServerProgram> program, Optional<ServerVersion> version) {
 
     private static final String VERSION_DIRECTIVE = "hearsay-version";
 
@@ -23,7 +23,7 @@ record TestedServer(String name, Optional<ServerProgram> program, Optional<Serve
     private static final Duration TURN_TIMEOUT = Duration.ofSeconds(10);
 
     /// @throws BadStory if the name is neither a version nor a suitable program
-    static TestedServer find(String name) {
+    public static TestedServer find(String name) {
         Optional<ServerVersion> version = ServerVersion.fromId(name);
         return new TestedServer(
                 name,

@@ -1,5 +1,12 @@
 package hearsay.simulations.museum;
 
+import hearsay.simulations.runner.ExhibitResults;
+import hearsay.simulations.answer.Outcome;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.tiers.Soak;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import hearsay.simulations.runner.Variant;
 import hearsay.simulations.runner.Experiment;
 import static hearsay.simulations.museum.ExhibitsTest.manualPath;
 import static hearsay.simulations.museum.ExhibitsTest.scenario;
@@ -60,5 +67,27 @@ var comparison = new KnownBugComparison(exhibit, runs.getFirst(), runs.getLast()
 
     private static List<String> extractTimes(String text) {
         return TIME_PATTERN.matcher(text).results().map(MatchResult::group).toList();
+    }
+
+    @Soak
+    @ParameterizedTest
+    @MethodSource("hearsay.simulations.museum.ExhibitsTest#names")
+    void every_fix_helps_over_many_seeds(String name) throws Exception {
+        assertFixHelps(name, 60);
+    }
+
+    @Test
+    void fix_of_split_votes_is_not_shown_by_a_chosen_seed() throws Exception {
+        assertFixHelps("museum/split-votes", 20);
+    }
+
+    private static void assertFixHelps(String name, int seedCount) throws Exception {
+        var exhibit = KnownBug.of(name);
+        List<Variant> variants = Stream.of(exhibit.oldRule(), exhibit.newRule()).map(rule -> Variant.of(scenario(name, rule), SeedRange.of(1, seedCount))).toList();
+
+        var results = new ExhibitResults(exhibit.symptom(), new Experiment(variants).run());
+
+        assertThat(results.outcome()).as(results.conclusion()).isEqualTo(Outcome.PASSED);
+        assertThat(results.isSignificant()).isTrue();
     }
 }

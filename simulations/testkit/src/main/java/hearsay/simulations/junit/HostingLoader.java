@@ -1,5 +1,6 @@
 package hearsay.simulations.junit;
 
+import hearsay.simulations.hosting.Experiments;
 import hearsay.simulations.hosting.Hosting;
 import hearsay.simulations.hosting.Simulator;
 import java.lang.ref.SoftReference;
@@ -22,6 +23,8 @@ final class HostingLoader {
 
     /// Never collected, because its agent can be installed only once.
     private static @Nullable Simulator simulator;
+
+    private static @Nullable ClassLoader simulatorLoader;
 
     private HostingLoader() {}
 
@@ -56,13 +59,20 @@ final class HostingLoader {
 
     /// @throws IllegalStateException if the simulator is not on the class path
     static synchronized Simulator simulator() {
-        if (simulator != null) return simulator;
-        var loader = loaderOf("simulator");
-        if (loader.getResource(Simulator.IMPLEMENTATION.replace('.', '/') + ".class") == null)
-            throw new IllegalStateException(
-                    "@Simulated needs the test dependency hearsay:virtual-time, in the same version as hearsay:testkit");
-        simulator = (Simulator) instantiate(Simulator.IMPLEMENTATION, loader);
+        if (simulator == null) simulator = (Simulator) instantiateInSimulator(Simulator.IMPLEMENTATION, "@Simulated");
         return simulator;
+    }
+
+    /// @throws IllegalStateException if the simulator is not on the class path
+    static Experiments experiments() {
+        return (Experiments) instantiateInSimulator(Experiments.IMPLEMENTATION, "Experiment");
+    }
+
+    private static synchronized Object instantiateInSimulator(String className, String feature) {
+        if (simulatorLoader == null) simulatorLoader = loaderOf("simulator");
+        if (simulatorLoader.getResource(className.replace('.', '/') + ".class") == null)
+            throw new IllegalStateException(feature + " needs the test dependency hearsay:virtual-time, in the same version as hearsay:testkit");
+        return instantiate(className, simulatorLoader);
     }
 
     private static ClassLoader loaderOf(String bundle) {

@@ -1,0 +1,87 @@
+package hearsay.simulations.runner;
+
+import java.util.ArrayList;
+import hearsay.tiers.ComputeOnly;
+import hearsay.simulations.limit.Criteria;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Optional;
+import hearsay.simulations.answer.Outcome;
+import java.nio.file.Path;
+import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.scenario.ScenarioRun;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import java.util.TreeMap;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+@ComputeOnly
+class ExperimentIT {
+
+    private static final Scenario CALM = ScenarioFile.read("about = test, lasts = 1s, settles = 1s, world.replicas = 0", "calm.conf", new TreeMap<>());
+
+    @TempDir Path directory;
+
+    private final List<Long> simulated = new ArrayList<>();
+    private final List<String> messages = new ArrayList<>();
+
+    private Experiment experiment(Scenario scenario, List<Path> programs, boolean resumes) {
+        simulated.clear();
+        Variant variant = Variant.of(scenario, new SeedRange(7, 9)).simulatedBy(seed -> {
+            simulated.add(seed);
+            return SeedResult.of(ScenarioRun.of(scenario, seed));
+        });
+        return new Experiment(List.of(variant)).threads(1).journal(Optional.of(new RunJournal(directory, programs, resumes))).listener(new Experiment.Listener() {
+            @Override
+            public void onMessage(String text) {
+                messages.add(text);
+            }
+        });
+    }
+
+    @Test
+    void stopped_experiment_has_its_finished_runs_and_does_not_pass() throws Exception {
+        Results partial = experiment(CALM, List.of(), true).until(run -> run.seed() == 8).run();
+
+        assertThat(partial.first().runs()).extracting(SeedResult::seed).containsExactly(7L, 8L);
+        assertThat(partial.verdict().gaps()).containsExactly("Only 2 of 3 runs were made.");
+
+        Results resumed = experiment(CALM.withCriteria(Criteria.STRICT), List.of(), true).run();
+
+        assertThat(simulated).containsExactly(9L);
+        assertThat(resumed.first().runs()).startsWith(partial.first().runs().toArray(SeedResult[]::new));
+        assertThat(resumed.verdict().outcome()).isEqualTo(Outcome.PASSED);
+    }
+
+    @Test
+    void runs_of_a_rebuilt_program_are_not_reused() throws Exception {
+        Path program = Files.writeString(directory.resolve("server"), "one");
+        experiment(CALM, List.of(program), true).run();
+        Files.writeString(program, "two");
+        experiment(CALM, List.of(program), true).run();
+
+        assertThat(simulated).hasSize(3);
+        assertThat(messages).singleElement().asString().contains("3 saved runs are not reused", "another build");
+    }
+
+    @Test
+    void altered_line_is_run_again() throws Exception {
+        experiment(CALM, List.of(), true).run();
+        Path journal = directory.resolve(RunJournal.FILE);
+        Files.writeString(journal, Files.readString(journal).replaceFirst("\"value\":0", "\"value\":1").replace("\n", "\r\n"));
+        experiment(CALM, List.of(), true).run();
+
+        assertThat(simulated).containsExactly(7L);
+    }
+
+    @Test
+    void fresh_start_discards_earlier_runs_for_good() throws Exception {
+        experiment(CALM, List.of(), true).run();
+        experiment(CALM, List.of(), false).until(run -> true).run();
+        experiment(CALM, List.of(), true).run();
+
+        assertThat(simulated).containsExactly(8L, 9L);
+    }
+}

@@ -1,0 +1,54 @@
+package hearsay.simulations.junit;
+
+import java.time.Duration;
+import java.util.function.DoubleFunction;
+
+/// A quantity that the runs of an [Experiment] measure, with the type of its values.
+public final class Metric<T> {
+
+    /// The time of a recovery that never came. It is longer than any other.
+    public static final Duration NEVER = Duration.ofNanos(Long.MAX_VALUE);
+
+    /// The longest time for which a shard accepted no writes.
+    public static final Metric<Duration> OUTAGE = time("outage");
+
+    /// The time until the first master that failed was replaced.
+    public static final Metric<Duration> FAILOVER = time("failover");
+
+    public static final Metric<Duration> LONGEST_FAILOVER = time("longest failover");
+    public static final Metric<Duration> LATENCY_P99 = time("latency p99");
+
+    /// The operations that succeeded, in percent.
+    public static final Metric<Double> AVAILABILITY = named("availability");
+
+    public static final Metric<Double> FAILOVERS = named("failovers");
+    public static final Metric<Double> NEEDLESS_FAILOVERS = named("needless failovers");
+    public static final Metric<Double> LOST_WRITES = named("lost acknowledged writes");
+
+    private final String name;
+    private final DoubleFunction<T> converter;
+
+    private Metric(String name, DoubleFunction<T> converter) {
+        this.name = name;
+        this.converter = converter;
+    }
+
+    /// Returns any metric that a limit can name. Times are then in milliseconds, and infinite for a recovery that never came.
+    public static Metric<Double> named(String name) {
+        return new Metric<>(name, value -> value);
+    }
+
+    private static Metric<Duration> time(String name) {
+        return new Metric<>(name, millis -> Duration.ofNanos(Math.round(millis * 1e6)));
+    }
+
+    T convert(double value) {
+        return converter.apply(value);
+    }
+
+    /// Returns the name.
+    @Override
+    public String toString() {
+        return name;
+    }
+}
