@@ -1,5 +1,7 @@
 package hearsay.simulations.experiment;
 
+import hearsay.simulations.run.RealRunReport;
+import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.page.ReportOption;
@@ -86,7 +88,7 @@ abstract class MasterCrashCommand implements Callable<Integer> {
                                 completedRuns.add(outcome);
                                 options.writeJson(toJson(outcomes));
                             });
-            experiment.getValue().report(completedRuns);
+            RealRunReport.print(VariantResults.of(ScenarioExperiment.results(completedRuns)), /* showsEvidence= */ false, out);
             page.add(world, ScenarioExperiment.results(completedRuns));
             metrics.add(WorldMetrics.of(world, ScenarioExperiment.results(completedRuns)));
             out.println();

@@ -118,7 +118,7 @@ this.showAll = showAll;
 
     private void report(WorldKind world, VariantResults results) {
         RealRuns runs = Objects.requireNonNull(realRuns.get(world));
-        runs.report(results, showAll, out);
+        RealRunReport.print(results, showAll, out);
         List<RunResult> recorded = runs.recorded();
         page.add(world, results, recorded);
         metrics.add(new WorldMetrics(world.toString(), results.metrics()));

@@ -31,7 +31,6 @@ import hearsay.simulations.realtime.WorldKind;
 final class RealRuns {
 
     private final Scenario scenario;
-    private final WorldKind world;
     private final ScenarioExperiment processes;
     private final Plan plan;
     private final SortedMap<Long, RunResult> recorded = new ConcurrentSkipListMap<>();
@@ -41,9 +40,8 @@ final class RealRuns {
     /// @param servers the real servers that they run
     record Plan(SeedRange seeds, int clusterCount, String runtime, List<Path> servers, boolean resumes) {}
 
-    RealRuns(Scenario scenario, WorldKind world, Function<Scenario, ScenarioExperiment> launcher, Plan plan) {
+    RealRuns(Scenario scenario, Function<Scenario, ScenarioExperiment> launcher, Plan plan) {
         this.scenario = scenario;
-        this.world = world;
         this.plan = plan;
         processes = launcher.apply(isSingle() ? scenario : scenario.withoutCriteria());
         processes.checkPrerequisites();
@@ -92,25 +90,4 @@ final class RealRuns {
         return whole != null ? ResultJson.of(whole) : ResultJson.of(run).putAll(ResultJson.of(run.verdict()));
     }
 
-    /// Prints the conclusion of all runs, and the statistics of each metric.
-    void report(VariantResults results, boolean showsEvidence, PrintWriter out) {
-        out.println();
-        results.answer().forEach(out::println);
-        if (scenario.fix().isPresent()) out.println("The scenario's fix was not run; only sim does that. To try it here, pass its parameters with --set.");
-        out.println();
-        var metrics = new WorldMetrics(world.toString(), results.metrics());
-        var table = new Table("metric", "min", "median", "p90", "max", "runs");
-        for (MetricId id : metrics.ids()) {
-            Sample sample = Sample.of(metrics.of(id));
-            table.addRow(id.title(), formatNumber(sample.min()), formatNumber(sample.median()), formatNumber(sample.p90()), formatNumber(sample.max()), Integer.toString(sample.size()));
-        }
-        out.println(table);
-        if (showsEvidence) out.println(results.verdict().details());
-        out.println(results.verdict().conclusion() + ".");
-        out.flush();
-    }
-
-    private static String formatNumber(double number) {
-        return Durations.formatDecimal(number, number == Math.rint(number) ? 0 : 1);
-    }
 }

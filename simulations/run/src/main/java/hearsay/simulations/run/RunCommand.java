@@ -268,7 +268,7 @@ public class RunCommand implements Callable<Integer> {
         }
         out.println(loaded.name() + ": " + loaded.description());
         VariantResults results = runs.run(Optional.ofNullable(outputDir), spec.commandLine().getErr(), finished -> {
-            runs.report(finished, showAll, out);
+            RealRunReport.print(finished, showAll, out);
             JsonReport.put(out, "story", loaded.name());
             JsonReport.putAll(out, ResultJson.of(finished.verdict()).members());
             JsonReport.put(out, "runs", finished.runs().stream().map(runs::toJson).toList());
@@ -296,7 +296,7 @@ public class RunCommand implements Callable<Integer> {
 
     private RealRuns realRuns(Scenario scenario, WorldKind world, PortRangeAllocator ports) {
         var plan = new RealRuns.Plan(seeds(), options.get(AT_ONCE), runtimeArguments(world), serverPaths(world), resume);
-        return new RealRuns(scenario, world, each -> newExperiment(each, world, ports), plan);
+        return new RealRuns(scenario, each -> newExperiment(each, world, ports), plan);
     }
 
     private List<Path> serverPaths(WorldKind world) {
