@@ -130,8 +130,7 @@ public sealed interface Fault {
             Step step,
             boolean bySigterm,
             Duration down,
-            Duration gap,
-            Optional<ServerVersion> version)
+            Duration gap, Optional<ServerVersion> version, Runbook runbook)
             implements Fault {
         public RollingRestart {
             Objects.requireNonNull(version);
@@ -143,7 +142,7 @@ public sealed interface Fault {
 
         public RollingRestart(
                 Order order, Step step, boolean bySigterm, Duration down, Duration gap) {
-            this(order, step, bySigterm, down, gap, Optional.empty());
+            this(order, step, bySigterm, down, gap, Optional.empty(), Runbook.NONE);
         }
 
         /// The restart order, based on the roles at each step.

@@ -1,5 +1,6 @@
 package hearsay.simulations.nemesis;
 
+import hearsay.simulations.testbed.OperationState;
 import hearsay.client.connection.Reply;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.Fault.Partition;
@@ -53,6 +54,8 @@ public final class FaultScheduler {
     private List<Integer> lastTargets = List.of();
     private Optional<Integer> lastWorker = Optional.empty();
     private long lastChangeNanos;
+    private long stopNanos = Long.MAX_VALUE;
+    private @Nullable Map<Attempt, OperationState> operationsAtStop;
 
     /// Fault times are relative to this call.
     public FaultScheduler(ScenarioTestbed testbed, RandomGenerator rng) {
@@ -116,6 +119,8 @@ public final class FaultScheduler {
 
     /// Stops injecting, and undoes only the active faults that this scheduler has injected.
     public void stop() {
+        stopNanos = endNanos();
+        operationsAtStop = operations();
         triggers.cancel();
         nemesis.heal(injection -> true);
     }
@@ -164,14 +169,26 @@ public final class FaultScheduler {
         return List.copyOf(attempts);
     }
 
-    /// Returns whether no fault is active or still to come. A procedure, such as a migration or a
-    /// rolling restart, does not report its end, so it is never over.
+    /// Returns whether no fault is active or still to come, and every operation has ended. A command or a failover does not report its end, so it is never over.
     public boolean isOver() {
-        return !triggers.hasPending()
-                && !nemesis.hasActiveFaults()
-                && injected.stream()
-                        .map(ScheduledFault::fault)
-                        .noneMatch(FaultScheduler::isProcedure);
+        return !triggers.hasPending() && !nemesis.hasActiveFaults() && attempts.stream().map(Attempt::injection).allMatch(FaultScheduler::hasEnded);
+    }
+
+    private static boolean hasEnded(Injection injection) {
+        return injection.operation().map(state -> state.status() != OperationState.Status.UNFINISHED).orElseGet(() -> !isProcedure(injection.fault()));
+    }
+
+    /// Returns each operation with its state when the faults ended. No client watches what it does later.
+    public Map<Attempt, OperationState> operations() {
+        if (operationsAtStop != null) return operationsAtStop;
+        Map<Attempt, OperationState> states = new LinkedHashMap<>();
+        for (Attempt attempt : attempts) attempt.injection().operation().ifPresent(state -> states.put(attempt, state));
+        return states;
+    }
+
+    /// Returns the time at which the faults ended, or else the current time.
+    public long endNanos() {
+        return Math.min(stopNanos, testbed.nanos());
     }
 
     private static boolean isProcedure(Fault fault) {

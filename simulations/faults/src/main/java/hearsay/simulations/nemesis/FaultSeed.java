@@ -52,7 +52,7 @@ final class FaultSeed {
                             var bySigterm,
                             var down,
                             var gap,
-                            var version) ->
+                            var version, var runbook) ->
                     "RollingRestart[order=%s, step=%s, bySigterm=%s, down=%s, gap=%s%s]"
                             .formatted(
                                     order,
@@ -92,3 +92,4 @@ final class FaultSeed {
         return encoded.toString();
     }
 }
+

@@ -1,5 +1,8 @@
 package hearsay.simulations.nemesis;
 
+import hearsay.simulations.testbed.OperationState;
+import java.util.Optional;
+import java.util.function.Supplier;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.testbed.Effect;
 import hearsay.simulations.testbed.Target;
@@ -55,6 +58,11 @@ public final class Injection {
     /// See [Effect#whyNoHits].
     public String whyNoHits() {
         return effect.whyNoHits().get();
+    }
+
+    /// Returns the current state, if the fault is a procedure.
+    public Optional<OperationState> operation() {
+        return effect.operation().map(Supplier::get);
     }
 
     /// Sets the action that runs just before the fault ends, whatever ends it.

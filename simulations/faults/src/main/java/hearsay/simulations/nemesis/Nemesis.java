@@ -201,7 +201,7 @@ public final class Nemesis {
             case Fault.Restore f ->
                     Effect.onEach(ports, port -> processes.restore(port, platform()));
             case Fault.RollingRestart rolling ->
-                    new RollingRestarter(testbed, processes, rolling, ports, steps, onChange)
+                    new RollingRestarter(testbed, processes, operator, rolling, ports, steps, onChange)
                             .begin();
             case Fault.Pause f -> processes.pause(ports, steps);
             case Fault.Busy(var kind) ->
@@ -214,10 +214,7 @@ public final class Nemesis {
                                                     kind,
                                                     event -> processes.pause(port, event).undo()));
             case Fault.PauseWorker(var number) -> platform().pauseWorker(Integer.parseInt(number));
-            case Fault.OnPods request -> {
-                platform().requestOfKubernetes(request, ports);
-                yield Effect.done();
-            }
+            case Fault.OnPods request -> platform().requestOfKubernetes(request, ports);
             case Fault.ClockJump(var step) -> machines.jumpClocks(ports, step);
             case Fault.ClockDrift(var partsPerMillion) ->
                     machines.driftClocks(ports, partsPerMillion);

@@ -1,5 +1,6 @@
 package hearsay.simulations.nemesis;
 
+import hearsay.simulations.testbed.OperationState;
 import hearsay.client.connection.Reply;
 import hearsay.gossip.migration.MigrationDialect;
 import hearsay.gossip.migration.MigrationMethod;
@@ -330,17 +331,20 @@ final class OperatorActions {
                             "slots "
                                     + spec.slots()
                                     + " are not moved: not all nodes have atomic migration"));
-            return Effect.none("not all nodes have atomic migration");
+            return notBegun("not all nodes have atomic migration");
         } else {
             var keyByKey = new Resharding(testbed, spec, to, steps);
             keyByKey.begin();
             migration = keyByKey;
         }
         if (moved > 0) return migration.toEffect(moved);
-        return Effect.none(
-                master.isPresent()
+        return notBegun(master.isPresent()
                         ? "its target already had those slots"
                         : "its target was a replica");
+    }
+
+    private static Effect notBegun(String reason) {
+        return Effect.none(reason).asOperation(() -> OperationState.stopped(reason));
     }
 
     private boolean isMaster(int port) {

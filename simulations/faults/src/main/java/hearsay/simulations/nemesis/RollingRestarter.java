@@ -1,5 +1,13 @@
 package hearsay.simulations.nemesis;
 
+import java.util.LinkedHashSet;
+import hearsay.simulations.fault.LiveTargetResolver;
+import java.util.Objects;
+import hearsay.simulations.testbed.OperationState;
+import java.util.Optional;
+import java.util.Set;
+import hearsay.simulations.fault.Fault;
+import hearsay.simulations.fault.Topology;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.fault.Fault.RollingRestart;
 import hearsay.simulations.fault.TargetSelector;
@@ -20,15 +28,24 @@ import java.util.TreeMap;
 /// Performs a [RollingRestart]. The next node is chosen at each step, because a restart may have
 /// changed the roles.
 ///
-/// Before each step of an upgrade, all nodes must run and all replicas be connected to their
-/// masters. If that does not happen in time, the nodes of the last step are rolled back.
+/// ```
+/// hand over ──▶ stop ──▶ down ──▶ start ──▶ gap ──▶ all loaded and in sync ──▶ next step
+/// (optional)                                        (optional, except at the end)
+/// ```
+///
+/// If a wait times out, the restart stops. An upgrade then rolls back the nodes of its last step.
 final class RollingRestarter {
 
     private static final long CHECK_INTERVAL_NANOS = 500_000_000;
 
-    /// The health checks of one step last longer than a small cluster needs to fail over and
-    /// resynchronize.
-    private static final int MAX_CHECKS = 20;
+    /// Longer than a small cluster needs to fail over and resynchronize.
+    private static final Duration MIN_TIMEOUT = Duration.ofSeconds(10);
+
+    /// Sentinels take up to 25 s to demote a returning master and sync it, and real processes have data of unknown size.
+    private static final Duration LONG_TIMEOUT = Duration.ofSeconds(60);
+
+    /// A manual failover gives up after 5 s, and is then ordered again.
+    private static final int CHECKS_PER_ORDER = 20;
 
     private static final List<TargetSelector.Role> REPLICAS_FIRST =
             List.of(
@@ -47,54 +64,155 @@ final class RollingRestarter {
     /// The nodes that the last step has upgraded, with the action that rolls each back.
     private final Map<Integer, Runnable> upgraded = new LinkedHashMap<>();
 
-    private int checkCount;
+    /// The nodes that the current step has stopped, with their numbers of starts before that.
+    private final Map<Integer, Long> startCounts = new LinkedHashMap<>();
+
+    private final OperatorActions operator;
+    private final GroupHealth health;
+    private final Set<String> remarks = new LinkedHashSet<>();
+    private Optional<OperationState> result = Optional.empty();
+    private int finishedCount;
     private String startFailure = "";
 
-    RollingRestarter(
-            Testbed testbed,
-            ProcessFaults processes,
-            RollingRestart spec,
-            List<Integer> ports,
-            Steps steps,
-            Runnable onChange) {
+    RollingRestarter(Testbed testbed, ProcessFaults processes, OperatorActions operator, RollingRestart spec, List<Integer> ports, Steps steps, Runnable onChange) {
         this.testbed = testbed;
         this.processes = processes;
+        this.operator = operator;
         this.spec = spec;
         this.steps = steps;
         this.onChange = onChange;
         remaining = new ArrayList<>(ports);
         nodeCount = ports.size();
+        health = new GroupHealth(testbed, steps);
     }
 
     Effect begin() {
-        steps.validate(
-                spec.step() != RollingRestart.Step.ZONE,
-                "step",
-                "expected node or machine; only scenarios have zones");
-        step();
-        return Effect.done(() -> nodeCount, "");
+        steps.validate(spec.step() != RollingRestart.Step.ZONE, "step", "expected node or machine; only scenarios have zones");
+        beginStep();
+        return Effect.done(() -> nodeCount, "").asOperation(() -> result.orElseGet(() -> OperationState.unfinished(describeProgress())));
     }
 
-    private void step() {
+    private String describeProgress() {
+        return "%s of %s nodes were done".formatted(finishedCount, nodeCount);
+    }
+
+    private void beginStep() {
         if (steps.isCancelled()) return;
-        if (upgraded.isEmpty() || unhealthy().isEmpty()) {
-            checkCount = 0;
-            if (!remaining.isEmpty()) restartNext();
-        } else if (++checkCount < MAX_CHECKS && startFailure.isEmpty()) {
-            steps.after(CHECK_INTERVAL_NANOS, this::step);
+        finishedCount = nodeCount - remaining.size();
+        if (remaining.isEmpty()) result = Optional.of(new OperationState(OperationState.Status.COMPLETED, String.join(", and ", remarks)));
+        else if (spec.runbook().failsOver()) handOver(nextBatch(), 0);
+        else restartNext(nextBatch());
+    }
+
+    /// Fails over the masters of a step, one at a time, and then restarts its nodes.
+    private void handOver(List<Integer> batch, int index) {
+        if (index == batch.size()) {
+            restartNext(batch);
+            return;
+        }
+        int port = batch.get(index);
+        var nodes = testbed.roles().snapshot();
+        boolean needsSuccessor = isMaster(port) && (!isCluster() || !testbed.roles().find(port).orElseThrow().slots().isEmpty());
+        var successor = nodes.stream()
+                .filter(node -> node.isUp() && node.master().equals(Optional.of(port)) && !batch.contains(node.port()))
+                .max(Comparator.comparingLong(LiveTargetResolver.Node::offset));
+        if (needsSuccessor && successor.isPresent()) {
+            awaitHandover(port, successor.get().port(), masterCount(), 0, () -> handOver(batch, index + 1));
+            return;
+        }
+        if (needsSuccessor) remarks.add(port + " had no replica to fail over to");
+        handOver(batch, index + 1);
+    }
+
+    private void awaitHandover(int master, int replica, long masterCount, int checks, Runnable then) {
+        if (steps.isCancelled()) return;
+        if (!isMaster(master)) {
+            // Clients get some time to follow their redirects.
+            steps.after(CHECK_INTERVAL_NANOS, then);
+        } else if (hasTimedOut(checks, LONG_TIMEOUT)) {
+            stop(master + " did not hand over to a replica");
         } else {
-            rollBack();
+            if (checks % CHECKS_PER_ORDER == 0 && masterCount() <= masterCount)
+                operator.failOver(List.of(isCluster() ? replica : master), Fault.ManualFailover.Kind.NORMAL, steps);
+            steps.after(CHECK_INTERVAL_NANOS, () -> awaitHandover(master, replica, masterCount, checks + 1, then));
         }
     }
 
-    private void restartNext() {
-        var batch = nextBatch();
+    private void restartNext(List<Integer> batch) {
+        if (steps.isCancelled()) return;
         remaining.removeAll(batch);
+        startCounts.clear();
+        for (int port : batch)
+            if (testbed.processes().isUp(port)) startCounts.put(port, testbed.processes().startCount(port));
+            else remarks.add(port + " was down and was skipped");
         spec.version().ifPresent(version -> upgrade(batch, version));
         restart(batch);
-        // Nobody wants to wait for a gap after the last node.
-        Duration gap = remaining.isEmpty() && steps.isAwaited() ? Duration.ZERO : spec.gap();
-        steps.after(spec.down().plus(gap).toNanos(), this::step);
+        steps.after(spec.down().plus(gap()).toNanos(), () -> awaitStart(0));
+    }
+
+    /// Nobody wants to wait for a gap after the last node. Peers need a moment to notice a restart, though.
+    private Duration gap() {
+        long gapNanos = remaining.isEmpty() ? 0 : spec.gap().toNanos();
+        return Duration.ofNanos(waitsForSync() ? Math.max(gapNanos, CHECK_INTERVAL_NANOS) : gapNanos);
+    }
+
+    /// A scenario needs to know whether the last nodes have come back.
+    private boolean waitsForSync() {
+        return spec.runbook().waits() || (remaining.isEmpty() && !steps.isAwaited());
+    }
+
+    /// A node that saves its data exits late, and its gap begins only with its start.
+    private void awaitStart(int checks) {
+        if (steps.isCancelled()) return;
+        List<Integer> exiting = startCounts.keySet().stream().filter(this::isExiting).toList();
+        if (exiting.isEmpty() && checks == 0) awaitSync(0);
+        else if (exiting.isEmpty()) steps.after(gap().toNanos(), () -> awaitSync(0));
+        else if (hasTimedOut(checks, LONG_TIMEOUT)) stop(Target.names(exiting) + " did not exit after SIGTERM");
+        else steps.after(CHECK_INTERVAL_NANOS, () -> awaitStart(checks + 1));
+    }
+
+    private boolean isExiting(int port) {
+        return !steps.isAwaited() && testbed.processes().isUp(port) && Objects.equals(startCounts.get(port), testbed.processes().startCount(port));
+    }
+
+    private void awaitSync(int checks) {
+        if (steps.isCancelled()) return;
+        if (!waitsForSync()) {
+            beginStep();
+            return;
+        }
+        boolean isQuick = spec.version().isPresent() && isCluster();
+        Duration timeout = (isQuick ? MIN_TIMEOUT : LONG_TIMEOUT).plus(remaining.isEmpty() ? spec.gap() : Duration.ZERO);
+        health.findUnhealthy(List.copyOf(startCounts.keySet()), unhealthy -> {
+            
+            if (unhealthy.isEmpty()) beginStep();
+            else if (startFailure.isEmpty() && !hasTimedOut(checks, timeout)) steps.after(CHECK_INTERVAL_NANOS, () -> awaitSync(checks + 1));
+            else if (upgraded.isEmpty()) stop(Target.names(unhealthy) + " did not become healthy in time");
+            else rollBack(unhealthy);
+        });
+    }
+
+    private boolean hasTimedOut(int checks, Duration base) {
+        Duration timeout = spec.runbook().timeout().orElseGet(() -> base.plus(testbed.machines().map(Machines::restartAllowance).orElse(Duration.ZERO)));
+        return (checks + 1L) * CHECK_INTERVAL_NANOS >= timeout.toNanos();
+    }
+
+    private void stop(String reason) {
+        result = Optional.of(OperationState.stopped(reason + ", when " + describeProgress()));
+        testbed.log(FaultEvent.ofWorld(FaultEvent.Type.OPERATOR, "the rolling restart stops: " + reason, List.of()));
+        steps.require(false, "The rolling restart has stopped: " + reason + ".");
+    }
+
+    private boolean isCluster() {
+        return testbed.topology() == Topology.Kind.CLUSTER;
+    }
+
+    private boolean isMaster(int port) {
+        return testbed.roles().find(port).filter(node -> node.isUp() && node.role() == TargetSelector.Role.MASTER).isPresent();
+    }
+
+    private long masterCount() {
+        return testbed.roles().snapshot().stream().filter(node -> node.role() == TargetSelector.Role.MASTER).count();
     }
 
     private void restart(List<Integer> batch) {
@@ -161,10 +279,10 @@ final class RollingRestarter {
         }
     }
 
-    private void rollBack() {
+    private void rollBack(List<Integer> unhealthy) {
         var batch = List.copyOf(upgraded.keySet());
         var problems = new ArrayList<String>();
-        for (int port : unhealthy()) {
+        for (int port : unhealthy) {
             String problem =
                     testbed.processes().isUp(port)
                             ? "does not follow its master"
@@ -177,6 +295,7 @@ final class RollingRestarter {
                                     problem + ": the upgrade stops")
                             .withDetail(FaultEvent.NODES, Target.names(batch)));
         }
+        result = Optional.of(OperationState.stopped("%s, so %s went back when %s".formatted(String.join(", ", problems), Target.names(batch), describeProgress())));
         upgraded.values().forEach(Runnable::run);
         upgraded.clear();
         var stopped = batch.stream().filter(port -> !testbed.processes().isUp(port)).toList();
@@ -196,9 +315,7 @@ final class RollingRestarter {
                                                 cause)));
     }
 
-    private List<Integer> unhealthy() {
-        return dataNodes().stream().filter(port -> !machines().isHealthy(port)).toList();
-    }
+
 
     private List<Integer> dataNodes() {
         return testbed.ports().stream().filter(port -> !testbed.roles().isSentinel(port)).toList();

@@ -1,5 +1,7 @@
 package hearsay.simulations.nemesis;
 
+import hearsay.simulations.testbed.OperationState;
+import java.util.Optional;
 import hearsay.client.connection.Reply;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.testbed.Effect;
@@ -29,6 +31,7 @@ abstract class SlotMigration {
 
     private final Operator.Session session;
     private final FaultEvent.Type logType;
+    private Optional<OperationState> result = Optional.empty();
     private int attempts;
     private int movedCount;
     private String lastError = "";
@@ -85,6 +88,7 @@ abstract class SlotMigration {
             return;
         }
         log(describeFailure());
+        result = Optional.of(OperationState.stopped(describeFailure() + ": " + reason));
         if (steps.isAwaited()) session.close();
         steps.require(false, describeFailure() + ": " + reason);
     }
@@ -99,10 +103,16 @@ abstract class SlotMigration {
     final Effect toEffect(int missingCount) {
         return Effect.done(
                 () -> Math.min(movedCount, missingCount),
-                () -> "no slot was moved" + (lastError.isEmpty() ? "" : " (" + lastError + ")"));
+                () -> "no slot was moved" + describeLastError())
+ .asOperation(() -> result.orElseGet(() -> OperationState.unfinished("%s of %s slots had moved%s".formatted(movedCount, missingCount, describeLastError()))));
+    }
+
+    private String describeLastError() {
+        return lastError.isEmpty() ? "" : " (" + lastError + ")";
     }
 
     final void finish(int master) {
+        result = Optional.of(OperationState.COMPLETED);
         movedCount = spec.last() - spec.first() + 1;
         log("slots " + spec.slots() + " have been moved here");
         session.close();

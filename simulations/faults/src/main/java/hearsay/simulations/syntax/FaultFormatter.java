@@ -1,5 +1,7 @@
 package hearsay.simulations.syntax;
 
+import java.util.Optional;
+import hearsay.simulations.fault.Runbook;
 import com.typesafe.config.ConfigUtil;
 import hearsay.gossip.migration.MigrationMethod;
 import hearsay.gossip.migration.MigrationState;
@@ -44,6 +46,12 @@ public final class FaultFormatter {
         if (fault instanceof Fault.Order(String command))
             matchers = ", command = " + CommandRedactor.ofLine(command);
         return when + ", " + keyword(fault) + targetText + matchers;
+    }
+
+    private static String formatRunbook(Fault.RollingRestart restarts) {
+        Runbook runbook = restarts.runbook();
+        if (runbook.equals(new Runbook(false, restarts.version().isPresent(), Optional.empty()))) return "";
+        return (runbook.failsOver() ? ", failover-first = yes" : "") + ", wait-for-sync = " + runbook.formatWait();
     }
 
     private static String formatWhen(ScheduledFault scheduled) {
@@ -158,7 +166,7 @@ public final class FaultFormatter {
                                     restart.bySigterm() ? ", signal = term" : "");
             case Fault.Restore restore -> ", disk = initial";
             case Fault.RollingRestart restarts ->
-                    ", order = %s, step = %s, signal = %s, down = %s, gap = %s%s"
+                    ", order = %s, step = %s, signal = %s, down = %s, gap = %s%s%s"
                             .formatted(
                                     ScenarioSection.keyword(restarts.order()),
                                     ScenarioSection.keyword(restarts.step()),
@@ -166,8 +174,7 @@ public final class FaultFormatter {
                                     Quantities.of(restarts.down()),
                                     Quantities.of(restarts.gap()),
                                     restarts.version()
-                                            .map(version -> ", version = " + version.id())
-                                            .orElse(""));
+                                            .map(version -> ", version = " + version.id()).orElse(""), formatRunbook(restarts));
             case Fault.ClockJump jump -> ", by = " + Quantities.of(jump.by());
             case Fault.ClockDrift drift -> ", ppm = " + drift.partsPerMillion();
             case Partition partition -> ", clients = " + FaultKeywords.keyword(partition.clients());

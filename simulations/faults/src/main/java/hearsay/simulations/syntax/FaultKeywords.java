@@ -1,5 +1,6 @@
 package hearsay.simulations.syntax;
 
+import hearsay.simulations.fault.Runbook;
 import hearsay.gossip.bus.BusMessage;
 import hearsay.gossip.migration.MigrationMethod;
 import hearsay.gossip.migration.MigrationState;
@@ -214,14 +215,18 @@ public final class FaultKeywords {
                 : new Fault.Restart(disk == Disk.KEPT, bySigterm);
     }
 
+    /// A plain restart with a fixed gap is one that does not look at the nodes.
     private static Fault parseRollingRestart(ScenarioSection section) {
+        boolean failsOver = section.flag("failover-first", false);
+        var byDefault = new Runbook(failsOver, failsOver || section.has("version") || !section.has("gap"), Optional.empty());
         return new RollingRestart(
                 section.enumValue("order", RollingRestart.Order.REPLICAS_FIRST),
                 section.enumValue("step", RollingRestart.Step.NODE),
                 isSigterm(section, Signal.TERM),
                 section.duration("down", Duration.ofSeconds(1)),
                 section.duration("gap", Duration.ofSeconds(10)),
-                section.read("version", Optional.empty(), VersionParser::parse));
+                section.read("version", Optional.empty(), VersionParser::parse),
+                section.read("wait-for-sync", byDefault, text -> Runbook.of(failsOver, text)));
     }
 
     private static boolean isSigterm(ScenarioSection section, Signal defaultValue) {

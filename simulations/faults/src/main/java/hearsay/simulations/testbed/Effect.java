@@ -1,5 +1,6 @@
 package hearsay.simulations.testbed;
 
+import java.util.Optional;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -12,9 +13,14 @@ import java.util.function.Supplier;
 /// @param hits counts what the fault has affected so far: commands, messages, connections, file
 ///   operations or nodes
 /// @param whyNoHits explains a count of 0, as a clause that completes "It had no effect, because"
-public record Effect(Runnable undo, Runnable heal, LongSupplier hits, Supplier<String> whyNoHits) {
+/// @param operation present for a procedure that takes time
+public record Effect(Runnable undo, Runnable heal, LongSupplier hits, Supplier<String> whyNoHits, Optional<Supplier<OperationState>> operation) {
 
     private static final Runnable NOTHING = () -> {};
+
+    public Effect(Runnable undo, Runnable heal, LongSupplier hits, Supplier<String> whyNoHits) {
+        this(undo, heal, hits, whyNoHits, Optional.empty());
+    }
 
     public Effect(Runnable undo, LongSupplier hits, String whyNoHits) {
         this(undo, undo, hits, () -> whyNoHits);
@@ -61,5 +67,9 @@ public record Effect(Runnable undo, Runnable heal, LongSupplier hits, Supplier<S
     /// Returns a copy that is ended by another action.
     public Effect withUndo(Runnable action) {
         return new Effect(action, action, hits, whyNoHits);
+    }
+
+    public Effect asOperation(Supplier<OperationState> state) {
+        return new Effect(undo, heal, hits, whyNoHits, Optional.of(state));
     }
 }

@@ -29,6 +29,11 @@ public interface Machines {
     /// @return the action that restores the previous version
     Runnable install(int port, ServerVersion version);
 
-    /// Returns whether a node runs and, if it is a replica, is connected to its master.
+    /// Returns whether a node serves and, if it is a replica, is in sync with its master.
     boolean isHealthy(int port);
+
+    /// Returns a generous time for a node to save, be replaced, load and sync, where that is not negligible.
+    default Duration restartAllowance() {
+        return Duration.ZERO;
+    }
 }

@@ -28,7 +28,7 @@ public interface ScenarioTestbed extends Testbed {
         /// Gives a node that is down the files with which it first started, and no others.
         void restoreInitialFiles(int port);
 
-        void requestOfKubernetes(Fault.OnPods request, List<Integer> ports);
+        Effect requestOfKubernetes(Fault.OnPods request, List<Integer> ports);
 
         /// Returns the number of each worker by its name in the event log, in order.
         Map<String, Integer> workers();

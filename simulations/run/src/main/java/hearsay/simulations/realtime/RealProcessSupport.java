@@ -41,7 +41,7 @@ public final class RealProcessSupport {
                     "world.first-port",
                     "world.machines",
                     "world.zones",
-                    "world.nodes",
+                    "world.nodes", "world.notes",
                     "world.redis-conf",
                     "world.sentinels.count",
                     "world.sentinels.quorum",

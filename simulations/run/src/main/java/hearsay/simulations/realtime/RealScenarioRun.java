@@ -1,5 +1,7 @@
 package hearsay.simulations.realtime;
 
+import hearsay.simulations.scenario.OperationResult;
+import hearsay.simulations.shard.ShardHistory;
 import hearsay.gossip.model.NodeId;
 import hearsay.simulations.check.CheckResults;
 import hearsay.simulations.check.History;
@@ -176,6 +178,7 @@ public final class RealScenarioRun {
             EventLog eventLog = logs.mergeWith(faults);
             CheckResults findings =
                     invariants.check(polls, eventLog.entries(), healedNanos, history);
+            ShardHistory shards = ScenarioMetrics.shardsOf(eventLog.entries(), scenario.world(), scheduler);
             var faultCheck = new FaultEffects(scenario, scheduler, eventLog.entries());
             var coverage = new RunCoverageCheck(scenario, history, findings, faultCheck);
             var result =
@@ -186,7 +189,7 @@ public final class RealScenarioRun {
                                     .map(verdict ->
                                             wasReadBack ? verdict : withoutReadBack(verdict))
                                     .toList(),
-                            metrics(eventLog, findings, recovery),
+                            metrics(eventLog, shards, findings, recovery),
                             eventLog,
                             history,
                             eventLog.hash() ^ history.hash(),
@@ -198,8 +201,7 @@ public final class RealScenarioRun {
                             Stream.concat(coverage.findGaps().stream(), steps.gaps().stream())
                                     .toList(),
                             coverage.findUnobservedFault(),
-                            List.of(),
-                            steps);
+                            scenario.world().platform().original().notes(), steps, shards, OperationResult.of(scheduler));
             return new RealRunOutcome(result, recovery);
         }
     }
@@ -362,11 +364,12 @@ public final class RealScenarioRun {
     }
 
     private List<Metric> metrics(
-            EventLog eventLog, CheckResults findings, Optional<Recovery> recovery) {
+            EventLog eventLog, ShardHistory shards, CheckResults findings, Optional<Recovery> recovery) {
         List<Metric> metrics =
-                new ArrayList<>(ScenarioMetrics.of(eventLog.entries(), history, scenario.world()));
+                new ArrayList<>(ScenarioMetrics.of(eventLog.entries(), shards, history, scenario.world()));
         metrics.addAll(findings.metrics());
         recovery.ifPresent(measured -> metrics.addAll(measured.metrics()));
         return metrics;
     }
 }
+

@@ -212,7 +212,7 @@ public class RunCommand implements Callable<Integer> {
         if (versions.isPresent()) return runVersions(loaded, isVirtualOnly);
         if (isVirtualOnly) return runVirtual(name);
         try {
-            if (sweep.isSweep()) return runSweep(loaded, worlds.getFirst());
+            if (sweep.isSweep() || (worlds.size() == 1 && !loaded.schedule().cases().isEmpty())) return runSweep(loaded, worlds.getFirst());
             return worlds.size() > 1 ? runWorlds(loaded) : runReal(loaded, worlds.getFirst());
         } catch (CommandFailedException e) {
             // A run that could not finish has not violated an invariant, so the result is unknown.

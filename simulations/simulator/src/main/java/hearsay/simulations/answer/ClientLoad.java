@@ -50,7 +50,7 @@ final class ClientLoad {
     /// was, or if the rate is irrelevant: a killed master loses only what it has not yet
     /// replicated.
     private static String blockedClientsNote(RunResult result) {
-        var takeover = FailoverTimeline.findLongest(result.eventLog());
+        var takeover = FailoverTimeline.findLongest(result.eventLog(), result.shards());
         var lostByPartition = MetricId.lostBy(WorldEvent.PARTITION).find(result.metrics());
         if (takeover.isEmpty() || lostByPartition.isEmpty()) return "";
         long failedNanos = takeover.get().failedNanos();
@@ -77,3 +77,4 @@ final class ClientLoad {
         return String.format(Locale.ROOT, "%,.0f requests per second", rate);
     }
 }
+

@@ -1,5 +1,8 @@
 package hearsay.simulations.answer;
 
+import hearsay.simulations.check.MetricId;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.math.BigDecimal;
 import java.util.Comparator;
@@ -21,6 +24,7 @@ final class LimitCheck {
     private final Limit limit;
     private final Criteria criteria;
     private final List<RunRow> runs;
+    private final List<RunRow> unneeded;
     private final List<String> details = new ArrayList<>();
     private Optional<LimitResult.Evidence> evidence = Optional.empty();
     private OptionalInt seedsNeeded = OptionalInt.empty();
@@ -29,7 +33,8 @@ final class LimitCheck {
     private LimitCheck(Limit limit, Criteria criteria, List<RunRow> runs) {
         this.limit = limit;
         this.criteria = criteria;
-        this.runs = runs;
+        this.runs = runs.stream().filter(run -> run.needs(limit.metric())).toList();
+unneeded = runs.stream().filter(run -> !run.needs(limit.metric())).toList();
     }
 
     /// @param plannedCount the number of runs that should have been made
@@ -40,21 +45,56 @@ final class LimitCheck {
     }
 
     private Outcome judge(int plannedCount) {
-        double[] values = runs.stream().mapToDouble(run -> run.valueOf(limit.metric())).filter(value -> !Double.isNaN(value)).toArray();
-        int beyondCount = (int) DoubleStream.of(values).filter(value -> !limit.bound().holds(value)).count();
-        if (values.length < plannedCount) {
-            details.add("%s of %s runs did not measure it".formatted(plannedCount - values.length, plannedCount));
-            if (beyondCount > 0 && limit.appliesToEachRun()) details.add("%s of the others %s it".formatted(beyondCount, verb()));
+        MetricId metric = limit.metric();
+        double[] values = runs.stream().mapToDouble(run -> run.valueOf(metric)).filter(value -> !Double.isNaN(value)).toArray();
+        int missingCount = plannedCount - unneeded.size() - values.length;
+        Share beyond = shareBeyond(values);
+        if (missingCount > 0) {
+            details.add("%s of %s runs did not measure it".formatted(missingCount, plannedCount));
+            if (beyond.count() > 0 && limit.appliesToEachRun()) details.add("%s of the others %s it".formatted(beyond.count(), verb()));
             return Outcome.UNDECIDED;
         }
-        double value = limit.aggregate().of(Sample.of(values));
-        var beyond = new Share(beyondCount, values.length);
-        describe(value, beyond);
-        boolean holds = limit.bound().holds(value);
-        Outcome outcome = criteria.confidence().isPresent() ? judgeAllSeeds(holds, beyond, criteria.confidence().getAsDouble()) : judgeTheseRuns(holds);
+        if (runs.isEmpty()) return undecided("no run needed a failover");
+        describe(limit.aggregate().of(Sample.of(values)), beyond);
+        if (!unneeded.isEmpty()) details.add("%s more runs needed no failover".formatted(unneeded.size()));
+        Outcome outcome = criteria.confidence().isPresent() ? judgeAllSeeds(holds(values), beyond, criteria.confidence().getAsDouble()) : judgeTheseRuns(holds(values));
         if (outcome != Outcome.PASSED) return outcome;
-        warning = limit.findWeakness(beyondCount > 0);
+        Optional<String> doubt = findIncompleteOperation().or(this::findHiddenHarm);
+        if (doubt.isPresent()) return undecided(doubt.get());
+        warning = limit.findWeakness(beyond.count() > 0).or(this::findMisleadingMetric);
         return warning.isPresent() && criteria.isStrict() ? undecided("strict mode accepts no limit with a warning") : Outcome.PASSED;
+    }
+
+    private boolean holds(double[] values) {
+        return limit.bound().holds(limit.aggregate().of(Sample.of(values)));
+    }
+
+    private Share shareBeyond(double[] values) {
+        return new Share((int) DoubleStream.of(values).filter(value -> !limit.bound().holds(value)).count(), values.length);
+    }
+
+    private Optional<String> findIncompleteOperation() {
+        return Stream.concat(runs.stream(), unneeded.stream()).filter(run -> run.incomplete().isPresent()).findFirst()
+                .map(run -> "but %s with seed %s".formatted(run.incomplete().orElseThrow().summary(), run.seed()));
+    }
+
+    /// Judges the limit again, with the highest values that the runs cannot rule out.
+    private Optional<String> findHiddenHarm() {
+        MetricId metric = limit.metric();
+        Predicate<RunRow> mayExceed = run -> run.highestOf(metric) >= limit.bound().limit() && run.highestOf(metric) != run.valueOf(metric);
+        List<RunRow> counted = Stream.concat(runs.stream(), unneeded.stream().filter(mayExceed)).toList();
+        double[] highest = counted.stream().mapToDouble(run -> run.highestOf(metric)).toArray();
+        boolean isShown = criteria.confidence().stream().allMatch(level -> shareBeyond(highest).isShownBelow(limit.allowedShare().orElseThrow(), level));
+        if (holds(highest) && isShown) return Optional.empty();
+        return counted.stream().filter(mayExceed).findFirst().map(run -> "but with seed %s %s".formatted(run.seed(), run.describeDoubt(metric)));
+    }
+
+    private Optional<String> findMisleadingMetric() {
+        if (limit.metric().equals(MetricId.AVAILABILITY) && runs.getFirst().uncertainty().mayEndEarly())
+            return Optional.of("these runs end when they are healthy, so their availability depends on their length. Limit the outage, or set ends-when-healthy=off");
+        if (limit.metric().equals(MetricId.FAILOVER) && !holds(runs.stream().mapToDouble(run -> run.valueOf(MetricId.LONGEST_FAILOVER)).toArray()))
+            return Optional.of("it is about the first failover of each run, and later ones exceed it. Limit the longest failover");
+        return Optional.empty();
     }
 
     private Outcome judgeTheseRuns(boolean holds) {
@@ -86,7 +126,7 @@ final class LimitCheck {
     private void describe(double value, Share beyond) {
         double confidence = criteria.confidence().orElse(DEFAULT_CONFIDENCE);
         double maxShare = beyond.upperBound(confidence);
-        evidence = Optional.of(new LimitResult.Evidence(value, beyond, maxShare, confidence));
+        evidence = Optional.of(new LimitResult.Evidence(value, format(value), beyond, maxShare, confidence));
         details.add(limit.aggregate().name() + ": " + format(value));
         if (!limit.appliesToEachRun()) return;
         String count = "%s of %s runs %s it".formatted(beyond.count(), beyond.runCount(), verb());

@@ -18,7 +18,7 @@ public record LimitResult(String limit, String statistic, Outcome outcome, Strin
 
     /// @param value of the statistic; infinite for a recovery that never came
     /// @param maxShare the largest share of runs beyond the bound that cannot be ruled out with the confidence
-    public record Evidence(double value, Share beyond, double maxShare, double confidence) {}
+    public record Evidence(double value, String formatted, Share beyond, double maxShare, double confidence) {}
 
     public String describe() {
         String result = switch (outcome) {

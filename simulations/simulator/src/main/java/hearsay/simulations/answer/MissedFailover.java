@@ -1,5 +1,7 @@
 package hearsay.simulations.answer;
 
+import hearsay.simulations.shard.ShardHistory;
+import hearsay.simulations.shard.ShardTracker;
 import hearsay.gossip.eventlog.ClusterLogEvent;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventNames;
@@ -31,6 +33,7 @@ record MissedFailover(String reason, String remedy) {
     private static final class Analyzer {
 
         private final RunResult result;
+        private final Optional<ShardHistory.Vacancy> missed;
         private final Set<String> masters = new LinkedHashSet<>();
         private final Map<String, Long> downSince = new LinkedHashMap<>();
         private final Set<String> stoppedNodes = new LinkedHashSet<>();
@@ -46,7 +49,26 @@ record MissedFailover(String reason, String remedy) {
 
         Analyzer(RunResult result) {
             this.result = result;
-            result.eventLog().entries().forEach(this::onEntry);
+            missed = Uncertainty.findMissedFailover(result);
+            long untilNanos = missed.map(lost -> Math.min(lost.untilNanos(), result.shards().endNanos())).orElse(ShardHistory.OPEN);
+            long failoverNanos = ShardTracker.failoverNanos(result.scenario().world().detectionTimeout().toNanos());
+            for (EventLogEntry entry : result.eventLog().entries()) {
+                if (entry.nanos() >= untilNanos) break;
+                onEntry(entry);
+                if (missed.isEmpty()) continue;
+                // Only what lasted until the end has kept the outage going.
+                if (entry.nanos() < untilNanos - failoverNanos) maxMastersDown = downSince.size();
+                if (entry.nanos() < missed.get().fromNanos()) forgetEarlierFailures();
+            }
+            missed.ifPresent(lost -> firstDown = lost.master());
+        }
+
+        private void forgetEarlierFailures() {
+            isDetected = false;
+            hasElection = false;
+            deniedVote = null;
+            firstRestart = null;
+            obstacle = "";
         }
 
         private void onEntry(EventLogEntry entry) {
@@ -55,6 +77,10 @@ record MissedFailover(String reason, String remedy) {
             String node = entry.source();
             if (!downSince.isEmpty()) findObstacle(entry).ifPresent(found -> obstacle = found);
             switch (entry.type()) {
+                case EventNames.ELECTED, EventNames.TAKEOVER -> {
+                    for (var failover : result.shards().failovers())
+                        if (failover.electedNanos() == entry.nanos()) downSince.remove(failover.master());
+                }
                 case EventNames.ASKS_FOR_VOTES -> hasElection = true;
                 // Promoted without an election, possibly by an operator.
                 case WorldEvent.BECOMES_MASTER ->
@@ -120,7 +146,7 @@ record MissedFailover(String reason, String remedy) {
         }
 
         private Optional<MissedFailover> conclude() {
-            if (isReplaced || firstDown.isEmpty()) return Optional.empty();
+            if ((isReplaced && missed.isEmpty()) || firstDown.isEmpty()) return Optional.empty();
             if (replicaPorts().isEmpty())
                 return explanation(
                         "No failover is possible, because %s has no replica.".formatted(firstDown),
@@ -172,6 +198,7 @@ record MissedFailover(String reason, String remedy) {
                         "No replica can take over: %s of %s masters are down, and only a majority of them can elect one."
                                 .formatted(maxMastersDown, masterCount),
                         "spreading the masters so that no single failure affects half of them");
+            if (!obstacle.isEmpty()) return Optional.empty();
             if (deniedVote != null)
                 return explanation(
                         "No replica takes over: %s %s."
@@ -179,7 +206,7 @@ record MissedFailover(String reason, String remedy) {
                                         deniedVote.source(),
                                         result.eventLog().names().replaceIds(deniedVote.text())),
                         "an operator's CLUSTER FAILOVER TAKEOVER");
-            if (firstRestart != null && servingNanos > firstRestart.restartNanos)
+            if (missed.isEmpty() && firstRestart != null && servingNanos > firstRestart.restartNanos)
                 return explanation(
                         "%s is back after %s, before a majority has detected the failure, and serves %s later: a restarted master waits, because it may have been replaced."
                                 .formatted(

@@ -1,5 +1,6 @@
 package hearsay.simulations.answer;
 
+import hearsay.simulations.scenario.ShardOutages;
 import hearsay.simulations.check.History;
 import hearsay.simulations.scenario.Outages;
 import hearsay.simulations.world.WorldPlan;
@@ -18,9 +19,9 @@ public record Outage(int slot, long nanos, boolean isOngoing) {
     static final long MIN_OUTAGE_NANOS = 500_000_000;
 
     /// Returns the longest outage of each shard, longest first.
-    static List<Outage> of(History history, WorldPlan world) {
+    static List<Outage> of(ShardOutages all) {
         List<Outage> longest = new ArrayList<>();
-        Outages.of(history, key -> Outages.shardOf(key, world), MIN_OUTAGE_NANOS)
+        all.atLeast(MIN_OUTAGE_NANOS)
                 .forEach((slot, outages) ->
                         outages.stream()
                                 .max(Comparator.comparingLong(Outages.Outage::nanos))

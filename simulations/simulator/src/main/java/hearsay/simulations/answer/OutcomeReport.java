@@ -1,5 +1,7 @@
 package hearsay.simulations.answer;
 
+import hearsay.simulations.scenario.OperationResult;
+import hearsay.simulations.testbed.OperationState;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.scenario.FailoverTimeline;
 import hearsay.simulations.scenario.FaultResult;
@@ -61,6 +63,7 @@ public final class OutcomeReport {
             report.reportIneffectiveFaults();
             report.reportGuarantees();
             report.reportUpgrade();
+report.reportOperations();
             report.reportOutages();
             report.reportFailovers();
             report.reportConnections();
@@ -181,6 +184,16 @@ public final class OutcomeReport {
         if (!aborted.isEmpty())
             addSentence(runCountPrefix(aborted.size()) + aborted.getFirst().description());
         else if (!outcomes.isEmpty()) addSentence(outcomes.getFirst().description());
+    }
+
+    /// An upgrade that was rolled back has a sentence of its own.
+    private void reportOperations() {
+        boolean wasRolledBack = runs.stream().anyMatch(run -> run.upgrade().filter(UpgradeOutcome::aborted).isPresent());
+        for (OperationResult operation : Verdict.ofAll(runs.stream().map(RunSummary::verdict).toList()).operations()) {
+            boolean isReported = wasRolledBack && operation.state().status() == OperationState.Status.STOPPED;
+            if (!isReported && !operation.state().equals(OperationState.COMPLETED))
+                addSentence(runCountPrefix(Math.min(operation.count(), runs.size())) + operation.describe());
+        }
     }
 
     private void reportOutages() {

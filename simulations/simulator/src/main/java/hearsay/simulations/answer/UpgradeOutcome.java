@@ -1,5 +1,6 @@
 package hearsay.simulations.answer;
 
+import hearsay.simulations.scenario.OperationResult;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.check.IncompatibleSnapshotMatcher;
 import hearsay.simulations.eventlog.EventLogEntry;
@@ -34,7 +35,7 @@ record UpgradeOutcome(String description, boolean aborted) {
                 return Optional.of(abortedOutcome(result, entry, version, upgraded, reasons));
             }
         }
-        if (upgraded.isEmpty()) return Optional.empty();
+        if (upgraded.isEmpty() || !result.operations().stream().allMatch(OperationResult::isCompleted)) return Optional.empty();
         String prefix = upgraded.size() == nodeCount(result) ? "all " : "";
         String nodes = upgraded.size() == 1 ? " node runs" : " nodes run";
         return Optional.of(

@@ -1,5 +1,7 @@
 package hearsay.simulations.answer;
 
+import hearsay.simulations.scenario.OperationResult;
+import java.util.Optional;
 import java.util.Collections;
 import java.util.Comparator;
 import hearsay.simulations.limit.Criteria;
@@ -34,10 +36,11 @@ public record Verdict(
         List<FaultResult> faults,
         List<String> gaps,
         boolean hasAllowedFailure,
-        boolean endsInOutage, List<LimitResult> limits) {
+        boolean endsInOutage, List<OperationResult> operations, List<LimitResult> limits) {
 
     public Verdict {
-        // The journals of 6e5424234 and earlier lack the field.
+        // The journals of 6e5424234 and earlier lack these fields.
+        operations = List.copyOf(Objects.requireNonNullElse(operations, List.of()));
         limits = List.copyOf(Objects.requireNonNullElse(limits, List.of()));
     }
 
@@ -80,12 +83,12 @@ public record Verdict(
     }
 
     private Verdict with(List<String> newGaps, List<LimitResult> newLimits) {
-        return new Verdict(failures, held, notExercised, notObservable, faults, newGaps, hasAllowedFailure, endsInOutage, newLimits);
+        return new Verdict(failures, held, notExercised, notObservable, faults, newGaps, hasAllowedFailure, endsInOutage, operations, newLimits);
     }
 
     /// Returns the verdict on work of which only the failures are known.
     public static Verdict of(List<InvariantResult> failures, List<String> gaps) {
-        return new Verdict(failures, Map.of(), List.of(), Map.of(), List.of(), gaps, false, false, List.of());
+        return new Verdict(failures, Map.of(), List.of(), Map.of(), List.of(), gaps, false, false, List.of(), List.of());
     }
 
     static Verdict of(RunResult run, boolean hasAllowedFailure, boolean endsInOutage) {
@@ -111,7 +114,7 @@ public record Verdict(
                 notObservable,
                 run.faultResults(),
                 run.coverageGaps(),
-                hasAllowedFailure, endsInOutage, List.of());
+                hasAllowedFailure, endsInOutage, run.operations(), List.of());
     }
 
     /// Combines the runs of one scenario. They are inconclusive only if each of them is, and an
@@ -144,7 +147,7 @@ public record Verdict(
                         ? List.of()
                         : gapsOf(runs),
                 runs.stream().anyMatch(Verdict::hasAllowedFailure),
-                runs.stream().anyMatch(Verdict::endsInOutage), List.of());
+                runs.stream().anyMatch(Verdict::endsInOutage), OperationResult.merge(runs.stream().flatMap(run -> run.operations.stream()).toList()), List.of());
     }
 
     public Outcome outcome() {
@@ -167,6 +170,15 @@ public record Verdict(
         }
         first.addAll(rest);
         return first;
+    }
+
+    public Optional<OperationResult> incompleteOperation() {
+        return operations.stream().filter(operation -> !operation.isCompleted()).findFirst();
+    }
+
+    /// Returns whether a setting with this verdict may be recommended.
+    public boolean approves() {
+        return outcome() == Outcome.PASSED && incompleteOperation().isEmpty();
     }
 
     public int exitCode() {
@@ -206,7 +218,7 @@ public record Verdict(
                 + count(undecided().size(), "undecided")
                 + count(notExercised.size(), "not exercised")
                 + count(notObservable.size(), "not observable")
- + countLimits(Outcome.VIOLATED, "EXCEEDED") + countLimits(Outcome.UNDECIDED, "undecided") + countLimits(Outcome.PASSED, "met");
+ + incompleteOperation().map(operation -> "; " + operation.summary()).orElse("") + countLimits(Outcome.VIOLATED, "EXCEEDED") + countLimits(Outcome.UNDECIDED, "undecided") + countLimits(Outcome.PASSED, "met");
     }
 
     private String countLimits(Outcome outcome, String result) {
@@ -249,7 +261,7 @@ public record Verdict(
                 .put("notObservable", notObservable)
                 .put("faults", faults.stream().map(Verdict::toJson).toList())
                 .put("allowedFailure", hasAllowedFailure)
-                .put("endsInOutage", endsInOutage).put("limits", limitsJson());
+                .put("endsInOutage", endsInOutage).put("operations", operations.stream().map(OperationResult::toJson).toList()).put("limits", limitsJson());
 }
 
 public List<JsonObject> limitsJson() {

@@ -58,7 +58,7 @@ public final class Page {
                     "many",
                     "steps",
                     "rules",
-                    "sweep",
+                    "sweepplot", "sweep",
                     "page");
 
     /// Matches a placeholder in the page template.

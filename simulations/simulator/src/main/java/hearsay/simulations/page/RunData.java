@@ -129,7 +129,7 @@ public final class RunData implements PageData {
                         .put("nodes", nodes.takeNewNodes())
                         .put("clients", new ClientRows(buckets, result.history()).toJson());
         if (!result.scenario().workloads().isEmpty() || result.scenario().programs().isEmpty())
-            json.put("shards", ShardRows.of(buckets, result.beliefs(), result.history()));
+            json.put("shards", ShardRows.of(buckets, result));
         if (!result.scenario().programs().isEmpty()) json.putAll(new WorkerRows(result).toJson());
         List<List<?>> lost = new ArrayList<>();
         for (Operation write : LostWrites.of(result.history()))
@@ -188,3 +188,4 @@ public final class RunData implements PageData {
         };
     }
 }
+

@@ -1,5 +1,7 @@
 package hearsay.simulations.page;
 
+import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.scenario.ShardOutages;
 import static hearsay.simulations.page.PageData.millis;
 
 import hearsay.gossip.model.Slot;
@@ -60,11 +62,12 @@ final class ShardRows {
         if (shards.isEmpty()) add(SlotSet.ALL);
     }
 
-    static List<JsonObject> of(Buckets buckets, BeliefLog beliefs, History history) {
-        var rows = new ShardRows(buckets, beliefs);
-        rows.count(history);
-        Outages.of(history, key -> rows.bySlot[HashSlot.of(key)], MIN_OUTAGE_NANOS)
-                .forEach((shard, outages) -> shard.outages = outages);
+    static List<JsonObject> of(Buckets buckets, RunResult run) {
+        var rows = new ShardRows(buckets, run.beliefs());
+        rows.count(run.history());
+        ShardOutages.of(run).atLeast(MIN_OUTAGE_NANOS).forEach((slot, outages) -> {
+            if (rows.bySlot[slot] != null) rows.bySlot[slot].outages = outages;
+        });
         return rows.shards.values().stream().map(ShardRows::toJson).toList();
     }
 

@@ -1,5 +1,6 @@
 package hearsay.simulations.report;
 
+import hearsay.simulations.answer.Uncertainty;
 import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
@@ -25,6 +26,9 @@ public final class MetricTable {
     /// The seeds that ended in an outage.
     private final SortedSet<Long> unrecovered;
 
+/// The seeds in which a lost master was never replaced.
+private final List<Long> unreplaced;
+
     public MetricTable(List<SeedResult> summaries) {
         runCount = summaries.size();
         unrecovered =
@@ -32,6 +36,7 @@ public final class MetricTable {
                         .filter(each -> each.verdict().endsInOutage())
                         .map(SeedResult::seed)
                         .collect(Collectors.toCollection(TreeSet::new));
+unreplaced = summaries.stream().filter(each -> each.toRow().uncertainty().failover() == Uncertainty.FailoverState.NEVER).map(SeedResult::seed).toList();
         for (SeedResult summary : summaries)
             for (Metric metric : summary.metrics())
                 distributions
@@ -86,8 +91,7 @@ public final class MetricTable {
         if (!isOutage && !StandardMetrics.isTimeToRecovery(id)) return measured;
         var values = new TreeMap<Long, Double>();
         measured.sorted().forEach(point -> values.put(point.seed(), point.value()));
-        for (long seed : unrecovered)
-            if (isOutage || !values.containsKey(seed)) values.put(seed, Double.POSITIVE_INFINITY);
+        for (long seed : isOutage ? unrecovered : unreplaced) values.put(seed, Double.POSITIVE_INFINITY);
         var all = new Distribution();
         values.forEach((seed, value) -> all.add(value, seed));
         return all;

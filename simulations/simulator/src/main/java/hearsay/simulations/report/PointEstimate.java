@@ -1,5 +1,7 @@
 package hearsay.simulations.report;
 
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import hearsay.simulations.limit.Estimate;
 import java.util.function.Function;
@@ -25,20 +27,22 @@ record PointEstimate(MetricId metric, VariantResults point, Optional<VariantResu
     }
 
     private static boolean areNeighbours(VariantResults first, VariantResults second) {
+        if (!first.variant().eachCase().equals(second.variant().eachCase())) return false;
         var settings = first.variant().settings().entrySet();
         return second.variant().settings().entrySet().stream().filter(entry -> !settings.contains(entry)).count() == 1;
     }
 
     static String headingOf(MetricId metric) {
-        return (Estimate.isMedian(metric) ? "median " : "mean ") + metric.title();
+        return (Estimate.isMedian(metric) ? "median " : "mean ") + metric.name();
     }
 
     List<String> cells() {
         Optional<Estimate> estimate = point.estimate(metric);
+        boolean isNeverNeeded = !point.runs().isEmpty() && point.neededValuesOf(metric).length == 0;
         return List.of(point.label(),
-                estimate.map(each -> MetricTable.formatNumber(each.value())).orElse("-"),
-                estimate.map(this::describeInterval).orElse("not in every run"),
-                point.runs().isEmpty() ? "-" : Long.toString(point.worstSeed(metric)),
+                estimate.map(each -> MetricFormat.of(each.value(), metric)).orElse(isNeverNeeded ? "not needed" : "not measured"),
+                estimate.map(this::describeInterval).orElse(""),
+                point.runs().isEmpty() || isNeverNeeded ? "-" : Long.toString(point.worstSeed(metric)),
                 baseline.filter(other -> estimate.isPresent() && other.estimate(metric).isPresent()).map(this::describeChange).orElse(""));
     }
 
@@ -54,14 +58,19 @@ record PointEstimate(MetricId metric, VariantResults point, Optional<VariantResu
         if (estimate.low() == Double.NEGATIVE_INFINITY) return "needs 6 seeds";
         if (estimate.low() == estimate.high() && !Estimate.isMedian(metric)) return "all runs equal";
         double high = metric.unit().equals("%") ? Math.min(100, estimate.high()) : estimate.high();
-        return MetricTable.formatNumber(Math.max(0, estimate.low())) + " to " + MetricTable.formatNumber(high);
+        return MetricFormat.of(Math.max(0, estimate.low()), metric) + " to " + MetricFormat.of(high, metric);
     }
 
     private String describeChange(VariantResults other) {
-        Estimate change = Estimate.ofChange(metric, other.valuesOf(metric), point.valuesOf(metric));
-        if (point.runs().size() < Estimate.MIN_RUN_COUNT) return "";
+        double[] before = other.valuesOf(metric);
+        double[] after = point.valuesOf(metric);
+        long neverBefore = DoubleStream.of(before).filter(Double::isInfinite).count();
+        long neverAfter = DoubleStream.of(after).filter(Double::isInfinite).count();
+        if (neverBefore != neverAfter) return "never in %s runs, against %s with %s".formatted(neverAfter, neverBefore, other.label());
+        if (after.length < Estimate.MIN_RUN_COUNT || Stream.of(before, after).flatMapToDouble(DoubleStream::of).anyMatch(Double::isNaN)) return "";
+        Estimate change = Estimate.ofChange(metric, before, after);
         if (!change.excludesZero()) return "no difference shown from " + other.label();
-        String size = Double.isFinite(change.value()) ? MetricTable.formatNumber(Math.abs(change.value())) + " " : "";
+        String size = Double.isFinite(change.value()) ? MetricFormat.of(Math.abs(change.value()), metric) + " " : "";
         return size + (change.low() > 0 ? "more than " : "less than ") + other.label();
     }
 }

@@ -1,5 +1,6 @@
 package hearsay.simulations.report;
 
+import hearsay.simulations.answer.Uncertainty;
 import java.util.Map;
 import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.runner.SeedResult;
@@ -38,7 +39,7 @@ public final class ResultJson {
                                 .filter(ResultJson::wasChecked)
                                 .map(ResultJson::of)
                                 .toList())
-                .put("figures", of(result.metrics()));
+                .put("figures", of(result.metrics())).put("failoverState", Uncertainty.failoverStateOf(result).label()).put("shards", result.shards().toJson());
     }
 
     /// Converts the results of many seeds, each with only the invariants that did not hold.
@@ -67,7 +68,7 @@ public final class ResultJson {
                 .put("hash", "%016x".formatted(summary.hash()))
                 .put("outcome", summary.verdict().outcome().label())
                 .put("verdicts", summary.failedVerdicts().stream().map(ResultJson::of).toList())
-                .put("figures", of(summary.metrics()));
+                .put("figures", of(summary.metrics())).put("failoverState", summary.toRow().uncertainty().failover().label());
     }
 
     /// Programs take any entry of `verdicts` other than `held` for a failure, so it omits the rest.

@@ -1,5 +1,6 @@
 package hearsay.simulations.report;
 
+import hearsay.simulations.answer.Outcome;
 import java.util.Map;
 import hearsay.simulations.answer.RunRow;
 import hearsay.simulations.runner.VariantResults;
@@ -27,20 +28,13 @@ public final class RunsCsv {
                         .distinct()
                         .toList();
         try (var out = Files.newBufferedWriter(directory.resolve(FILE))) {
-            out.write(
-                    line(
-                            settingsOf(points.getFirst()).keySet(),
-                            List.of("seed", "verdict"),
-                            metrics));
+            out.write(line(Stream.of(settingsOf(points.getFirst()).keySet(), List.of("seed", "verdict"), metrics, List.of("failover state", "operation"))));
             for (VariantResults point : points)
-                for (RunRow run : point.rows())
-                    out.write(
-                            line(
-                                    settingsOf(point).values(),
-                                    List.of(Long.toString(run.seed()), run.outcome().label()),
-                                    metrics.stream()
-                                            .map(name -> format(run.values().get(name)))
-                                            .toList()));
+                for (RunRow run : point.rows()) {
+                    List<String> values = metrics.stream().map(name -> format(run.values().get(name))).toList();
+                    String operation = run.incomplete().map(result -> result.state().status().label()).orElse(point.verdict().operations().isEmpty() || run.outcome() == Outcome.INCONCLUSIVE || run.values().isEmpty() ? "" : "completed");
+                    out.write(line(Stream.of(settingsOf(point).values(), List.of(Long.toString(run.seed()), run.outcome().label()), values, List.of(run.uncertainty().failover().label(), operation))));
+                }
         }
     }
 
@@ -56,12 +50,13 @@ public final class RunsCsv {
                 : BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
     }
 
-    private static String line(
-            Collection<String> settings, List<String> run, List<String> metrics) {
-        return Stream.of(settings, run, metrics)
-                .flatMap(Collection::stream)
-                .map(cell ->
-                        cell.matches("[^\",\r\n]*") ? cell : '"' + cell.replace("\"", "\"\"") + '"')
-                .collect(Collectors.joining(",", "", "\n"));
+    private static String line(Stream<Collection<String>> parts) {
+        return parts.flatMap(Collection::stream).map(RunsCsv::escape).collect(Collectors.joining(",", "", "\n"));
+    }
+
+    /// A spreadsheet evaluates text that starts like a formula, unless an apostrophe comes first.
+    static String escape(String cell) {
+        String text = cell.matches("(?s)\\s*[-+=@].*") && !cell.matches("-[0-9.]+") ? "'" + cell : cell;
+        return text.matches("[^\",;\t\r\n]*") ? text : '"' + text.replace("\"", "\"\"") + '"';
     }
 }

@@ -1,5 +1,7 @@
 package hearsay.simulations.report;
 
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.ArrayList;
 import java.util.function.BiFunction;
 import hearsay.simulations.check.Invariants;
@@ -44,16 +46,15 @@ public record SweepReport(Results results, BiFunction<Variant, Long, String> com
                 table.addRow(cells);
             }
         }
-        var text = new StringBuilder();
-        answer().forEach(sentence -> text.append(sentence).append('\n'));
-        return text + "\n" + table + "\nSee a run: " + worstRunCommand(results.first(), MetricId.OUTAGE) + "\n";
+        Decision.Row first = decision().rows().getFirst();
+        return decision().format() + "\n" + table + "\nSee a run: " + commandOf.apply(first.worstCase().variant(), first.worstSeed()) + "\n";
     }
 
     public JsonObject toJson() {
         Verdict verdict = results.verdict();
         return new JsonObject()
                 .put("story", title())
-                .put("answer", answer())
+                .put("answer", answer()).put("decision", decision().toJson())
                 .put("outcome", verdict.outcome().label())
                 .put("result", verdict.toJson())
                 .put("points", points().stream().map(SweepReport::toJson).toList())
@@ -62,18 +63,13 @@ public record SweepReport(Results results, BiFunction<Variant, Long, String> com
 
     @Override
     public String json() {
-        return PageData.header("sweep", title(), results.first().scenario().description(), command).putAll(toJson()).put("runs", worstRuns()).toString();
+        return PageData.header("sweep", title(), results.first().scenario().description(), command).putAll(toJson()).put("plots", metrics().stream().map(metric -> SweepPlot.toJson(metric, points())).toList()).put("axis", SweepPlot.axisOf(points())).put("runs", worstRuns()).toString();
     }
 
-    /// Names the settings that the scenario cannot tell apart.
-    public List<String> warnings() {
-        Map<List<Long>, List<String>> labelsByHashes = new LinkedHashMap<>();
-        for (VariantResults point : points()) {
-            List<Long> hashes = point.runs().stream().map(SeedResult::hash).filter(hash -> hash != 0).toList();
-            if (!hashes.isEmpty() && point.variant().isInVirtualTime()) labelsByHashes.computeIfAbsent(hashes, unused -> new ArrayList<>()).add(point.label());
-        }
-        return labelsByHashes.values().stream().filter(labels -> labels.size() > 1)
-                .map(labels -> "Warning: %s give identical runs, so this experiment does not test their difference.".formatted(String.join(" and ", labels))).toList();
+
+
+    private Decision decision() {
+        return new Decision(results, commandOf);
     }
 
     private List<VariantResults> points() {
@@ -81,50 +77,28 @@ public record SweepReport(Results results, BiFunction<Variant, Long, String> com
     }
 
     private List<String> answer() {
-        List<String> sentences = new ArrayList<>(List.of(headline()));
-        sentences.addAll(warnings());
+        List<String> sentences = new ArrayList<>(List.of(decision().headline()));
+        sentences.addAll(new SweepFindings(results).warnings());
         for (VariantResults point : points())
-            for (String sentence : point.verdict().addLimitsTo(describeProblems(point))) sentences.add(point.label() + ": " + sentence);
-        points().stream().flatMap(point -> point.runs().stream()).flatMap(run -> run.runSummary().stream()).flatMap(summary -> summary.caveats().stream()).distinct().forEach(sentences::add);
+            for (String sentence : point.verdict().addLimitsTo(SweepFindings.describeProblems(point))) sentences.add(point.label() + ": " + sentence);
         return sentences;
     }
 
-    private String headline() {
-        Verdict verdict = results.verdict();
-        if (verdict.limits().isEmpty())
-            return (verdict.violated().isEmpty() ? (verdict.gaps().isEmpty() ? verdict.counts() : verdict.conclusion()) : "Violated: " + String.join(", ", verdict.violated())) + ".";
-        List<String> met = points().stream().filter(point -> point.verdict().outcome() == Outcome.PASSED).map(VariantResults::label).toList();
-        if (met.isEmpty()) return "No setting is shown to meet all limits.";
-        String choice = "All limits are met by: " + String.join("; ", met) + ".";
-        return verdict.outcome() == Outcome.PASSED ? choice : "The sweep does not pass, because of the runs with other settings. " + choice;
-    }
 
-    private static List<String> describeProblems(VariantResults point) {
-        Map<String, List<Long>> seedsByProblem = new LinkedHashMap<>();
-        for (SeedResult run : point.runs())
-            for (String problem : problemsOf(run.verdict())) seedsByProblem.computeIfAbsent(problem, unused -> new ArrayList<>()).add(run.seed());
-        List<String> sentences = new ArrayList<>();
-        seedsByProblem.forEach((problem, seeds) -> sentences.add("%s of %s runs %s, as with seed %s.".formatted(seeds.size(), point.runs().size(), problem, seeds.getFirst())));
-        if (!point.verdict().gaps().isEmpty()) sentences.add(point.verdict().gaps().getLast());
-        return sentences;
-    }
 
-    private static List<String> problemsOf(Verdict run) {
-        List<String> problems = new ArrayList<>();
-        for (String name : run.violated()) problems.add(name.equals(Invariants.STEPS.name()) ? "failed a step" : "violated the invariant " + name);
-        if (problems.isEmpty() && run.outcome() != Outcome.PASSED) problems.add("were " + run.outcome().label());
-        if (run.endsInOutage()) problems.add("ended in an outage");
-        else if (run.hasAllowedFailure()) problems.add("went wrong in a way that the invariants allow");
-        return problems;
-    }
+
+
+
 
     /// Returns the metrics of the limits, and the main ones that are not zero in all runs.
     private List<MetricId> metrics() {
         var limited = points().stream().flatMap(point -> point.scenario().criteria().limits().stream()).map(Limit::metric);
-        return Stream.concat(limited, MAIN_METRICS.stream().filter(this::isEverNonZero)).distinct().toList();
+        return Stream.concat(limited, MAIN_METRICS.stream().filter(this::isWorthShowing)).distinct().toList();
     }
 
-    private boolean isEverNonZero(MetricId metric) {
+    private boolean isWorthShowing(MetricId metric) {
+        // The availabilities of runs with different lengths cannot be compared.
+        if (metric.equals(MetricId.AVAILABILITY) && results.first().scenario().schedule().healthyTime().isPresent()) return false;
         return points().stream().flatMap(point -> point.rows().stream()).anyMatch(row -> row.values().getOrDefault(metric.name(), 0.0) != 0);
     }
 
@@ -141,20 +115,22 @@ public record SweepReport(Results results, BiFunction<Variant, Long, String> com
         return commandOf.apply(point.variant(), point.worstSeed(metric));
     }
 
-    /// Returns the worst run of each point, metric by metric, as far as they fit into a page.
+    /// Returns the worst run of each setting, and then of each point and metric, as far as they fit into a page.
     private List<JsonObject.Raw> worstRuns() {
-        Map<String, JsonObject.Raw> runs = new LinkedHashMap<>();
+        record Run(VariantResults point, long seed) {}
+        Set<Run> wanted = new LinkedHashSet<>();
+        decision().rows().forEach(row -> wanted.add(new Run(row.worstCase(), row.worstSeed())));
+        for (MetricId metric : metrics()) points().forEach(point -> wanted.add(new Run(point, point.worstSeed(metric))));
+        List<JsonObject.Raw> runs = new ArrayList<>();
         int budget = SeedsPage.SIZE_BUDGET;
-        for (MetricId metric : metrics())
-            for (VariantResults point : points()) {
-                long seed = point.worstSeed(metric);
-                String runCommand = worstRunCommand(point, metric);
-                boolean hasFinished = point.runs().stream().anyMatch(run -> run.seed() == seed && run.runSummary().isPresent());
-                if (budget <= 0 || !hasFinished || !point.variant().isInVirtualTime() || runs.containsKey(runCommand)) continue;
-                String json = new RunData(point.variant().replay(seed), runCommand).json();
-                budget -= json.length();
-                runs.put(runCommand, new JsonObject.Raw(json));
-            }
-        return List.copyOf(runs.values());
+        for (Run run : wanted) {
+            Variant variant = run.point.variant();
+            boolean hasFinished = run.point.runs().stream().anyMatch(each -> each.seed() == run.seed && each.runSummary().isPresent());
+            if (budget <= 0 || !hasFinished || !variant.isInVirtualTime()) continue;
+            String json = new RunData(variant.replay(run.seed), commandOf.apply(variant, run.seed)).json();
+            budget -= json.length();
+            runs.add(new JsonObject.Raw(json));
+        }
+        return runs;
     }
 }

@@ -1,5 +1,7 @@
 package hearsay.simulations.runner;
 
+import java.util.stream.Collectors;
+import java.util.LinkedHashMap;
 import java.util.Collection;
 import java.util.List;
 import hearsay.simulations.answer.Verdict;
@@ -15,8 +17,18 @@ public record Results(List<VariantResults> variants, boolean isChoice) {
     }
 
     public Verdict verdict() {
-        List<Verdict> verdicts = variants.stream().map(VariantResults::verdict).toList();
-        return isChoice ? Verdict.ofChoice(verdicts) : Verdict.ofEach(verdicts);
+        if (isChoice) return Verdict.ofChoice(candidates().stream().map(Candidate::verdict).toList());
+        return Verdict.ofEach(variants.stream().map(VariantResults::verdict).toList());
+    }
+
+    public List<Candidate> candidates() {
+        var byChoice = variants.stream().collect(Collectors.groupingBy(each -> each.variant().choice(), LinkedHashMap::new, Collectors.toList()));
+        return byChoice.values().stream().map(Candidate::new).toList();
+    }
+
+    /// Returns the settings that may be recommended.
+    public List<Candidate> approved() {
+        return candidates().stream().filter(candidate -> candidate.verdict().approves()).toList();
     }
 
     public VariantResults first() {

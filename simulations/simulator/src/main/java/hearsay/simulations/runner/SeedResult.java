@@ -1,5 +1,6 @@
 package hearsay.simulations.runner;
 
+import hearsay.simulations.answer.Uncertainty;
 import java.util.Map;
 import hearsay.simulations.answer.RunRow;
 import hearsay.simulations.answer.OutcomeReport;
@@ -68,7 +69,7 @@ public record SeedResult(
     }
 
     public RunRow toRow() {
-        return runSummary.map(summary -> summary.toRow(metrics)).orElseGet(() -> new RunRow(seed, verdict().outcome(), Map.of()));
+        return runSummary.map(summary -> summary.toRow(metrics)).orElseGet(() -> new RunRow(seed, verdict().outcome(), Map.of(), Uncertainty.UNKNOWN, Optional.empty()));
     }
 
 

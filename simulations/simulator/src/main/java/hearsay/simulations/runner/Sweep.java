@@ -1,5 +1,6 @@
 package hearsay.simulations.runner;
 
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import hearsay.simulations.story.BadStory;
 import java.util.function.Function;
@@ -40,14 +41,13 @@ public record Sweep(List<Axis> axes, Map<String, String> fixed) {
         }
     }
 
-    /// Returns a variant for each point.
+    /// Returns a variant for each point, or one for each of its cases if the scenario has an `each` target.
     ///
     /// @param loader reads the scenario with some settings
     /// @param hasRealServers whether a node runs a real server, in virtual or in real time
     /// @throws BadStory if the grid is invalid, or a swept value would not reach the runs
     public List<Variant> variants(Function<SortedMap<String, String>, Scenario> loader, SeedRange seeds, boolean hasRealServers) {
         List<Map<String, String>> grid = grid();
-        if ((long) grid.size() * seeds.count() > MAX_RUNS) throw error("a sweep may have at most %s runs; use fewer seeds or values.".formatted(MAX_RUNS));
         Map<SortedMap<String, String>, Scenario> loaded = new HashMap<>(); // never iterated
         Function<SortedMap<String, String>, Scenario> cached = settings -> loaded.computeIfAbsent(settings, loader);
         List<SortedMap<String, String>> points = grid.stream().map(point -> complete(point, false)).toList();
@@ -56,7 +56,20 @@ public record Sweep(List<Axis> axes, Map<String, String> fixed) {
             Optional<String> problem = new SweptSetting(axis.name, axis.values, cached, hasRealServers).whyUnused(points);
             if (problem.isPresent()) throw error(problem.get());
         }
-        return grid.stream().map(point -> Variant.of(cached.apply(complete(point, needsPairing)), seeds).withSettings(point)).toList();
+        List<Map<String, String>> cases = grid.stream().flatMap(point -> casesOf(point, cached.apply(complete(point, false)))).toList();
+        if ((long) cases.size() * seeds.count() > MAX_RUNS) throw error("a sweep may have at most %s runs; use fewer seeds or values.".formatted(MAX_RUNS));
+        return cases.stream().map(point -> Variant.of(cached.apply(complete(point, needsPairing)), seeds).withSettings(point)).toList();
+    }
+
+    private static Stream<Map<String, String>> casesOf(Map<String, String> point, Scenario scenario) {
+        List<String> cases = scenario.schedule().cases();
+        return cases.isEmpty() ? Stream.of(point) : cases.stream().map(each -> with(point, Schedule.EACH, each));
+    }
+
+    private static Map<String, String> with(Map<String, String> point, String name, String value) {
+        Map<String, String> copy = new LinkedHashMap<>(point);
+        copy.put(name, value);
+        return copy;
     }
 
     /// Returns the settings with which a campaign has the runs of one of the variants.
@@ -78,10 +91,7 @@ public record Sweep(List<Axis> axes, Map<String, String> fixed) {
             if ((long) grid.size() * axis.values.size() > MAX_POINTS) throw error("a grid may have at most %s points; use fewer values.".formatted(MAX_POINTS));
             List<Map<String, String>> larger = new ArrayList<>();
             for (Map<String, String> point : grid)
-                for (String value : axis.values) {
-                    larger.add(new LinkedHashMap<>(point));
-                    larger.getLast().put(axis.name, value);
-                }
+                for (String value : axis.values) larger.add(with(point, axis.name, value));
             grid = larger;
         }
         return grid;

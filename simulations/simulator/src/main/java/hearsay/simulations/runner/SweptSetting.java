@@ -1,5 +1,6 @@
 package hearsay.simulations.runner;
 
+import hearsay.simulations.world.ModelledDirectives;
 import hearsay.simulations.story.BadStory;
 import com.typesafe.config.ConfigFactory;
 import hearsay.node.config.Directives;
@@ -33,7 +34,7 @@ record SweptSetting(String name, List<String> values, Function<SortedMap<String,
         for (String other : first.keySet())
             if (overrides(other, first)) return Optional.of("%s is overridden by %s, so its values would not be tried. Remove one of them.".formatted(name, other));
         if (points.stream().anyMatch(this::reachesRun)) return Optional.empty();
-        return Optional.of("%s changes nothing that runs, because the scenario does not use it, or overrides it. Sweep another setting, or change the scenario.".formatted(name));
+        return Optional.of("%s changes nothing that runs, because the scenario does not use it or overrides it, or the model ignores it. Sweep another setting, or change the scenario.".formatted(name));
     }
 
     /// Another setting overrides this one if this one changes more keys without it.
@@ -66,10 +67,11 @@ record SweptSetting(String name, List<String> values, Function<SortedMap<String,
         return keys;
     }
 
-    private static boolean isInEffect(String key, WorldPlan world) {
+    private boolean isInEffect(String key, WorldPlan world) {
         if (!world.isCluster() && (key.equals(NODE_TIMEOUT) || key.startsWith(DIRECTIVES + "cluster-"))) return false;
-        if (!key.startsWith(DIRECTIVES)) return !key.equals("about");
+        if (!key.startsWith(DIRECTIVES)) return !key.equals("about") && !key.equals("world.notes");
         String directive = key.substring(DIRECTIVES.length());
+        if (!hasRealServers && ModelledDirectives.isIgnored(directive, world)) return false;
         // A directive can have two names, and the later line of redis.conf wins.
         for (String later : world.directives().tailMap(directive).keySet())
             if (!later.equals(directive) && isSameDirective(later, directive)) return false;

@@ -1,5 +1,8 @@
 package hearsay.simulations.runner;
 
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import hearsay.simulations.scenario.Schedule;
 import java.util.stream.Collectors;
 import hearsay.simulations.limit.Criteria;
 import java.util.function.LongFunction;
@@ -23,6 +26,7 @@ public record Variant(Map<String, String> settings, Scenario scenario, SeedRange
     public record External(String runtime, SeedRunner runner) implements Executor {}
 
     public static Variant of(Scenario scenario, SeedRange seeds) {
+        scenario.schedule().requireOneCase();
         boolean isStrict = !scenario.criteria().limits().isEmpty() && isStrictMode();
         Scenario judged = isStrict ? scenario.withCriteria(scenario.criteria().with(Criteria.STRICT)) : scenario;
         var runner = new LocalSeedRunner(seed -> ScenarioRun.of(scenario, seed));
@@ -59,6 +63,18 @@ public record Variant(Map<String, String> settings, Scenario scenario, SeedRange
     /// Repeats one of its simulated runs, with all that a page shows.
     public RunResult replay(long seed) {
         return ScenarioRun.runRecorded(scenario.withoutCriteria(), seed);
+    }
+
+    /// Returns the case of an `each` target that it tries; "" if the scenario has none.
+    public String eachCase() {
+        return scenario.parameters().containsKey(Schedule.EACH) ? "" : settings.getOrDefault(Schedule.EACH, "");
+    }
+
+    /// Returns the settings that the user can choose, which are all but the [#eachCase].
+    public Map<String, String> choice() {
+        Map<String, String> chosen = new LinkedHashMap<>(settings);
+        if (!eachCase().isEmpty()) chosen.remove(Schedule.EACH);
+        return Collections.unmodifiableMap(chosen);
     }
 
     /// Returns the settings as in `timeout=1s replicas=2`.

@@ -90,15 +90,20 @@ public final class VariantResults {
         return rows.stream().mapToDouble(row -> row.valueOf(metric)).toArray();
     }
 
+    /// Leaves out the runs that needed no failover, if the metric is the time of one.
+    public double[] neededValuesOf(MetricId metric) {
+        return rows.stream().filter(row -> row.needs(metric)).mapToDouble(row -> row.valueOf(metric)).toArray();
+    }
+
     /// Is empty unless every run has measured the metric, because those that have not may be the worst.
     public Optional<Estimate> estimate(MetricId metric) {
-        double[] values = valuesOf(metric);
-        boolean isComplete = values.length == variant.seeds().count() && DoubleStream.of(values).noneMatch(Double::isNaN);
+        double[] values = neededValuesOf(metric);
+        boolean isComplete = values.length > 0 && rows.size() == variant.seeds().count() && DoubleStream.of(values).noneMatch(Double::isNaN);
         return isComplete ? Optional.of(Estimate.of(metric, values)) : Optional.empty();
     }
 
     public long worstSeed(MetricId metric) {
         int sign = metric.isLowWorse() ? -1 : 1;
-        return rows.stream().max(Comparator.comparingDouble(row -> sign * row.valueOf(metric))).map(RunRow::seed).orElse(variant.seeds().from());
+        return rows.stream().filter(row -> row.needs(metric)).max(Comparator.comparingDouble(row -> sign * row.valueOf(metric))).map(RunRow::seed).orElse(variant.seeds().from());
     }
 }

@@ -28,13 +28,11 @@ final class ClientMetrics {
         latenciesNanos = new long[capacity];
     }
 
-    /// Computes the metrics. `outage` is the longest outage of any shard; see [Outages]. An outage
-    /// that never ended counts up to the end of the history, unless it is very short.
-    static List<Metric> of(History history, Function<String, @Nullable Object> shardOf) {
+    static List<Metric> of(History history, long outageNanos) {
         var metrics = new ClientMetrics(history.size());
         for (int i = 0; i < history.size(); i++)
             metrics.add(history.get(i), history.latencyNanos(i));
-        return metrics.metrics(Outages.longestNanos(history, shardOf), history.unsentCount());
+        return metrics.metrics(outageNanos, history.unsentCount());
     }
 
     private void add(Operation operation, long latencyNanos) {

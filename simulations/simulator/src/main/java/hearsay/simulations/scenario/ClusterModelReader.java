@@ -1,5 +1,15 @@
 package hearsay.simulations.scenario;
 
+import hearsay.node.config.Directives;
+import java.time.Duration;
+import java.util.Map;
+import hearsay.simulations.world.Original;
+import hearsay.simulations.fault.Quantities;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import hearsay.simulations.syntax.ScenarioSection;
 import hearsay.simulations.world.ObservedNode;
 import java.nio.file.Path;
@@ -20,16 +30,13 @@ final class ClusterModelReader {
     private static final List<String> CONFLICTING_KEYS =
             List.of("masters", "replicas", "machines", "sentinels");
 
-    private static final ClusterReader.Model NO_MODEL =
-            new ClusterReader.Model(List.of(), Optional.empty());
-
     private ClusterModelReader() {}
 
     /// @param scenario the scenario file, against which other paths are resolved
-    /// @return the nodes, masters first, as `hearsay up --like` launches them; no nodes if `like`
+    /// @return a model without nodes if `like`
     ///   is absent
     static ClusterReader.Model read(
-            ScenarioSection world, String scenario, ClusterReader clusterReader) {
+            ScenarioSection world, String scenario, ClusterReader clusterReader, int firstPort) {
         var locationsFile =
                 world.read(
                         "places",
@@ -41,21 +48,10 @@ final class ClusterModelReader {
                         .add(
                                 world.originOf("places"),
                                 "places needs a cluster; expected also like = FILE");
-            return NO_MODEL;
+            return ClusterReader.Model.NONE;
         }
 
-        var model =
-                world.read(
-                        "like",
-                        NO_MODEL,
-                        name -> {
-                            var loaded =
-                                    clusterReader.read(
-                                            resolveSibling(scenario, name), locationsFile);
-                            if (loaded.group().isPresent()) return loaded;
-                            return new ClusterReader.Model(
-                                    mastersFirst(loaded.nodes()), loaded.version());
-                        });
+        var model = world.read("like", ClusterReader.Model.NONE, name -> validate(clusterReader.read(resolveSibling(scenario, name), locationsFile, firstPort)));
         if (model.group().isPresent()) return model;
         for (String key : world.presentKeys(CONFLICTING_KEYS))
             world.errors()
@@ -72,7 +68,8 @@ final class ClusterModelReader {
         return Path.of(scenario).resolveSibling(name);
     }
 
-    private static List<ObservedNode> mastersFirst(List<ObservedNode> nodes) {
+    private static ClusterReader.Model validate(ClusterReader.Model model) {
+List<ObservedNode> nodes = model.nodes();
         if (nodes.isEmpty())
             throw new IllegalArgumentException("that cluster has no nodes; expected at least one");
         long zonedCount = nodes.stream().filter(node -> !node.overrides().zone().isEmpty()).count();
@@ -86,10 +83,7 @@ final class ClusterModelReader {
             // Check that the zone names are valid in a scenario.
             WorldReader.parseZones(String.join(" ", zones(nodes)));
         }
-        List<ObservedNode> ordered = new ArrayList<>(nodes);
-        ordered.removeIf(node -> !node.isMaster());
-        for (ObservedNode node : nodes) if (!node.isMaster()) ordered.add(node);
-        return ordered;
+        return model;
     }
 
     /// Returns the distinct zones of the nodes, in node order.
@@ -99,5 +93,31 @@ final class ClusterModelReader {
                 .filter(zone -> !zone.isEmpty())
                 .distinct()
                 .toList();
+    }
+
+    /// Returns the copied directives without those that the scenario sets itself, under any of their names.
+    static SortedMap<String, String> override(Map<String, String> copied, Set<String> stated) {
+        SortedMap<String, String> rest = new TreeMap<>(copied);
+        for (String name : stated) {
+            var directive = Directives.find(name);
+            rest.remove(directive == null ? name : directive.name());
+        }
+        return rest;
+    }
+
+    /// Adds the notes of a saved scenario, and notes on the settings that are not the deployment's own.
+    static Original originalOf(ClusterReader.Model model, ScenarioSection world, Duration nodeTimeout, Map<String, String> stated) {
+        List<String> notes = new ArrayList<>(world.lines("notes"));
+        notes.addAll(model.original().notes());
+        if (model.group().isEmpty() && !model.nodes().isEmpty() && model.nodeTimeout().isEmpty() && !world.has("node-timeout"))
+            notes.add("The input does not show cluster-node-timeout, so the copy has %s. Redis' default is 15s.".formatted(Quantities.of(nodeTimeout)));
+        SortedSet<String> replaced = new TreeSet<>(model.directives().keySet());
+        model.nodes().forEach(node -> replaced.addAll(node.overrides().directives().keySet()));
+        replaced.retainAll(stated.keySet());
+        if (model.nodeTimeout().isPresent() && world.has("node-timeout")) replaced.add("cluster-node-timeout");
+        if (model.version().isPresent() && world.has("version")) replaced.add("version");
+        if (model.group().isPresent()) replaced.addAll(world.section("sentinels").presentKeys(List.of("quorum", "down-after", "failover-timeout", "priorities")));
+        if (!replaced.isEmpty()) notes.add("The scenario replaces your " + String.join(", ", replaced) + ".");
+        return new Original(model.original().targets(), model.original().refusals(), notes);
     }
 }

@@ -1,5 +1,8 @@
 package hearsay.simulations.scenario;
 
+import hearsay.simulations.world.Original;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.world.ObservedNode;
 import java.nio.file.Path;
@@ -14,18 +17,15 @@ import java.util.ServiceLoader;
 /// class path through `ServiceLoader`.
 public interface ClusterReader {
 
-    /// The topology of a real cluster, in a form that a scenario can copy.
+    /// A real deployment, in a form that a scenario can copy.
     ///
-    /// @param nodes the nodes with their machines and zones
+    /// @param nodes the servers in the order of their ports in the copy, each with its own directives
     /// @param version the server version to emulate; empty if unknown
-    /// @param group the structure of a group with Sentinels, which has no `nodes`
-    record Model(
-            List<ObservedNode> nodes,
-            Optional<ServerVersion> version,
-            Optional<SentinelGroup> group) {
-        public Model(List<ObservedNode> nodes, Optional<ServerVersion> version) {
-            this(nodes, version, Optional.empty());
-        }
+    /// @param directives those that all servers share
+    /// @param group present if it has Sentinels
+    record Model(List<ObservedNode> nodes, Optional<ServerVersion> version, Optional<Duration> nodeTimeout, SortedMap<String, String> directives, Optional<SentinelGroup> group, Original original) {
+
+        static final Model NONE = new Model(List.of(), Optional.empty(), Optional.empty(), new TreeMap<>(), Optional.empty(), Original.NONE);
     }
 
     /// @param priorities the priority of each replica
@@ -34,19 +34,19 @@ public interface ClusterReader {
             int quorum,
             List<Integer> priorities,
             Duration downAfter,
-            Duration failoverTimeout) {}
+            Duration failoverTimeout, List<String> options) {}
 
     /// @param file the description of the cluster
     /// @param locationsFile the file that maps each address to a machine and a zone
     /// @throws IllegalArgumentException if the input is invalid, stating what was recognized and
     ///   what was expected
-    Model read(Path file, Optional<Path> locationsFile);
+    Model read(Path file, Optional<Path> locationsFile, int firstPort);
 
     /// Returns the reader on the class path, or a fallback that reports that there is none.
     static ClusterReader load() {
         return ServiceLoader.load(ClusterReader.class, ClusterReader.class.getClassLoader())
                 .findFirst()
-                .orElse((file, locationsFile) -> {
+                .orElse((file, locationsFile, firstPort) -> {
                     throw new IllegalArgumentException(
                             "this program cannot read "
                                     + file

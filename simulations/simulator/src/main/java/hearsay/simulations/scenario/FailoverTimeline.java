@@ -1,5 +1,7 @@
 package hearsay.simulations.scenario;
 
+import java.util.Comparator;
+import hearsay.simulations.shard.ShardHistory;
 import hearsay.gossip.model.NodeId;
 import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.EventLogEntry;
@@ -32,15 +34,16 @@ public record FailoverTimeline(
 
     /// Returns the longest failover, or empty if there was none or the event log does not explain
     /// it, as with manual and Sentinel failovers.
-    public static Optional<FailoverTimeline> findLongest(EventLog eventLog) {
-        var longest = FailoverTracker.findLongest(eventLog.entries());
+    public static Optional<FailoverTimeline> findLongest(EventLog eventLog, ShardHistory shards) {
+        var longest = shards.failovers().stream().filter(each -> each.failedNanos().isPresent()).max(Comparator.comparingLong(each -> each.durationNanos().orElseThrow()));
         if (longest.isEmpty()) return Optional.empty();
         var failover = longest.get();
-        long detected = -1;
+        long failedNanos = failover.failedNanos().orElseThrow();
+long detected = -1;
         long firstVoteRequest = -1;
         long lastVoteRequest = -1;
         for (EventLogEntry entry : eventLog.entries()) {
-            if (entry.nanos() < failover.failedNanos()) continue;
+            if (entry.nanos() < failedNanos) continue;
             if (entry.nanos() > failover.electedNanos()) break;
             if (detected < 0
                     && entry.is(EventNames.FAILED)
@@ -53,7 +56,7 @@ public record FailoverTimeline(
         if (lastVoteRequest < 0) return Optional.empty();
         return Optional.of(
                 new FailoverTimeline(
-                        failover.failedNanos(),
+                        failedNanos,
                         detected,
                         firstVoteRequest,
                         lastVoteRequest,

@@ -48,10 +48,12 @@ final class FaultReader {
     private final WorldPlan world;
     private final Duration scenarioDuration;
     private final Collection<String> events;
+    private final EachTarget each;
 
     /// @param scenarioDuration the duration of the scenario
     /// @param events the event names that can trigger a fault
-    FaultReader(WorldPlan world, Duration scenarioDuration, Collection<String> events) {
+    FaultReader(WorldPlan world, Duration scenarioDuration, Collection<String> events, EachTarget each) {
+this.each = each;
         this.world = world;
         this.scenarioDuration = scenarioDuration;
         this.events = events;
@@ -145,7 +147,7 @@ final class FaultReader {
                                 text -> target(text, hasPreviousTarget));
         Optional<Fault> fault =
                 section.build(() -> {
-                    Fault parsed = reader.apply(section);
+                    Fault parsed = resolveNames(reader.apply(section));
                     RuntimeKind.SIMULATED.check(parsed);
                     if (parsed instanceof Fault.Lookups && !world.hasNames())
                         throw new IllegalArgumentException(
@@ -164,6 +166,10 @@ final class FaultReader {
                             .orElse(parsed);
                 });
         return fault.map(parsed -> new TargetedFault(parsed, target));
+    }
+
+    private Fault resolveNames(Fault fault) {
+        return fault instanceof Fault.Order(String command) ? new Fault.Order(world.platform().original().resolveInCommand(command)) : fault;
     }
 
     private void checkPods(Fault.OnPods request) {
@@ -220,7 +226,7 @@ final class FaultReader {
     }
 
     TargetSelector target(String text, boolean hasPreviousTarget) {
-        TargetSelector target = TargetSelectorText.parse(text);
+        TargetSelector target = TargetSelectorText.parse(each.resolve(text));
         Optional<String> error = TargetSelectorValidator.validate(target, world, hasPreviousTarget);
         if (error.isPresent())
             throw new IllegalArgumentException("'" + text + "' has no target: " + error.get());

@@ -1,5 +1,7 @@
 package hearsay.simulations.scenario;
 
+import hearsay.simulations.world.Original;
+import java.util.Set;
 import hearsay.gossip.model.NodeId;
 import hearsay.gossip.model.SlotRange;
 import hearsay.gossip.model.SlotSet;
@@ -39,6 +41,7 @@ final class NodesReader {
     }
 
     private final int firstPort;
+    private Original original = Original.NONE;
     private final Map<Integer, NodeBuilder> builders = new TreeMap<>();
 
     /// @param defaults the cluster as it would be without this section
@@ -52,8 +55,12 @@ final class NodesReader {
         }
     }
 
-    /// @param model the nodes of a real cluster; slots that none of them serves go to the first
-    private NodesReader(List<ObservedNode> model, int firstPort) {
+    /// @param copy a real deployment; slots that no node serves go to its first master
+    /// @param stated the directives that the scenario sets for all nodes
+    private NodesReader(ClusterReader.Model copy, Set<String> stated, int firstPort) {
+        List<ObservedNode> model = copy.nodes();
+        original = copy.original();
+        ObservedNode firstMaster = model.stream().filter(ObservedNode::isMaster).findFirst().orElse(model.getFirst());
         this.firstPort = firstPort;
         Map<NodeId, Integer> ports = new HashMap<>();
         SlotSet unassignedSlots = SlotSet.ALL;
@@ -63,12 +70,11 @@ final class NodesReader {
         }
         for (ObservedNode node : model) {
             var builder = new NodeBuilder();
-            builder.overrides = node.overrides();
+            builder.overrides = new NodeOverrides(node.overrides().machine(), node.overrides().zone(), ClusterModelReader.override(node.overrides().directives(), stated));
             builder.master = Optional.ofNullable(node.master()).map(ports::get);
             builder.slots =
                     Optional.of(
-                            builders.isEmpty()
-                                    ? node.slots().union(unassignedSlots)
+                            node.equals(firstMaster) ? node.slots().union(unassignedSlots)
                                     : node.slots());
             builders.put(firstPort + builders.size(), builder);
         }
@@ -76,15 +82,13 @@ final class NodesReader {
 
     /// Returns the nodes of a real cluster, with the section's overrides applied.
     ///
-    /// @param model the real nodes, masters first
     /// @return the nodes in port order
-    static List<ObservedNode> readFromModel(
-            List<ObservedNode> model,
+    static List<ObservedNode> readFromModel(ClusterReader.Model model, Set<String> stated,
             ScenarioSection world,
             ScenarioSection nodes,
             int firstPort,
             Optional<ServerVersion> version) {
-        return read(world, nodes, version, () -> new NodesReader(model, firstPort));
+        return read(world, nodes, version, () -> new NodesReader(model, stated, firstPort));
     }
 
     /// @return the nodes in port order; empty if the section is empty
@@ -134,7 +138,8 @@ final class NodesReader {
 
     private void node(ScenarioSection nodes, String key, Optional<ServerVersion> version) {
         int next = firstPort + builders.size();
-        int port = key.matches("[0-9]{1,5}") ? Integer.parseInt(key) : 0;
+        String number = original.resolve(key);
+int port = number.matches("[0-9]{1,5}") ? Integer.parseInt(number) : 0;
         if (port < firstPort || port > next) {
             nodes.errors()
                     .add(
@@ -150,15 +155,19 @@ final class NodesReader {
             builder.master = Optional.empty();
         }
         if (node.has("replica-of")) {
-            builder.master = Optional.of(node.integer("replica-of", firstPort));
+            builder.master = Optional.of(readMaster(node));
             builder.sharesRemainingSlots = false;
         }
-        builder.overrides =
-                new NodeOverrides(
-                        node.text("machine", builder.overrides.machine()),
-                        node.text("zone", builder.overrides.zone()),
-                        DirectiveReader.readRedisConf(node.section("redis-conf"), version));
+        var own = DirectiveReader.readRedisConf(node.section("redis-conf"), version);
+        own.putAll(ClusterModelReader.override(builder.overrides.directives(), own.keySet()));
+        builder.overrides = new NodeOverrides(node.text("machine", builder.overrides.machine()),
+                        node.text("zone", builder.overrides.zone()), own);
         node.close();
+    }
+
+    private int readMaster(ScenarioSection node) {
+        String number = node.read("replica-of", "", original::resolve);
+        return number.matches("[0-9]{1,5}") ? Integer.parseInt(number) : node.integer("replica-of", firstPort);
     }
 
     private List<ObservedNode> buildNodes() {

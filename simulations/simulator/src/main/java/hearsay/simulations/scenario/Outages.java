@@ -14,8 +14,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Computes outages: periods in which clients sent requests to a shard and none was served. All
-/// reports and charts use this class, so that they agree on the length of an outage.
+/// Computes outages: periods in which clients sent requests to a shard and none was served.
 ///
 /// ```
 ///   done   asked                                    done
@@ -27,7 +26,15 @@ import org.jspecify.annotations.Nullable;
 public final class Outages {
 
     /// @param isOngoing true if no client was served afterwards
-    public record Outage(long fromNanos, long untilNanos, boolean isOngoing) {
+    /// @param servedNanos the last success before it; -1 if none is known
+    /// @param idleNanos the time before its last requests, in which no request tested the shard
+    /// @param hasFailures whether a request failed in it
+    public record Outage(long fromNanos, long untilNanos, boolean isOngoing, long servedNanos, long idleNanos, boolean hasFailures) {
+
+        Outage(long fromNanos, long untilNanos, boolean isOngoing) {
+            this(fromNanos, untilNanos, isOngoing, -1, 0, false);
+        }
+
         public long nanos() {
             return untilNanos - fromNanos;
         }
@@ -41,6 +48,15 @@ public final class Outages {
 
         /// The index in [History#keys] of the shard's first counted key.
         int firstKeyIndex = Integer.MAX_VALUE;
+
+        Outage describe(long served, long from, long until, boolean isOngoing) {
+            int next = invoked.countBelow(until);
+            if (!isOngoing) next--;
+            while (next > 0 && next < invoked.size && ended.values[next - 1] > invoked.values[next]) next--;
+            long lastEnd = next <= 0 ? -1 : ended.values[next - 1];
+            long idle = lastEnd < from ? 0 : (next < invoked.size ? invoked.values[next] : until) - lastEnd;
+            return new Outage(from, until, isOngoing, served, idle, ended.countBelow(until) > ended.countBelow(served + 1));
+        }
     }
 
     private static final class LongList {
@@ -57,6 +73,13 @@ public final class Outages {
             Arrays.sort(values, 0, size);
         }
 
+        int countBelow(long number) {
+            int index = Arrays.binarySearch(values, 0, size, number);
+            if (index < 0) return -index - 1;
+            while (index > 0 && values[index - 1] == number) index--;
+            return index;
+        }
+
         /// Returns how many values are at most the given one. Arguments must be ascending across
         /// calls.
         int countUpTo(long number) {
@@ -65,7 +88,7 @@ public final class Outages {
         }
     }
 
-    private static final long MIN_ONGOING_NANOS = 500_000_000;
+    static final long MIN_ONGOING_NANOS = 500_000_000;
 
     private Outages() {}
 
@@ -83,9 +106,7 @@ public final class Outages {
                     forEachOutage(
                             times,
                             end,
-                            (from, until, isOngoing) -> {
-                                if (until - from >= minNanos)
-                                    shardOutages.add(new Outage(from, until, isOngoing));
+                            (served, from, until, isOngoing) -> { if (until - from >= minNanos) shardOutages.add(times.describe(served, from, until, isOngoing));
                             });
                     outages.put(shard, shardOutages);
                 });
@@ -103,7 +124,7 @@ public final class Outages {
                         forEachOutage(
                                 times,
                                 end,
-                                (from, until, isOngoing) -> {
+                                (served, from, until, isOngoing) -> {
                                     if (!isOngoing || until - from >= MIN_ONGOING_NANOS)
                                         longest[0] = Math.max(longest[0], until - from);
                                 }));
@@ -118,7 +139,7 @@ public final class Outages {
 
     @FunctionalInterface
     private interface OutageVisitor {
-        void visit(long fromNanos, long untilNanos, boolean isOngoing);
+        void visit(long servedNanos, long fromNanos, long untilNanos, boolean isOngoing);
     }
 
     private static <S> void forEachShard(
@@ -177,7 +198,7 @@ public final class Outages {
             boolean hasPending = invoked > times.ended.countUpTo(last);
             long first = invoked < times.invoked.size ? times.invoked.values[invoked] : next;
             long from = hasPending ? last : Math.min(first, next);
-            if (next > from) visitor.visit(from, next, isOngoing);
+            if (next > from) visitor.visit(last, from, next, isOngoing);
             last = next;
         }
     }

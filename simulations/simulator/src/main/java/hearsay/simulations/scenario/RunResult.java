@@ -1,5 +1,6 @@
 package hearsay.simulations.scenario;
 
+import hearsay.simulations.shard.ShardHistory;
 import hearsay.simulations.belief.BeliefLog;
 import hearsay.simulations.check.CheckResults;
 import hearsay.simulations.check.History;
@@ -48,7 +49,7 @@ public record RunResult(
         List<String> coverageGaps,
         Optional<String> unobservedFault,
         List<String> caveats,
-        StepReport steps) {
+        StepReport steps, ShardHistory shards, List<OperationResult> operations) {
 
     public RunResult {
         verdicts = List.copyOf(verdicts);
@@ -71,9 +72,10 @@ public record RunResult(
             List<RecordedMessage> messages,
             BeliefLog beliefs,
             StepReport steps) {
+        ShardHistory shards = ScenarioMetrics.shardsOf(world.eventLog().entries(), scenario.world(), nemesis);
         List<Metric> metrics =
                 new ArrayList<>(
-                        ScenarioMetrics.of(world.eventLog().entries(), history, scenario.world()));
+                        ScenarioMetrics.of(world.eventLog().entries(), shards, history, scenario.world()));
         metrics.addAll(PlatformMetrics.of(world));
         metrics.addAll(findings.metrics());
         var hits = testbed.clientFaultHits().values();
@@ -108,8 +110,7 @@ public record RunResult(
                 faults.results(),
                 gaps,
                 coverage.findUnobservedFault(),
-                caveats,
-                steps);
+                caveats, steps, shards, OperationResult.of(nemesis));
     }
 
     /// Combines the hashes of the event log, the client history and all network deliveries.
@@ -124,3 +125,4 @@ public record RunResult(
         return "%016x".formatted(hash);
     }
 }
+

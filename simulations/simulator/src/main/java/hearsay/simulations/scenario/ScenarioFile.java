@@ -124,7 +124,8 @@ public final class ScenarioFile {
         String description = root.required("about", "", String::strip);
 
         WorldPlan world = WorldReader.read(root.section("world"), file, clusterReader);
-        List<Step> steps = StepReader.read(root, world);
+        var each = new EachTarget(world, root.text(Schedule.EACH, "").strip());
+List<Step> steps = StepReader.read(root, world, each);
         Duration stepsTime =
                 steps.stream().map(Step::timeLimit).reduce(Duration.ZERO, Duration::plus);
         Duration duration = root.duration("lasts", Duration.ofSeconds(60).plus(stepsTime));
@@ -139,7 +140,7 @@ public final class ScenarioFile {
             else WorkloadReader.read(section, world, duration).ifPresent(workloads::add);
         }
         List<ScheduledFault> faults = new ArrayList<>();
-        var reader = new FaultReader(world, duration, EventNames.triggers());
+        var reader = new FaultReader(world, duration, EventNames.triggers(), each);
         boolean isFirst = true;
         for (ScenarioSection section : root.sections("faults")) {
             reader.read(section, isFirst).ifPresent(faults::add);
@@ -153,7 +154,7 @@ public final class ScenarioFile {
         if (!steps.isEmpty())
             invariants.removeIf(name -> Invariants.needsSettling(name) && !required.contains(name));
         Criteria criteria = readCriteria(root);
-        Schedule schedule = Schedule.read(root);
+        Schedule schedule = Schedule.read(root, each);
         ScenarioSection fix = root.section("fix");
         String fixDescription = root.has("fix") ? fix.required("about", "", String::strip) : "";
         SortedMap<String, String> fixSettings = readFixSettings(root, fix, parameters);
@@ -260,10 +261,12 @@ public final class ScenarioFile {
         boolean isTimed = FaultReader.TIME_KEYS.stream().anyMatch(config.root()::containsKey);
         if (!isTimed) config = config.withValue("at", ConfigValueFactory.fromAnyRef("0s"));
         var section = new ScenarioSection(resolve(config, ConfigFactory.empty()).root(), errors);
+        var each = new EachTarget(scenario.world(), "");
         Duration remaining = scenario.duration().minus(offset);
         Optional<ScheduledFault> parsed =
-                new FaultReader(scenario.world(), remaining, EventNames.triggers())
+                new FaultReader(scenario.world(), remaining, EventNames.triggers(), each)
                         .read(section, scenario.faults().isEmpty());
+if (!each.openCases().isEmpty()) errors.add(section.origin(), "each works only in a scenario file; expected one zone, machine or master");
         errors.throwIfAny();
         ScheduledFault scheduled = parsed.orElseThrow();
         return new ScheduledFault(
@@ -413,3 +416,4 @@ public final class ScenarioFile {
                 : fileOrigin;
     }
 }
+

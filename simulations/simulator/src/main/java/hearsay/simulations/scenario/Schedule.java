@@ -1,5 +1,6 @@
 package hearsay.simulations.scenario;
 
+import hearsay.simulations.story.BadStory;
 import hearsay.simulations.fault.ArgumentChecks;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.fault.ScheduledFault;
@@ -16,15 +17,17 @@ import java.util.Optional;
 ///   long; empty to run for the whole duration
 /// @param pairsFaults whether the random choices of a fault depend only on the seed and on its
 ///   place in the list, so that different worlds get the same ones
-public record Schedule(Optional<Duration> healthyTime, boolean pairsFaults) {
-    public static final Schedule DEFAULT = new Schedule(Optional.empty(), false);
+/// @param cases those of an `each` target, until one has been chosen
+public record Schedule(Optional<Duration> healthyTime, boolean pairsFaults, List<String> cases) {
+    public static final Schedule DEFAULT = new Schedule(Optional.empty(), false, List.of());
+    public static final String EACH = "each";
     public static final String PAIRED_FAULTS = "paired-faults";
     public static final String ENDS_WHEN_HEALTHY = "ends-when-healthy";
 
-    static Schedule read(ScenarioSection root) {
+    static Schedule read(ScenarioSection root, EachTarget each) {
         return new Schedule(
                 root.read(ENDS_WHEN_HEALTHY, Optional.empty(), Schedule::parseHealthyTime),
-                root.flag(PAIRED_FAULTS, false));
+                root.flag(PAIRED_FAULTS, false), root.build(each::openCases).orElse(List.of()));
     }
 
     private static Optional<Duration> parseHealthyTime(String text) {
@@ -41,8 +44,16 @@ public record Schedule(Optional<Duration> healthyTime, boolean pairsFaults) {
         return lines;
     }
 
+    /// @throws BadStory if the scenario stands for several cases
+    public void requireOneCase() {
+        if (cases.isEmpty()) return;
+        String text = "this runs one scenario, but the target has %s cases. Choose one, as with --set \"each=%s\", or try all with sim, run or Experiment.of";
+        throw new BadStory(List.of(new BadStory.Mistake(EACH, 0, text.formatted(cases.size(), cases.getFirst()))));
+    }
+
     /// Schedules the faults of a run.
     public void begin(FaultScheduler scheduler, List<ScheduledFault> faults, long seed) {
+        requireOneCase();
         if (pairsFaults) scheduler.beginPaired(faults, seed);
         else scheduler.begin(faults);
     }

@@ -47,16 +47,16 @@ final class StepReader {
     /// The names that the current step saves. Others in its group cannot use them yet.
     private final Map<String, FieldType> newlySaved = new TreeMap<>();
 
-    private StepReader(WorldPlan world) {
+    private StepReader(WorldPlan world, EachTarget each) {
         this.world = world;
         topology = world.topology().kind();
-        faults = new FaultReader(world, Duration.ZERO, List.of());
+        faults = new FaultReader(world, Duration.ZERO, List.of(), each);
     }
 
-    static List<Step> read(ScenarioSection root, WorldPlan world) {
+    static List<Step> read(ScenarioSection root, WorldPlan world, EachTarget each) {
         List<Step> steps = new ArrayList<>();
         if (!root.has("steps")) return steps;
-        var reader = new StepReader(world);
+        var reader = new StepReader(world, each);
         List<ScenarioSection> sections = root.sections("steps");
         if (sections.isEmpty())
             root.errors().add(root.originOf("steps"), "steps: expected at least one step");
@@ -121,7 +121,7 @@ final class StepReader {
             case "wait" ->
                     new Step.Wait(section.read(keyword, DEFAULT_WITHIN, StepReader::parseTime));
             case "send" -> {
-                var command = new Fault.Order(section.required("command", "PING", String::strip));
+                var command = new Fault.Order(section.required("command", "PING", text -> world.platform().original().resolveInCommand(text.strip())));
                 if (ConfigTokenizer.split(command.command()) == null)
                     throw new IllegalArgumentException("command: expected balanced quotes");
                 yield new Step.Send(
@@ -243,7 +243,8 @@ final class StepReader {
         return new OccurrencePattern(name, nodes, others, conditions);
     }
 
-    private FieldCondition parseCondition(String field, String text) {
+    private FieldCondition parseCondition(String field, String written) {
+String text = FieldType.of(field) == FieldType.NODES ? world.platform().original().resolve(written) : written;
         List<String> words =
                 FieldType.wordsOf(field).stream()
                         .filter(word ->
@@ -327,3 +328,4 @@ final class StepReader {
         };
     }
 }
+

@@ -105,7 +105,7 @@ final class TargetSelectorValidator {
     }
 
     /// Returns the names of the machines or zones that host at least one process.
-    private static List<String> locationNames(TargetSelector.Area area, WorldPlan world) {
+    static List<String> locationNames(TargetSelector.Area area, WorldPlan world) {
         return world.locations().values().stream()
                 .map(location -> location.name(area))
                 .filter(name -> !name.isEmpty())

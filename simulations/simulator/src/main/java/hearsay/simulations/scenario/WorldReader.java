@@ -1,5 +1,7 @@
 package hearsay.simulations.scenario;
 
+import hearsay.simulations.world.NodeOverrides;
+import java.util.stream.Stream;
 import hearsay.node.proxy.OldConnections;
 import hearsay.simulations.fault.Latency;
 import hearsay.simulations.fault.Quantities;
@@ -55,11 +57,11 @@ final class WorldReader {
         var defaults = WorldPlan.DEFAULT;
         int statedMasters = world.integer("masters", world.has("managed") ? 1 : defaults.masters());
         int statedReplicas = world.integer("replicas", defaults.replicas());
-        var nodeTimeout = world.duration("node-timeout", defaults.nodeTimeout());
         int firstPort = world.integer("first-port", defaults.firstPort());
         boolean nat = world.flag("nat", defaults.nat());
         int machines = world.integer("machines", defaults.layout().machines());
-        var model = ClusterModelReader.read(world, scenario, clusterReader);
+        var model = ClusterModelReader.read(world, scenario, clusterReader, firstPort);
+var nodeTimeout = world.duration("node-timeout", model.nodeTimeout().orElse(defaults.nodeTimeout()));
         List<ObservedNode> modelNodes = model.nodes();
         Optional<SentinelGroup> group = model.group();
         int masters = group.isPresent() ? 1 : statedMasters;
@@ -68,11 +70,13 @@ final class WorldReader {
                 world.read("zones", ClusterModelReader.zones(modelNodes), WorldReader::parseZones);
         var version = world.read("version", model.version(), VersionParser::parse);
         ScenarioSection nodes = world.section("nodes");
-        var observedNodes =
-                modelNodes.isEmpty()
+        var statedDirectives = DirectiveReader.readRedisConf(world.section("redis-conf"), version);
+        boolean isPlainGroup = group.isPresent() && nodes.keys().isEmpty() && modelNodes.stream().allMatch(node -> node.overrides().equals(NodeOverrides.NONE));
+        var observedNodes = modelNodes.isEmpty() || isPlainGroup
                         ? NodesReader.read(nodes, masters, replicas, firstPort, version)
-                        : NodesReader.readFromModel(modelNodes, world, nodes, firstPort, version);
-        var directives = DirectiveReader.readRedisConf(world.section("redis-conf"), version);
+                        : NodesReader.readFromModel(model, statedDirectives.keySet(), world, nodes, firstPort, version);
+        var directives = ClusterModelReader.override(model.directives(), statedDirectives.keySet());
+        directives.putAll(statedDirectives);
         version.ifPresent(serverVersion -> directives.put(VERSION_DIRECTIVE, serverVersion.id()));
 
         var heartbeats =
@@ -129,7 +133,7 @@ final class WorldReader {
                         group.map(SentinelGroup::priorities).orElse(sentinelDefaults.priorities()),
                         WorldReader::parsePriorities);
         int sentinelsPerClient = sentinels.integer("clients-know", Math.max(1, sentinelCount));
-        var sentinelOptions = DirectiveReader.readSentinelConf(sentinels);
+        var sentinelOptions = Stream.concat(group.stream().flatMap(real -> real.options().stream()), DirectiveReader.readSentinelConf(sentinels).stream()).toList();
         sentinels.close();
         var sentinelPlan =
                 world.build(() ->
@@ -147,15 +151,14 @@ final class WorldReader {
         var layout =
                 world.build(() -> new Layout(machines, zones, betweenZones)).orElse(Layout.NONE);
         if (sentinelCount > 0) {
-            if (modelNodes.isEmpty())
-                NodesReader.checkUnderSentinels(nodes, firstPort, masters * (1L + replicas));
+            if (modelNodes.isEmpty() || group.isPresent()) NodesReader.checkUnderSentinels(nodes, firstPort, masters * (1L + replicas));
             else
                 world.errors()
                         .add(
                                 world.originOf("like"),
                                 "like copies a cluster, so it cannot be combined with sentinels; remove one of them");
         }
-        var platform = PlatformReader.read(world, sentinelCount == 0 && !world.has("managed"));
+        var platform = PlatformReader.read(world, sentinelCount == 0 && !world.has("managed")).copying(ClusterModelReader.originalOf(model, world, nodeTimeout, statedDirectives));
         world.close();
 
         Optional<WorldPlan> plan =

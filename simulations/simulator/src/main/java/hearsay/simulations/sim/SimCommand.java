@@ -210,6 +210,7 @@ public final class SimCommand implements Callable<Integer> {
             return runKnownBug(new KnownBugRunner(scenarioName, options, writer()));
         Scenario scenario = options.loadScenario(scenarioName);
 
+        if (!scenario.schedule().cases().isEmpty()) return runSweep();
         if (seeds != null) return runSeeds(scenario, parseRange(seeds));
         long seedValue = seed == null ? scenario.seed().orElse(1) : parseSeed(seed);
         return at == null
@@ -218,7 +219,7 @@ public final class SimCommand implements Callable<Integer> {
     }
 
     private int runSweep() throws IOException, InterruptedException {
-        CommandOptions.refuse(spec, "--sweep", "--seed", "--at", "--save", "--shrink", "--watch", "--all");
+        CommandOptions.refuse(spec, sweep.isSweep() ? "--sweep" : "a scenario with several cases, of which --set each=CASE chooses one", "--seed", "--at", "--save", "--shrink", "--watch", "--all");
         Sweep grid = sweep.toSweep(options.settings());
         SeedRange range = seeds == null ? SeedRange.of(1, Sweep.DEFAULT_SEED_COUNT) : parseRange(seeds);
         List<Variant> variants = grid.variants(settings -> options.loadScenario(scenarioName, settings), range, options.hasRealServers());

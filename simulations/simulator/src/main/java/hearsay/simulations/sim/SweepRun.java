@@ -39,13 +39,17 @@ public record SweepRun(List<Variant> variants, BiFunction<Variant, Long, String>
         var report = new SweepReport(results, commandOf, command());
         PrintWriter out = spec.commandLine().getOut();
         String servers = variants.stream().filter(Variant::isInVirtualTime).map(variant -> variant.scenario().world().describeServers()).distinct().collect(Collectors.joining(" and "));
-        out.printf("%s, seeds %s at each of %s settings%s%n%n%s", report.title(), variants.getFirst().seeds(), variants.size(), servers.isEmpty() ? "" : ", on " + servers, report.summary());
+        out.printf("%s, seeds %s at each of %s%s%n%n%s", report.title(), variants.getFirst().seeds(), describeSize(results), servers.isEmpty() ? "" : ", on " + servers, report.summary());
         JsonReport.putAll(out, report.toJson().members());
         if (directory.isPresent()) {
             new OutputDirectory(directory.get()).write(report);
             out.println("written to " + directory.get());
         }
         out.flush();
+    }
+
+    private String describeSize(Results results) {
+        return variants.size() + (results.first().variant().eachCase().isEmpty() ? " settings" : " cases");
     }
 
     private String command() {

@@ -1,5 +1,6 @@
 package hearsay.simulations.simulated;
 
+import hearsay.simulations.world.DataPlan;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.disk.DiskSpeed;
 import hearsay.simulations.fault.Latency;
@@ -158,7 +159,19 @@ public record SimulatedHosts(World world) implements Processes, Machines {
 
     @Override
     public boolean isHealthy(int port) {
-        var status = world.host(port).status();
-        return status != null && status.isInSync();
+        var host = world.host(port);
+        var status = host.status();
+        if (status == null || host.isPaused() || status.isLoading() || !status.isInSync()) return false;
+        var cluster = status.cluster();
+        return cluster == null || cluster.isOk();
+    }
+
+    @Override
+    public Duration restartAllowance() {
+        var plan = world.plan();
+        if (plan.platform().data().isEmpty()) return Duration.ZERO;
+        DataPlan data = plan.platform().data().get();
+        Duration work = data.forkTime().plus(data.snapshotTime()).plus(data.loadTime()).plus(data.fullSyncTime());
+        return work.plus(plan.detectionTimeout()).multipliedBy(3);
     }
 }

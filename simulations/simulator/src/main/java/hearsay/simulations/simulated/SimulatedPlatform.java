@@ -1,5 +1,6 @@
 package hearsay.simulations.simulated;
 
+import hearsay.simulations.testbed.OperationState;
 import hearsay.gossip.migration.MigrationState;
 import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.fault.Fault;
@@ -68,9 +69,11 @@ record SimulatedPlatform(World world, Testbed testbed) implements ScenarioTestbe
     }
 
     @Override
-    public void requestOfKubernetes(Fault.OnPods request, List<Integer> ports) {
-        Objects.requireNonNull(world.controlPlane())
-                .apply(request, ports.stream().map(world::host).toList());
+    public Effect requestOfKubernetes(Fault.OnPods request, List<Integer> ports) {
+        var controlPlane = Objects.requireNonNull(world.controlPlane());
+        controlPlane.apply(request, ports.stream().map(world::host).toList());
+        if (request instanceof Fault.DeletePod) return Effect.done();
+        return Effect.done().asOperation(() -> controlPlane.isBusyWith(request) ? OperationState.unfinished("not all pods had been replaced") : OperationState.COMPLETED);
     }
 
     @Override

@@ -15,18 +15,22 @@ public record Platform(
         Optional<KubernetesPlan> kubernetes,
         DnsPlan dns,
         Optional<LoopbackPlan> loopback,
-        ServerPlan servers) {
+        ServerPlan servers, Original original) {
 
     /// Data weighs nothing, and nothing supervises the processes.
     public static final Platform NONE =
             new Platform(Optional.empty(), Optional.empty(), DnsPlan.DEFAULT);
 
     public Platform(Optional<DataPlan> data, Optional<KubernetesPlan> kubernetes, DnsPlan dns) {
-        this(data, kubernetes, dns, Optional.empty(), ServerPlan.MODEL);
+        this(data, kubernetes, dns, Optional.empty(), ServerPlan.MODEL, Original.NONE);
     }
 
     Platform withServers(ServerPlan newServers) {
-        return new Platform(data, kubernetes, dns, loopback, newServers);
+        return new Platform(data, kubernetes, dns, loopback, newServers, original);
+    }
+
+    public Platform copying(Original newOriginal) {
+        return new Platform(data, kubernetes, dns, loopback, servers, newOriginal);
     }
 
     public boolean hasDataOrKubernetes() {

@@ -207,6 +207,11 @@ public record WorldPlan(
         return String.join(" and ", servers().describe()).replace("the model", "the model of " + modelVersion());
     }
 
+    /// Returns the time after which a silent master counts as failed.
+    public Duration detectionTimeout() {
+        return isCluster() ? nodeTimeout : managed.map(ManagedPlan::downAfter).orElse(sentinelPlan.downAfter());
+    }
+
     public Durability durabilityOf(int port) {
         return Durability.of(directivesOf(port), flush, replicaCount() > 0);
     }
@@ -281,8 +286,7 @@ public record WorldPlan(
                         platform.data(),
                         platform.kubernetes(),
                         platform.dns(),
-                        Optional.of(loopback),
-                        platform.servers()));
+                        Optional.of(loopback), platform.servers(), platform.original()));
     }
 
     /// Returns a copy in which real servers run.

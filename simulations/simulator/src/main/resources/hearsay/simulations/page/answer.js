@@ -22,7 +22,7 @@ export function showAnswer(run, moment, box, toggleTheme) {
   box.replaceChildren(
     make("div", { className: "title" }, make("h1", {}, run.title), run.result && run.result.outcome !== "passed" ? make("span", { className: "chip bad outcome" }, make("b", {}, run.result.outcome)) : "", make("span", { className: "hint" }, which), run.among ? make("a", { href: "#" }, run.among.says) : "", make("button", { type: "button", className: "theme", title: "Dark or light theme", onclick: toggleTheme }, "◐")),
     make("p", { className: "about" }, run.about ?? ""),
-    make("p", { className: run.logStart || run.kind === "sweep" ? "sentences cited" : "sentences" }, ...sentences),
+    make("p", { className: run.logStart ? "sentences cited" : "sentences" }, ...sentences),
     ...advice,
     run.secondRun ? make("p", { className: "advice" }, make("b", {}, `${run.secondRun[0]} `), run.secondRun.slice(1).join(" ")) : "",
     figures(run, moment),

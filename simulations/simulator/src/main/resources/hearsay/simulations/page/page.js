@@ -149,7 +149,7 @@ if (data) {
     const run = findRun(data);
     addEventListener("hashchange", () => findRun(data)?.among.address !== run?.among.address && location.reload());
     if (run) show(run);
-    else if (data.kind === "sweep") showPlots(new Sweep(data, box("seeds")), data);
+    else if (data.kind === "sweep") showPlots(new Sweep(data, box("seeds")), { ...data, answer: [data.decision.headline] });
     else showMany(data);
   } else if (data.kind === "curves") showPlots(new Curves(data, box("seeds")), data);
   else if (data.kind === "rules") showPlots(new Rules(data, box("seeds")), data);

@@ -1,13 +1,16 @@
-// A sweep: each metric against the last setting, with one line for each combination of the others.
+// A sweep: the decision, and then every run of each metric against the last setting.
 
-import { make, svg } from "hearsay/dom";
-import { lineOf } from "hearsay/theme";
+import { make } from "hearsay/dom";
+import { colourOf, plot } from "hearsay/sweepplot";
 
-/** @typedef {{ value: number | null, low: number | null, high: number | null, cells: string[], worstRun: string }} Estimate */
+/** @typedef {import("hearsay/sweepplot").Axis} Axis */
+/** @typedef {import("hearsay/sweepplot").Plot} Plot */
+/** @typedef {{ value: number | null, cells: string[], worstRun: string }} Estimate */
 /** @typedef {{ command: string }} Run */
 /** @typedef {{ heading: string, estimates: Estimate[] }} Metric */
+/** @typedef {{ label: string, cells: { text: string, outcome: string }[], worst: string, worstRun: string }} Row */
+/** @typedef {{ headings: string[], rows: Row[], notes: Record<string, string[]> }} Decision */
 
-const [WIDTH, HEIGHT, LEFT, TOP, BOTTOM] = [520, 220, 56, 14, 196];
 const HEADINGS = ["", "value", "95 % interval", "worst seed", "paired difference"];
 
 /**
@@ -22,74 +25,77 @@ export function openedRun({ runs }) {
 
 export class Sweep {
   /**
-   * @param {{ points: { settings: Record<string, string> }[], metrics: Metric[], runs: Run[] }} data
+   * @param {{ decision: Decision, axis: Axis, plots: Plot[], metrics: Metric[], runs: Run[] }} data
    * @param {HTMLElement} box
    */
-  constructor({ points, metrics, runs }, box) {
-    this.labels = [...new Set(points.map(({ settings }) => Object.entries(settings).at(-1)?.join("=") ?? ""))];
-    this.metrics = metrics;
-    this.runs = runs;
+  constructor(data, box) {
+    this.data = data;
     this.box = box;
+    this.hint = make("p", { className: "hint" }, "Each dot is one run. Lines join the medians of times, and the means of other metrics. Click a dot or a seed to see the worst run.");
   }
 
   draw() {
-    this.box.replaceChildren(make("div", { className: "plots" }, ...this.metrics.map((metric) => section(metric, this.labels, this.runs))));
+    const { decision, axis, plots } = this.data;
+    const notes = Object.entries(decision.notes).map(([heading, lines]) => make("div", {}, make("b", {}, heading), make("ul", {}, ...lines.map((line) => make("li", {}, line)))));
+    this.box.replaceChildren(
+      make("table", { className: "decision" }, headingRow(decision.headings), ...decision.rows.map((row) => this.decisionRow(row))),
+      make("div", { className: "decision-notes" }, ...notes),
+      legend(axis),
+      make("div", { className: "sweep-plots" }, ...plots.map((each, i) => this.section(each, i))),
+      this.hint,
+    );
   }
-}
 
-/**
- * @param {Metric} metric
- * @param {string[]} labels
- * @param {Run[]} runs
- */
-function section({ heading, estimates }, labels, runs) {
-  const command = make("p", { className: "hint" }, "Click a point or a seed to see its worst run.");
-  const choose = (/** @type {Estimate} */ { worstRun }) => {
-    const number = runs.findIndex((run) => run.command === worstRun);
-    if (number >= 0) location.hash = `run=${number}`;
-    else command.replaceChildren("This file does not contain that run. To see it: ", make("code", {}, worstRun));
-  };
-  const rows = estimates.map((estimate, i) => {
-    const [label, value, interval, seed, change] = estimate.cells;
-    const dot = make("span", {}, "● ");
-    dot.style.color = lineOf(Math.floor(i / labels.length)).colour;
-    const button = make("button", { type: "button", onclick: () => choose(estimate) }, seed);
-    return make("tr", {}, make("th", { scope: "row" }, dot, label), ...[value, interval, button, change].map((cell) => make("td", {}, cell)));
-  });
-  const table = make("table", {}, make("tr", {}, ...HEADINGS.map((text) => make("th", { scope: "col" }, text))), ...rows);
-  return make("section", { className: "spread sweep" }, make("h2", {}, heading), plot(estimates, labels, choose), table, command);
-}
-
-/**
- * @param {Estimate[]} estimates
- * @param {string[]} labels
- * @param {(estimate: Estimate) => void} choose
- */
-function plot(estimates, labels, choose) {
-  const top = Math.max(...estimates.map(({ value, high }) => high ?? value ?? 0)) || 1;
-  const toX = (/** @type {number} */ i) => LEFT + (((i % labels.length) + 0.5) * (WIDTH - LEFT)) / labels.length;
-  const toY = (/** @type {number} */ value) => BOTTOM - (Math.max(0, value) / top) * (BOTTOM - TOP);
-  const picture = svg("svg", { viewBox: `0 0 ${WIDTH} ${HEIGHT}` });
-  const power = 10 ** Math.floor(Math.log10(top));
-  const step = top / power > 3 ? power : power / 2;
-  for (let tick = 0; tick <= top; tick += step) {
-    const y = toY(tick);
-    picture.append(svg("line", { class: "grid", x1: LEFT, x2: WIDTH, y1: y, y2: y }), svg("text", { x: LEFT - 6, y: y + 4, "text-anchor": "end" }, tick.toLocaleString("en")));
+  /** @param {Row} row */
+  decisionRow({ label, cells, worst, worstRun }) {
+    return make("tr", {}, make("th", { scope: "row" }, label), ...cells.map(({ text, outcome }) => make("td", { className: outcome }, text)), make("td", {}, this.button(worst, worstRun)));
   }
-  picture.append(...labels.map((label, i) => svg("text", { x: toX(i), y: HEIGHT - 6, "text-anchor": "middle" }, label)));
-  estimates.forEach((estimate, i) => {
-    const { value, low, high, cells } = estimate;
-    const x = toX(i);
-    const stroke = lineOf(Math.floor(i / labels.length)).colour;
-    if (value === null) {
-      picture.append(svg("text", { x, y: TOP - 3, "text-anchor": "middle", fill: stroke }, cells[1]));
+
+  /**
+   * @param {Plot} data
+   * @param {number} index
+   */
+  section(data, index) {
+    const { heading, estimates } = this.data.metrics[index] ?? { heading: "", estimates: [] };
+    const rows = estimates.map(({ cells: [label, value, interval, seed = "", change], worstRun }) =>
+      make("tr", {}, make("th", { scope: "row" }, label), ...[value, interval, this.button(seed, worstRun), change].map((cell) => make("td", {}, cell))),
+    );
+    const picture = plot(data, this.data.axis, estimates, (i) => this.open(estimates[i]?.worstRun ?? ""));
+    const table = make("details", {}, make("summary", {}, `Table of the ${heading}`), make("table", {}, headingRow(HEADINGS), ...rows));
+    return make("section", { className: "spread sweep" }, make("h2", {}, data.name), picture, table);
+  }
+
+  /**
+   * @param {string} text
+   * @param {string} command
+   */
+  button(text, command) {
+    return make("button", { type: "button", onclick: () => this.open(command) }, text);
+  }
+
+  /** @param {string} command */
+  open(command) {
+    const number = this.data.runs.findIndex((run) => run.command === command);
+    if (number >= 0) {
+      location.hash = `run=${number}`;
       return;
     }
-    const previous = i % labels.length ? estimates[i - 1]?.value : null;
-    if (typeof previous === "number") picture.append(svg("line", { x1: toX(i - 1), y1: toY(previous), x2: x, y2: toY(value), stroke }));
-    const point = svg("circle", { cx: x, cy: toY(value), r: 5, fill: stroke }, svg("title", {}, `${cells[0]}: ${cells[1]}`));
-    point.addEventListener("click", () => choose(estimate));
-    picture.append(svg("line", { x1: x, x2: x, y1: toY(low ?? 0), y2: toY(high ?? top), stroke, "stroke-width": 2 }), point);
+    this.hint.replaceChildren("This file does not contain that run. To see it: ", make("code", {}, command));
+    this.hint.scrollIntoView();
+  }
+}
+
+/** @param {string[]} headings */
+function headingRow(headings) {
+  return make("tr", {}, ...headings.map((text) => make("th", { scope: "col" }, text)));
+}
+
+/** @param {Axis} axis */
+function legend(axis) {
+  const entries = [...new Set(axis.series)].filter(Boolean).map((name) => {
+    const entry = make("span", {}, `● ${name}`);
+    entry.style.color = colourOf(axis, name);
+    return entry;
   });
-  return picture;
+  return make("div", { className: "sweep-legend" }, ...entries);
 }

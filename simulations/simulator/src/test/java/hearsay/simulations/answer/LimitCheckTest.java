@@ -22,7 +22,7 @@ class LimitCheckTest {
     private static LimitResult check(String text, Criteria criteria, double... values) {
         Limit limit = Limit.parse(text);
         List<RunRow> rows = new ArrayList<>();
-        for (double value : values) rows.add(new RunRow(rows.size() + 1, Outcome.PASSED, Map.of(limit.metric().name(), value)));
+        for (double value : values) rows.add(new RunRow(rows.size() + 1, Outcome.PASSED, Map.of(limit.metric().name(), value), Uncertainty.NONE, Optional.empty()));
         return LimitCheck.of(limit, criteria, rows, values.length);
     }
 

@@ -1,5 +1,7 @@
 package hearsay.simulations.answer;
 
+import hearsay.simulations.shard.ShardHistory;
+import hearsay.simulations.scenario.ShardOutages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.check.ClientCall;
@@ -66,7 +68,7 @@ class OutcomeReportTest {
                 Optional.empty(),
                 List.of(),
                 0,
-                List.of());
+                List.of(), Uncertainty.NONE);
     }
 
     @Test
@@ -155,7 +157,7 @@ class OutcomeReportTest {
                         Optional.empty(),
                         List.of(),
                         0,
-                        List.of());
+                        List.of(), Uncertainty.NONE);
 
         assertThat(OutcomeReport.of(List.of(inconclusiveRun)))
                 .containsExactly(
@@ -278,10 +280,10 @@ class OutcomeReportTest {
         history.add(write("hello", 5, OperationOutcome.Ok.DONE));
         history.add(write("foo", 20, OperationOutcome.Ok.DONE));
         history.add(write("bar", 1, OperationOutcome.PENDING));
-        assertThat(Outage.of(history, WorldPlan.DEFAULT)).isEmpty();
+        assertThat(Outage.of(new ShardOutages(history, new ShardHistory(List.of(), List.of(), List.of(), 0), WorldPlan.DEFAULT))).isEmpty();
 
         history.add(write("hello", 6, OperationOutcome.PENDING));
-        assertThat(Outage.of(history, WorldPlan.DEFAULT))
+        assertThat(Outage.of(new ShardOutages(history, new ShardHistory(List.of(), List.of(), List.of(), 0), WorldPlan.DEFAULT)))
                 .containsExactly(new Outage(0, 14 * SECOND_NANOS, true));
     }
 

@@ -108,10 +108,10 @@ class SeedsPageIT {
                         "--report=" + file);
         browser.open(file.toUri());
 
-        browser.clickText("77");
+        browser.clickText("seed 77");
         browser.awaitText("#cluster .now", "7000 killed");
         browser.clickText("all settings");
-        browser.awaitText(".sweep h2", "median outage");
+        browser.awaitText(".sweep h2", "outage");
     }
 
     @Test

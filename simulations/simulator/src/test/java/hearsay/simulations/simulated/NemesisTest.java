@@ -490,3 +490,4 @@ class NemesisTest {
         return world.eventLog().entries().stream().map(EventLogEntry::text).toList();
     }
 }
+

@@ -1,5 +1,7 @@
 package hearsay.simulations.virtual;
 
+import hearsay.simulations.runner.Candidate;
+import hearsay.simulations.report.SweepFindings;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.stream.Collectors;
@@ -53,7 +55,7 @@ record ExperimentAnswer(Results results, Sweep sweep, CommandLineBuilder command
         String servers = results.variants().stream().map(each -> each.scenario().world().describeServers()).distinct().collect(Collectors.joining(" and "));
         String heading = "%s, seeds %s, on %s: %s\n".formatted(first.scenario().name(), first.seeds(), servers, rule.map(result -> result.status().label()).orElse(results.verdict().outcome().label()));
         if (rule.isPresent()) return heading + rule.get().detail() + "\nreplay: " + command(rule.get().seed());
-        return heading + (sweep.axes().isEmpty() ? ResultFormatter.of(point(), /* showAll= */ false, /* isBrief= */ true) : sweepReport().summary()) + describeFirstFailure();
+        return heading + (isCampaign() ? ResultFormatter.of(point(), /* showAll= */ false, /* isBrief= */ true) : sweepReport().summary()) + describeFirstFailure();
     }
 
     private String describeFirstFailure() {
@@ -69,12 +71,12 @@ record ExperimentAnswer(Results results, Sweep sweep, CommandLineBuilder command
 
     @Override
     public List<String> warnings() {
-        List<String> warnings = new ArrayList<>(sweepReport().warnings());
+        List<String> warnings = new ArrayList<>(new SweepFindings(results).warnings());
         for (VariantResults point : results.variants()) {
             String prefix = point.label().isEmpty() ? "" : point.label() + ": ";
             for (LimitResult limit : point.verdict().limits())
                 if (limit.warning().isPresent()) warnings.add(prefix + String.join(" ", limit.sentences()));
-            if (rule.isEmpty() && point.verdict().hasAllowedFailure()) warnings.add(prefix + "Warning: " + String.join(" ", point.answer()));
+            if (rule.isEmpty() && (point.verdict().hasAllowedFailure() || point.verdict().incompleteOperation().isPresent())) warnings.add(prefix + "Warning: " + String.join(" ", point.answer()));
         }
         knownFailure().ifPresent(warnings::add);
         return warnings;
@@ -89,18 +91,19 @@ record ExperimentAnswer(Results results, Sweep sweep, CommandLineBuilder command
     public ExperimentAnswer at(String name, String value) {
         List<VariantResults> points = results.variants().stream().filter(point -> value.equals(point.variant().settings().get(name))).toList();
         if (points.isEmpty())
-            throw new IllegalArgumentException("No point has %s=%s. %s".formatted(name, value, sweep.axes().isEmpty() ? "This experiment has no sweep." : describePoints()));
+            throw new IllegalArgumentException("No point has %s=%s. %s".formatted(name, value, isCampaign() ? "This experiment has no sweep." : describePoints()));
         return new ExperimentAnswer(new Results(points, results.isChoice()), sweep, commands, rule);
     }
 
     @Override
     public List<Map<String, String>> passingSettings() {
-        return results.variants().stream().filter(point -> point.verdict().outcome() == Outcome.PASSED).map(point -> Collections.unmodifiableMap(point.variant().settings())).toList();
+        return results.approved().stream().map(Candidate::settings).toList();
     }
 
     @Override
     public double[] values(String metric) {
-        double[] values = point().valuesOf(LimitSyntax.parseMetric(metric));
+        double[] values = point().neededValuesOf(LimitSyntax.parseMetric(metric));
+if (values.length == 0) throw new IllegalStateException("No run needed a failover.\n" + text());
         long missingCount = DoubleStream.of(values).filter(Double::isNaN).count();
         if (missingCount > 0)
             throw new IllegalStateException("%s of %s runs did not measure %s.\n%s".formatted(missingCount, values.length, metric, text()));
@@ -141,7 +144,7 @@ record ExperimentAnswer(Results results, Sweep sweep, CommandLineBuilder command
     }
 
     private PageData page() {
-        if (!sweep.axes().isEmpty()) return sweepReport();
+        if (!isCampaign()) return sweepReport();
         if (knownFailure().isPresent()) {
             long seed = rule.orElseThrow().seed();
             return new RunData(point().variant().replay(seed), command(seed));
@@ -153,7 +156,7 @@ record ExperimentAnswer(Results results, Sweep sweep, CommandLineBuilder command
     }
 
     void save(Path directory) throws IOException {
-        if (sweep.axes().isEmpty()) new OutputDirectory(directory).writeSummary(point());
+        if (isCampaign()) new OutputDirectory(directory).writeSummary(point());
         else new OutputDirectory(directory).write(sweepReport());
     }
 
@@ -165,6 +168,10 @@ record ExperimentAnswer(Results results, Sweep sweep, CommandLineBuilder command
 
     private CommandLineBuilder commandsOf(Variant variant) {
         return commands.withSettings(sweep.settingsOf(variant));
+    }
+
+    private boolean isCampaign() {
+        return results.first().variant().settings().isEmpty();
     }
 
     private VariantResults point() {

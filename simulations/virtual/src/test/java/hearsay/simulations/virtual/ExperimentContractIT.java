@@ -43,7 +43,7 @@ class ExperimentContractIT {
             """;
 
     enum Case {
-        PASSING(Outcome.PASSED, "Limit met", FAILOVER + "limits = [\"worst failover < 9s\"]"),
+        PASSING(Outcome.PASSED, "Limit met|limits are met", FAILOVER + "limits = [\"worst failover < 9s\"]"),
         VIOLATING(Outcome.VIOLATED, "acknowledged-writes", "steps = [{ wait = 1s }, { send = 7000, command = FLUSHALL, reply = OK }, { wait = 1s }]"),
         OVER_LIMIT(Outcome.VIOLATED, "LIMIT EXCEEDED", FAILOVER + "limits = [\"worst failover < 100ms\"]"),
         FAILED_STEP(Outcome.VIOLATED, "step|never = elected", "steps = [{ crash = 7000 }, { never = elected, for = 9s }]"),

@@ -190,7 +190,7 @@ final class FailoverRunner {
             recordRun(
                     job,
                     run,
-                    ScenarioMetrics.failoverDurationsMillis(previous.eventLog().entries()));
+                    ScenarioMetrics.failoverDurationsMillis(previous.shards()));
         }
         deployment.group.markSucceeded();
     }
@@ -213,3 +213,4 @@ final class FailoverRunner {
         out.flush();
     }
 }
+

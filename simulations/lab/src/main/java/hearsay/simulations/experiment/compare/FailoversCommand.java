@@ -137,7 +137,7 @@ final class FailoversCommand implements Callable<Integer> {
 
     private static Run run(RunResult result) {
         List<Double> failoverMillis =
-                ScenarioMetrics.failoverDurationsMillis(result.eventLog().entries());
+                ScenarioMetrics.failoverDurationsMillis(result.shards());
         return new Run(
                 failoverMillis,
                 failoverMillis.stream().mapToDouble(Double::doubleValue).sum() / 1000 + 20);
@@ -156,3 +156,4 @@ final class FailoversCommand implements Callable<Integer> {
         out.flush();
     }
 }
+

@@ -72,9 +72,8 @@ public final class InventoryReader {
         return firstIfComplete(inventory, file);
     }
 
-    /// Reads one complete cluster or Sentinel group.
-    static Deployment readDeployment(String file, Optional<Path> places) {
-        Inventory inventory = readFile(file, places);
+    /// Returns the one complete cluster or Sentinel group of a file.
+    static Deployment onlyDeployment(Inventory inventory, String file) {
         if (inventory.deployments().size() > 1)
             throw new InputException(
                     sourceName(file), "describes several groups; keep the lines of only one");

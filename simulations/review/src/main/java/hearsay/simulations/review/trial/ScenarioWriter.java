@@ -1,5 +1,6 @@
 package hearsay.simulations.review.trial;
 
+import hearsay.simulations.deployment.input.CopiedDirectives;
 import com.typesafe.config.ConfigUtil;
 import hearsay.gossip.model.SlotSet;
 import hearsay.node.version.ServerVersion;
@@ -300,3 +301,4 @@ public final class ScenarioWriter {
                 .collect(Collectors.joining(","));
     }
 }
+

@@ -1,5 +1,8 @@
-package hearsay.simulations.review.trial;
+package hearsay.simulations.deployment.input;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigUtil;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.deployment.Deployment;
@@ -27,7 +30,7 @@ import java.util.stream.Collectors;
 /// Scenarios may be shared, so they get no secret. A renamed command gets a stand-in name. The
 /// copy's clients do not log in, so its servers require no password; a replica that its master
 /// would refuse gets a `masterauth` that fails in the copy too.
-final class CopiedDirectives {
+public final class CopiedDirectives {
 
     private final Deployment deployment;
     private final ConfigReader reader;
@@ -35,7 +38,7 @@ final class CopiedDirectives {
     private final Map<String, SortedMap<String, String>> byMember = new HashMap<>();
     private final SortedMap<String, String> common = new TreeMap<>();
 
-    CopiedDirectives(Deployment deployment, List<Member> servers, ServerVersion version) {
+    public CopiedDirectives(Deployment deployment, List<Member> servers, ServerVersion version) {
         this.deployment = deployment;
         reader = ConfigReader.of(version, true);
         for (Member server : servers) {
@@ -49,12 +52,12 @@ final class CopiedDirectives {
     }
 
     /// Returns the line of `world {}` with the directives that all servers share, or nothing.
-    String formatCommon() {
+    public String formatCommon() {
         return common.isEmpty() ? "" : "  redis-conf { %s }\n".formatted(format(common));
     }
 
     /// Returns the fields of a server's own `redis-conf`, or an empty string.
-    String formatOwn(Member server, boolean hasBrokenLink) {
+    public String formatOwn(Member server, boolean hasBrokenLink) {
         SortedMap<String, String> own =
                 new TreeMap<>(byMember.getOrDefault(server.id(), new TreeMap<>()));
         own.keySet().removeAll(common.keySet());
@@ -64,7 +67,12 @@ final class CopiedDirectives {
 
     /// Returns the field of `sentinels {}` with their renamed commands, after a comma, or nothing.
     /// Sentinels whose file the input lacks are assumed to use the servers' names.
-    String formatSentinels() {
+    public String formatSentinels() {
+        List<String> lines = sentinelOptions();
+        return lines.isEmpty() ? "" : ", sentinel-conf = " + formatList(lines);
+    }
+
+    List<String> sentinelOptions() {
         Configuration sentinel =
                 deployment.sentinels().stream()
                         .findFirst()
@@ -80,8 +88,15 @@ final class CopiedDirectives {
                 renames.put(
                         line.get(1).toLowerCase(Locale.ROOT), line.get(2).toLowerCase(Locale.ROOT));
         renames.values().removeIf(String::isEmpty);
-        List<String> lines = renameLines(renames).stream().map("rename-command "::concat).toList();
-        return lines.isEmpty() ? "" : ", sentinel-conf = " + formatList(lines);
+        return renameLines(renames).stream().map("rename-command "::concat).toList();
+    }
+
+    /// Returns all directives of a server, with one line for each value.
+    SortedMap<String, String> of(Member server) {
+        Config fields = ConfigFactory.parseString(format(common) + "\n" + formatOwn(server, server.isReplica() && !server.isReplicating()));
+        SortedMap<String, String> values = new TreeMap<>();
+        fields.root().forEach((name, value) -> values.put(name, value instanceof ConfigList ? String.join("\n", fields.getStringList(name)) : fields.getString(name)));
+        return values;
     }
 
     private boolean isRefusedByMaster(Member server) {
@@ -95,7 +110,7 @@ final class CopiedDirectives {
                         == Login.Access.DENIED;
     }
 
-    /// [ScenarioWriter] writes the values of [Setting], which the input may show in other ways too.
+    /// The caller adds the values of [Setting], which the input may show in other ways too.
     private SortedMap<String, String> fieldsOf(Configuration configuration) {
         SortedMap<String, String> fields = new TreeMap<>();
         configuration

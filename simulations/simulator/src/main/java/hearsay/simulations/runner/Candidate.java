@@ -1,0 +1,24 @@
+package hearsay.simulations.runner;
+
+import java.util.stream.Collectors;
+import java.util.List;
+import java.util.Map;
+import hearsay.simulations.answer.Verdict;
+
+/// One combination of settings that the user could choose. It meets a limit only if it does so in all its cases.
+///
+/// @param cases the results for each zone, machine or master, or else just one
+public record Candidate(List<VariantResults> cases) {
+
+    public Map<String, String> settings() {
+        return cases.getFirst().variant().choice();
+    }
+
+    public String label() {
+        return settings().isEmpty() ? "the scenario" : settings().entrySet().stream().map(Object::toString).collect(Collectors.joining(" "));
+    }
+
+    public Verdict verdict() {
+        return Verdict.ofEach(cases.stream().map(VariantResults::verdict).toList());
+    }
+}

@@ -1,0 +1,264 @@
+package hearsay.simulations.shard;
+
+import java.util.ArrayList;
+import hearsay.gossip.topology.ClusterPlan;
+import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.eventlog.EventNames;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import hearsay.sentinel.model.Milestone;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import hearsay.simulations.eventlog.PlatformEvents;
+import hearsay.simulations.eventlog.SentinelMilestoneEvent;
+import hearsay.simulations.serverlog.ServerEvent;
+import hearsay.gossip.model.SlotSet;
+import java.util.TreeMap;
+import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.world.WorldPlan;
+import hearsay.simulations.shard.ShardHistory.Failover;
+import hearsay.simulations.shard.ShardHistory.Tenure;
+import hearsay.simulations.shard.ShardHistory.Vacancy;
+import hearsay.simulations.shard.NodeTimeline.Onset;
+import hearsay.simulations.testbed.Fact;
+import hearsay.simulations.eventlog.LogLine;
+
+/// Derives the [ShardHistory] from an event log, in any runtime.
+public final class ShardTracker {
+
+    /// The election delay, and the time that Sentinels need to agree and to promote.
+    private static final long ELECTION_NANOS = 2_000_000_000L;
+
+    /// A cluster gives up a manual failover after 5 s.
+    private static final long ORDER_VALIDITY_NANOS = 6_000_000_000L;
+
+    private static final String DOWN = "down";
+    private static final String PAUSED = "paused";
+    private static final String LOADING = "loading";
+    private static final String HANDOVER = "handover";
+    private static final String CLUSTER_DOWN = "cluster down";
+
+    private static final class Shard {
+        final int firstSlot;
+        SlotSet slots;
+        Node master;
+        long sinceNanos;
+
+        /// The shard has had slots from then on; [ShardHistory#OPEN] if it has none.
+        long servesSinceNanos;
+
+        /// A change of master that the protocol has not yet reported as a failover.
+        Optional<Failover> unconfirmed = Optional.empty();
+
+        Optional<Onset> order = Optional.empty();
+        long orderedNanos;
+
+        Shard(SlotSet slots, Node master) {
+            this.slots = slots;
+            this.master = master;
+            firstSlot = slots.next(0);
+            servesSinceNanos = slots.isEmpty() ? ShardHistory.OPEN : 0;
+        }
+    }
+
+    private static final class Node {
+        final String name;
+        final NodeTimeline timeline = new NodeTimeline();
+        int shard;
+        boolean isMaster;
+
+        Node(String name, int shard) {
+            this.name = name;
+            this.shard = shard;
+        }
+    }
+
+    private final WorldPlan world;
+    private final boolean cutsClients;
+    private final Map<String, Node> nodes = new LinkedHashMap<>();
+    private final Map<Integer, Shard> shards = new TreeMap<>();
+    private final List<Tenure> tenures = new ArrayList<>();
+    private final List<Failover> failovers = new ArrayList<>();
+    private final List<Vacancy> vacancies = new ArrayList<>();
+
+    private ShardTracker(WorldPlan world, boolean cutsClients) {
+        this.world = world;
+        this.cutsClients = cutsClients;
+        for (int index = 0; index < world.nodeCount(); index++) {
+            int port = world.firstPort() + index;
+            var node = new Node(Integer.toString(port), world.shardIndexOf(port));
+            nodes.put(node.name, node);
+            if (node.shard == index) shards.put(index, new Shard(initialSlots(index), node));
+        }
+    }
+
+    /// @param cutsClients whether clients cannot reach the nodes that a partition isolates
+    /// @param endNanos when the faults ended
+    public static ShardHistory of(List<EventLogEntry> entries, WorldPlan world, boolean cutsClients, long endNanos) {
+        var tracker = new ShardTracker(world, cutsClients);
+        entries.forEach(tracker::onEntry);
+        for (Shard shard : tracker.shards.values()) tracker.endTenure(shard, ShardHistory.OPEN, Optional.empty());
+        return new ShardHistory(tracker.tenures, tracker.failovers, tracker.vacancies, endNanos);
+    }
+
+    /// Returns the time within which a failover is normally over.
+    public static long failoverNanos(long timeoutNanos) {
+        return 2 * timeoutNanos + ELECTION_NANOS;
+    }
+
+    private SlotSet initialSlots(int index) {
+        if (!world.isCluster()) return SlotSet.ALL;
+        if (!world.observedNodes().isEmpty()) return world.observedNodes().get(index).slots();
+        var range = ClusterPlan.splitSlots(world.masters()).get(index);
+        return SlotSet.range(range.first(), range.last());
+    }
+
+    private void onEntry(EventLogEntry entry) {
+        Node node = nodes.get(entry.source());
+        if (entry.content() instanceof SentinelMilestoneEvent(Milestone milestone)) onMilestone(milestone, entry.nanos());
+        else if (entry.is(WorldEvent.SERVICE)) shards.values().forEach(shard -> order(shard, OptionalLong.empty(), entry.nanos()));
+        else if (entry.isFrom(EventLogEntry.WORLD)) onNetworkEvent(entry);
+        else if (node != null && shards.containsKey(node.shard)) {
+            onProcessEvent(node.timeline, entry);
+            onRoleEvent(node, entry);
+        }
+    }
+
+    private void onProcessEvent(NodeTimeline timeline, EventLogEntry entry) {
+        long nanos = entry.nanos();
+        switch (entry.type()) {
+            case WorldEvent.CRASH, WorldEvent.POWER_CUT, WorldEvent.EXITED, WorldEvent.FATAL_ERROR -> {
+                for (String key : List.of(PAUSED, LOADING, HANDOVER, CLUSTER_DOWN)) timeline.end(key, nanos);
+                timeline.begin(DOWN, LossCause.DOWN, true, nanos);
+            }
+            case WorldEvent.START, WorldEvent.RESTART -> {
+                timeline.end(DOWN, nanos);
+                // A restarted master waits, because it may have been replaced.
+                if (world.isCluster()) timeline.begin(CLUSTER_DOWN, LossCause.CLUSTER_DOWN, true, nanos);
+            }
+            case WorldEvent.PAUSE -> {
+                boolean isSaving = PlatformEvents.has(entry, PlatformEvents.CAUSE, PlatformEvents.Cause.SAVE);
+                timeline.begin(PAUSED, isSaving ? LossCause.DOWN : LossCause.PAUSED, true, nanos);
+            }
+            case WorldEvent.RESUME -> timeline.end(PAUSED, nanos);
+            case PlatformEvents.LOADING -> timeline.begin(LOADING, LossCause.DOWN, true, nanos);
+            case PlatformEvents.SERVING, PlatformEvents.SYNCING -> timeline.end(LOADING, nanos);
+            case EventNames.STATE_FAIL -> timeline.begin(CLUSTER_DOWN, LossCause.CLUSTER_DOWN, true, nanos);
+            case EventNames.STATE_OK -> timeline.end(CLUSTER_DOWN, nanos);
+            case EventNames.HANDS_OVER -> timeline.begin(HANDOVER, LossCause.ORDERED, true, nanos);
+            case EventNames.GIVES_UP, WorldEvent.BECOMES_REPLICA -> timeline.end(HANDOVER, nanos);
+            default -> {}
+        }
+    }
+
+    /// The entry for the end of a fault repeats the text of its start, after another prefix.
+    private void onNetworkEvent(EventLogEntry entry) {
+        boolean isPartition = entry.is(WorldEvent.PARTITION) || entry.is(WorldEvent.HEAL);
+        if (!isPartition && !entry.is(WorldEvent.FAULT)) return;
+        List<String> targets = PlatformEvents.detail(entry, WorldEvent.NODES, String.class).map(names -> List.of(names.split(" "))).orElse(List.of());
+        String key = entry.text().replaceFirst("^(cut off|healed|over): ", "");
+        boolean isEnd = entry.is(WorldEvent.HEAL) || entry.text().startsWith("over: ");
+        for (Node node : nodes.values()) {
+            boolean isTarget = targets.contains(node.name);
+            if (isEnd) node.timeline.end(key, entry.nanos());
+            else if (isPartition && isTarget) node.timeline.begin(key, LossCause.CUT_OFF, cutsClients, entry.nanos());
+            else if (isPartition || isTarget) node.timeline.begin(key, LossCause.IMPAIRED, false, entry.nanos());
+        }
+    }
+
+    private void onRoleEvent(Node node, EventLogEntry entry) {
+        long nanos = entry.nanos();
+        Shard shard = shardOf(node);
+        if (entry.fact() instanceof Fact.SlotsMoving(int first, int last)) moveSlots(SlotSet.range(first, last), shard, nanos);
+        switch (entry.type()) {
+            case EventNames.HANDS_OVER, "forced-failover" -> order(shard, OptionalLong.of(nanos), nanos);
+            case EventNames.TAKEOVER -> {
+                order(shard, OptionalLong.of(nanos), nanos);
+                onElected(node, nanos);
+            }
+            case EventNames.ELECTED, WorldEvent.PROMOTED -> onElected(node, nanos);
+            case WorldEvent.BECOMES_MASTER -> {
+                node.isMaster = true;
+                // In a cluster, a node also becomes a master when it is reset.
+                boolean isPromoted = !world.isCluster() && entry.isPromotion();
+                // Real processes keep the roles that the previous run has left.
+                if (isPromoted || nanos <= 0) replace(shard, node, nanos);
+            }
+            case WorldEvent.BECOMES_REPLICA -> {
+                node.isMaster = false;
+                if (shard.master == node)
+                    nodes.values().stream().filter(other -> other.shard == node.shard && other.isMaster).findFirst().ifPresent(other -> replace(shard, other, nanos));
+            }
+            case LogLine.TYPE -> ServerEvent.masterOf(entry.text()).map(master -> nodes.get(Integer.toString(master.port()))).ifPresent(master -> follow(node, master, nanos));
+            default -> {}
+        }
+    }
+
+    private void onMilestone(Milestone milestone, long nanos) {
+        if (milestone instanceof Milestone.Elected elected && elected.forced())
+            shards.forEach((index, shard) -> {
+                if (shards.size() == 1 || world.masterName(index).equals(elected.master())) order(shard, OptionalLong.of(nanos), nanos);
+            });
+        if (milestone instanceof Milestone.Promoted promoted)
+            Optional.ofNullable(nodes.get(Integer.toString(promoted.replica().port()))).ifPresent(node -> onElected(node, nanos));
+    }
+
+    /// A master of a cluster follows another shard when it has lost all its slots.
+    private void follow(Node node, Node master, long nanos) {
+        if (!world.isCluster() || node.shard == master.shard) return;
+        Shard left = shardOf(node);
+        if (left.master == node && shards.containsKey(master.shard)) moveSlots(left.slots, shardOf(master), nanos);
+        node.shard = master.shard;
+    }
+
+    /// Slots count for their destination from the start of their migration. Until it is over, only clients can show an outage of an emptied source.
+    private void moveSlots(SlotSet slots, Shard destination, long nanos) {
+        for (Shard shard : shards.values()) {
+            shard.slots = shard == destination ? shard.slots.union(slots) : shard.slots.minus(slots);
+            if (shard.slots.isEmpty()) addVacancies(shard, nanos, ShardHistory.OPEN);
+            shard.servesSinceNanos = shard.slots.isEmpty() ? ShardHistory.OPEN : Math.min(shard.servesSinceNanos, nanos);
+        }
+    }
+
+    private static void order(Shard shard, OptionalLong startNanos, long nanos) {
+        shard.order = Optional.of(new Onset(LossCause.ORDERED, startNanos));
+        shard.orderedNanos = nanos;
+    }
+
+    private void onElected(Node node, long nanos) {
+        Shard shard = shardOf(node);
+        replace(shard, node, nanos);
+        shard.unconfirmed.ifPresent(change -> failovers.add(new Failover(change.shard(), change.master(), change.successor(), change.cause(), change.failedNanos(), nanos)));
+        shard.unconfirmed = Optional.empty();
+    }
+
+    private void replace(Shard shard, Node successor, long nanos) {
+        if (shard.master == successor) return;
+        var order = shard.order.filter(unused -> nanos - shard.orderedNanos <= ORDER_VALIDITY_NANOS);
+        Onset onset = shard.master.timeline.explain(shard.sinceNanos, nanos, world.detectionTimeout().toNanos(), order);
+        if (nanos > 0) endTenure(shard, nanos, Optional.of(onset));
+        shard.unconfirmed = Optional.of(new Failover(shard.firstSlot, shard.master.name, successor.name, onset.cause(), onset.nanos(), nanos));
+        shard.master = successor;
+        shard.sinceNanos = nanos;
+        shard.order = Optional.empty();
+    }
+
+    private void endTenure(Shard shard, long nanos, Optional<Onset> onset) {
+        tenures.add(new Tenure(shard.firstSlot, shard.master.name, shard.sinceNanos, nanos, onset.map(Onset::cause)));
+        addVacancies(shard, nanos, onset.map(known -> known.nanos().orElse(nanos)).orElse(ShardHistory.OPEN));
+    }
+
+    /// @param onsetNanos when the cause of the master's replacement began
+    private void addVacancies(Shard shard, long untilNanos, long onsetNanos) {
+        long since = Math.max(shard.sinceNanos, shard.servesSinceNanos);
+        for (var interval : shard.master.timeline.since(since))
+            if (interval.stopsServing())
+                vacancies.add(new Vacancy(shard.firstSlot, shard.master.name, interval.cause(), Math.max(since, interval.fromNanos()), Math.min(untilNanos, interval.untilNanos()), interval.untilNanos() > onsetNanos));
+    }
+
+    private Shard shardOf(Node node) {
+        return Objects.requireNonNull(shards.get(node.shard));
+    }
+}

@@ -1,0 +1,116 @@
+// The plot of one metric in a sweep: every run, the limits, and one line for each combination of the other settings.
+
+import { svg } from "hearsay/dom";
+import { lineOf } from "hearsay/theme";
+
+/** @typedef {{ name: string, ticks: string[], positions: number[], series: string[] }} Axis */
+/** @typedef {{ name: string, unit: string, limits: { text: string, bound: number }[], points: { values: number[], remarks: string[] }[] }} Plot */
+
+const [WIDTH, HEIGHT, LEFT, BOTTOM, MARGIN, LINE_HEIGHT] = [520, 220, 56, 186, 52, 12];
+
+/**
+ * @param {Axis} axis
+ * @param {string} series
+ */
+export function colourOf(axis, series) {
+  return lineOf([...new Set(axis.series)].indexOf(series)).colour;
+}
+
+/**
+ * @param {Plot} data
+ * @param {Axis} axis
+ * @param {{ value: number | null }[]} estimates
+ * @param {(point: number) => void} choose
+ */
+export function plot(data, axis, estimates, choose) {
+  const picture = svg("svg", { viewBox: `0 0 ${WIDTH} ${HEIGHT}` });
+  const toX = drawSettings(picture, axis);
+  const toY = drawScale(picture, data, drawRemarks(picture, data, axis, toX));
+  const names = [...new Set(axis.series)];
+  const spacing = Math.min(14, MARGIN / names.length);
+  names.forEach((name, rank) => {
+    const colour = colourOf(axis, name);
+    const own = data.points.map(({ values }, i) => ({ values, i, x: toX(i) + (rank - (names.length - 1) / 2) * spacing })).filter(({ i }) => axis.series[i] === name);
+    let [path, pen] = ["", "M"];
+    for (const { values, i, x } of own.sort((a, b) => a.x - b.x)) {
+      const dots = svg("g", { fill: colour, "fill-opacity": 0.55 });
+      // Runs with equal values stand side by side.
+      values.forEach((value, run) => dots.append(svg("circle", { cx: x + (((run * 0.618) % 1) - 0.5) * spacing, cy: toY(value), r: 3 })));
+      dots.addEventListener("click", () => choose(i));
+      picture.append(dots);
+      const middle = estimates[i]?.value ?? null;
+      if (middle !== null) path += `${pen}${x},${toY(middle)}`;
+      pen = middle === null ? "M" : "L";
+    }
+    picture.append(svg("path", { d: path, stroke: colour, fill: "none" }));
+  });
+  for (const { text, bound } of data.limits) {
+    const y = toY(bound);
+    picture.append(svg("line", { class: "limit", x1: LEFT, x2: WIDTH, y1: y, y2: y }), svg("text", { class: "limit", x: (LEFT + WIDTH) / 2, y: y - 5, "text-anchor": "middle" }, `limit: ${text}`));
+  }
+  return picture;
+}
+
+/**
+ * Draws the horizontal axis, and returns the position of each point.
+ * @param {Element} picture
+ * @param {Axis} axis
+ */
+function drawSettings(picture, { name, ticks, positions }) {
+  const [low, high] = [Math.min(...positions), Math.max(...positions)];
+  const toX = (/** @type {number} */ i) => LEFT + MARGIN + (high > low ? ((positions[i] ?? 0) - low) / (high - low) : 0.5) * (WIDTH - LEFT - 2 * MARGIN);
+  let free = 0;
+  for (const { tick, x } of ticks.map((tick, i) => ({ tick, x: toX(i) })).sort((a, b) => a.x - b.x)) {
+    const halfWidth = 3 * tick.length;
+    if (x - halfWidth < free) continue;
+    picture.append(svg("text", { x, y: BOTTOM + 17, "text-anchor": "middle" }, tick));
+    free = x + halfWidth;
+  }
+  picture.append(svg("text", { x: (LEFT + WIDTH) / 2, y: HEIGHT - 3, "text-anchor": "middle" }, name));
+  return toX;
+}
+
+/**
+ * Counts the runs that have no value above the plot, and returns where the plot can begin.
+ * @param {Element} picture
+ * @param {Plot} data
+ * @param {Axis} axis
+ * @param {(point: number) => number} toX
+ */
+function drawRemarks(picture, { points }, axis, toX) {
+  /** @type {{ x: number, y: number }[]} */
+  const taken = [];
+  points.forEach(({ remarks }, i) => {
+    for (const remark of remarks) {
+      const x = toX(i);
+      const y = LINE_HEIGHT + Math.max(0, ...taken.filter((other) => Math.abs(other.x - x) < 80).map((other) => other.y));
+      taken.push({ x, y });
+      picture.append(svg("text", { x, y, "text-anchor": "middle", "font-weight": "bold", fill: colourOf(axis, axis.series[i] ?? "") }, remark));
+    }
+  });
+  return Math.min(BOTTOM / 2, 18 + Math.max(0, ...taken.map(({ y }) => y)));
+}
+
+/**
+ * Draws the vertical axis, and returns the position of a value.
+ * @param {Element} picture
+ * @param {Plot} data
+ * @param {number} top
+ */
+function drawScale(picture, { name, unit, points, limits }, top) {
+  const values = [...points.flatMap((point) => point.values), ...limits.map(({ bound }) => bound)];
+  const isAvailability = name === "availability";
+  const low = isAvailability ? values.reduce((a, b) => Math.min(a, b), 99.99) : 0;
+  const high = isAvailability ? 100 : values.reduce((a, b) => Math.max(a, b), 0) || 1;
+  const power = 10 ** Math.floor(Math.log10((high - low) / 5));
+  const step = Math.max(unit ? 0 : 1, power * ([1, 2, 5].find((factor) => factor * power * 5 >= high - low) ?? 10));
+  const [first, last] = [Math.floor(low / step), Math.ceil(high / step - 1e-9)];
+  const toY = (/** @type {number} */ value) => BOTTOM - ((value / step - first) / (last - first)) * (BOTTOM - top);
+  const isInSeconds = unit === "ms" && high >= 1000;
+  for (let tick = first; tick <= last; tick++) {
+    const y = toY(tick * step);
+    const label = `${((tick * step) / (isInSeconds ? 1000 : 1)).toLocaleString("en")} ${isInSeconds ? "s" : unit}`;
+    picture.append(svg("line", { class: "grid", x1: LEFT, x2: WIDTH, y1: y, y2: y }), svg("text", { x: LEFT - 6, y: y + 4, "text-anchor": "end" }, label));
+  }
+  return toY;
+}
