@@ -198,7 +198,6 @@ record MissedFailover(String reason, String remedy) {
                         "No replica can take over: %s of %s masters are down, and only a majority of them can elect one."
                                 .formatted(maxMastersDown, masterCount),
                         "spreading the masters so that no single failure affects half of them");
-            if (!obstacle.isEmpty()) return Optional.empty();
             if (deniedVote != null)
                 return explanation(
                         "No replica takes over: %s %s."

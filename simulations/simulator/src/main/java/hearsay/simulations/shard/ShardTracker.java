@@ -231,7 +231,14 @@ public final class ShardTracker {
         Shard shard = shardOf(node);
         replace(shard, node, nanos);
         shard.unconfirmed.ifPresent(change -> failovers.add(new Failover(change.shard(), change.master(), change.successor(), change.cause(), change.failedNanos(), nanos)));
+        // Sentinels name the new master to clients only when they have seen its promotion.
+        shard.unconfirmed.filter(change -> change.electedNanos() < nanos && wasVacantAt(change.master(), change.electedNanos()))
+                .ifPresent(change -> vacancies.add(new Vacancy(change.shard(), node.name, change.cause(), change.electedNanos(), nanos, true)));
         shard.unconfirmed = Optional.empty();
+    }
+
+    private boolean wasVacantAt(String master, long nanos) {
+        return vacancies.stream().anyMatch(vacancy -> vacancy.master().equals(master) && vacancy.untilNanos() == nanos);
     }
 
     private void replace(Shard shard, Node successor, long nanos) {

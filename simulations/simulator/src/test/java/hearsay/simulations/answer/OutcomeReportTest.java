@@ -187,7 +187,7 @@ class OutcomeReportTest {
         FailoverTimeline timeline = runSummary.timeline().orElseThrow();
         assertThat((timeline.electedNanos() - timeline.failedNanos()) / 1e6)
                 .isEqualTo(runSummary.failoverMillis().orElseThrow());
-        assertThat(OutcomeReport.of(result).get(1))
+        assertThat(OutcomeReport.of(result).get(2))
                 .matches(
                         "A replica takes over after [0-9.]+ s: [0-9.]+ s until a majority detected the failure,"
                                 + " [0-9.]+ m?s of election delay, which lets the best replica go first, [0-9.]+ ms of voting\\.");

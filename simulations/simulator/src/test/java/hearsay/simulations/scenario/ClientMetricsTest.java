@@ -99,7 +99,7 @@ class ClientMetricsTest {
     }
 
     private String metrics() {
-        return ClientMetrics.of(history, key -> key).stream()
+        return ClientMetrics.of(history, Outages.longestNanos(history, key -> key)).stream()
                 .map(Object::toString)
                 .collect(Collectors.joining("\n"));
     }

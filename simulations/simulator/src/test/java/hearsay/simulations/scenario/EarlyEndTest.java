@@ -40,7 +40,7 @@ class EarlyEndTest {
                 "{ on = elected, pause = 7000, for = 1s }",
                 "{ at = 1s, crash = 7000 }",
                 "{ at = 1s, restart = 7003, disk = lost }",
-                "{ at = 1s, move-slots = 7001, slots = 0-1 }"
+                "{ at = 1s, rolling-restart = all, gap = 20s }"
             })
     void run_continues_while_a_fault_or_its_effect_remains(String fault) {
         assertThat(run(fault, "1s").hash()).isEqualTo(run(fault, "off").hash());
