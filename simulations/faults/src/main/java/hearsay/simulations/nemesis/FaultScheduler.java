@@ -54,6 +54,7 @@ public final class FaultScheduler {
     private List<Integer> lastTargets = List.of();
     private Optional<Integer> lastWorker = Optional.empty();
     private long lastChangeNanos;
+    private boolean isAbandoned;
     private long stopNanos = Long.MAX_VALUE;
     private @Nullable Map<Attempt, OperationState> operationsAtStop;
 
@@ -184,6 +185,12 @@ public final class FaultScheduler {
         Map<Attempt, OperationState> states = new LinkedHashMap<>();
         for (Attempt attempt : attempts) attempt.injection().operation().ifPresent(state -> states.put(attempt, state));
         return states;
+    }
+
+    /// Ends each migration after its current slot, and returns whether one was going on.
+    public boolean abandonMigrations() {
+        isAbandoned = true;
+        return attempts.stream().map(Attempt::injection).anyMatch(each -> each.fault() instanceof Fault.Reshard && !hasEnded(each));
     }
 
     /// Returns the time at which the faults ended, or else the current time.
@@ -327,6 +334,11 @@ public final class FaultScheduler {
         @Override
         public boolean isCancelled() {
             return triggers.isCancelled();
+        }
+
+        @Override
+        public boolean isAbandoned() {
+            return isAbandoned;
         }
 
         @Override

@@ -18,6 +18,11 @@ interface Steps {
     /// Returns whether no further node is to be restarted, because the scenario is over.
     boolean isCancelled();
 
+    /// Returns whether no further slot is to be moved, because the nodes are about to be compared.
+    default boolean isAbandoned() {
+        return false;
+    }
+
     void after(long nanos, Runnable step);
 
     /// Runs a step that follows a reply, without deepening the stack for each command.

@@ -107,7 +107,7 @@ unneeded = runs.stream().filter(run -> !run.needs(limit.metric())).toList();
     /// One rare run can move a maximum or a mean by any amount, so only a percentile can be established.
     private Outcome judgeAllSeeds(boolean holds, Share beyond, double confidence) {
         if (limit.allowedShare().isEmpty())
-            return holds ? undecided("no number of seeds establishes a %s, so write a percentile or leave out the confidence".formatted(limit.aggregate().name())) : Outcome.VIOLATED;
+            return holds || !limit.isBrokenByOneRun() ? undecided("no number of seeds establishes a %s, so write a percentile or leave out the confidence".formatted(limit.aggregate().name())) : Outcome.VIOLATED;
         double allowed = limit.allowedShare().getAsDouble();
         if (holds && beyond.isShownBelow(allowed, confidence)) return Outcome.PASSED;
         if (beyond.isShownAbove(allowed, confidence))
@@ -128,6 +128,7 @@ unneeded = runs.stream().filter(run -> !run.needs(limit.metric())).toList();
         double maxShare = beyond.upperBound(confidence);
         evidence = Optional.of(new LimitResult.Evidence(value, format(value), beyond, maxShare, confidence));
         details.add(limit.aggregate().name() + ": " + format(value));
+        if (limit.text().startsWith("all ") && !limit.metric().unit().isEmpty()) details.add("all means the sum, and worst every run");
         if (!limit.appliesToEachRun()) return;
         String count = "%s of %s runs %s it".formatted(beyond.count(), beyond.runCount(), verb());
         details.add(maxShare == 1 ? count : "%s, so at most %s %% would".formatted(count, Share.formatPercent(Share.roundUp(maxShare))));

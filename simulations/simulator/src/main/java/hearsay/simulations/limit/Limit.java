@@ -22,6 +22,12 @@ public record Limit(String text, Aggregate aggregate, MetricId metric, Bound bou
                 .findFirst();
     }
 
+    /// Returns whether one run beyond the bound settles it, whatever further seeds give.
+    public boolean isBrokenByOneRun() {
+        if (aggregate.equals(Aggregate.MINIMUM)) return bound.excludesLowValues();
+        return bound.excludesHighValues() && (aggregate.equals(Aggregate.MAXIMUM) || aggregate.equals(Aggregate.SUM) || bound.limit() == 0);
+    }
+
     /// Returns whether the bound says anything about one run. That of a sum of counts does not.
     public boolean appliesToEachRun() {
         return !aggregate.equals(Aggregate.SUM) || !metric.unit().isEmpty() || bound.limit() == 0;

@@ -146,7 +146,7 @@ public final class OutputDirectory {
         writeSummary(List.of(results), ResultJson.of(results));
     }
 
-    private void writeSummary(List<VariantResults> variants, JsonObject json) throws IOException {
+    public void writeSummary(List<VariantResults> variants, JsonObject json) throws IOException {
         filesOf(directory).write(SUMMARY_FILES, () -> {
             RunsCsv.write(variants, directory);
             json.writeTo(directory.resolve(METRICS_FILE));

@@ -28,12 +28,12 @@ public final class RunsCsv {
                         .distinct()
                         .toList();
         try (var out = Files.newBufferedWriter(directory.resolve(FILE))) {
-            out.write(line(Stream.of(settingsOf(points.getFirst()).keySet(), List.of("seed", "verdict"), metrics, List.of("failover state", "operation"))));
+            out.write(line(Stream.of(settingsOf(points.getFirst()).keySet(), List.of("seed", "verdict"), metrics, List.of("failover state", "operation", "verdict on all seeds"))));
             for (VariantResults point : points)
                 for (RunRow run : point.rows()) {
                     List<String> values = metrics.stream().map(name -> format(run.values().get(name))).toList();
                     String operation = run.incomplete().map(result -> result.state().status().label()).orElse(point.verdict().operations().isEmpty() || run.outcome() == Outcome.INCONCLUSIVE || run.values().isEmpty() ? "" : "completed");
-                    out.write(line(Stream.of(settingsOf(point).values(), List.of(Long.toString(run.seed()), run.outcome().label()), values, List.of(run.uncertainty().failover().label(), operation))));
+                    out.write(line(Stream.of(settingsOf(point).values(), List.of(Long.toString(run.seed()), run.outcome().label()), values, List.of(run.uncertainty().failover().label(), operation, point.verdict().outcome().label()))));
                 }
         }
     }

@@ -1,5 +1,6 @@
 package hearsay.simulations.report;
 
+import hearsay.simulations.fault.Fault;
 import java.util.ArrayList;
 import hearsay.simulations.text.ByteSizes;
 import hearsay.simulations.runner.Candidate;
@@ -61,6 +62,8 @@ public record SweepFindings(Results results) {
         results.variants().forEach(point -> shared.retainAll(describe(point.variant())));
         List<String> sentences = new ArrayList<>();
         if (!shared.isEmpty()) sentences.add("Every run has " + String.join("; ", shared) + ".");
+        if (results.first().scenario().allFaults().anyMatch(each -> each.fault() instanceof Fault.Order(String command) && command.matches("(?is)\\s*(config|sentinel)\\s+set\\s.*")))
+            sentences.add("The scenario changes settings while it runs, which replaces any swept value of them.");
         if (results.first().variant().isInVirtualTime()) sentences.add("Commands take no CPU time in the simulator, so it shows no overload.");
         results.variants().stream().flatMap(point -> point.runs().stream()).flatMap(run -> run.runSummary().stream()).flatMap(summary -> summary.caveats().stream()).distinct().forEach(sentences::add);
         return sentences;

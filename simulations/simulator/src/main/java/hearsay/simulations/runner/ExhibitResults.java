@@ -1,5 +1,6 @@
 package hearsay.simulations.runner;
 
+import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.museum.BugSymptom;
 import java.util.List;
 import hearsay.simulations.answer.Outcome;
@@ -29,7 +30,7 @@ public record ExhibitResults(BugSymptom symptom, VariantResults withBug, Variant
         SortedSet<Long> after = seedsWithSymptom(withFix);
         int cured = (int) before.stream().filter(seed -> !after.contains(seed)).count();
         int harmed = (int) after.stream().filter(seed -> !before.contains(seed)).count();
-        return cured > 0 && new Share(cured, cured + harmed).isShownAbove(0.5, CONFIDENCE);
+        return cured > 0 && new Share(cured, cured + harmed).isShownAbove(0.5, criteria().confidence().orElse(CONFIDENCE));
     }
 
     /// The exhibit passes if the fix removes the symptom from all seeds, or significantly from at least half of them.
@@ -38,15 +39,21 @@ public record ExhibitResults(BugSymptom symptom, VariantResults withBug, Variant
         int before = seedsWithSymptom(withBug).size();
         int after = seedsWithSymptom(withFix).size();
         boolean isShown = before > 0 && (after == 0 || (2 * after <= before && isSignificant()));
-        return isShown && withFix.verdict().violated().isEmpty() ? Outcome.PASSED : Outcome.VIOLATED;
+        if (!isShown || !withFix.verdict().violated().isEmpty()) return Outcome.VIOLATED;
+        boolean needsProof = criteria().confidence().isPresent() || criteria().isStrict() || Variant.isStrictMode();
+        return needsProof && !isSignificant() ? Outcome.UNDECIDED : Outcome.PASSED;
+    }
+
+    private Criteria criteria() {
+        return withBug.scenario().criteria();
     }
 
     public String conclusion() {
-        if (outcome() == Outcome.UNDECIDED) return "Undecided: some runs did not reach their end.";
+        if (!isComplete(withBug) || !isComplete(withFix)) return "Undecided: some runs did not reach their end.";
         List<String> violated = withFix.verdict().violated();
         if (!violated.isEmpty()) return "Violated with the fix: " + String.join(", ", violated) + ".";
         if (outcome() == Outcome.VIOLATED) return "These seeds do not show that the fix helps.";
-        return isSignificant() ? "The fix helps in more seeds than chance explains." : "Warning: the difference could be chance. Use more seeds.";
+        return isSignificant() ? "The fix helps in more seeds than chance explains." : (outcome() == Outcome.PASSED ? "Warning" : "Undecided") + ": the difference could be chance. Use more seeds.";
     }
 
     private static boolean isComplete(VariantResults results) {

@@ -119,7 +119,7 @@ public final class RunJournal {
 
     private List<String> describe(int reusedCount) {
         List<String> messages = new ArrayList<>();
-        if (reusedCount > 0) messages.add("Reusing %s runs from %s.".formatted(reusedCount, file()));
+        if (reusedCount > 0) messages.add("Reusing %s from %s.".formatted(reusedCount == 1 ? "1 run" : reusedCount + " runs", file()));
         if (reusedCount == variants.stream().mapToLong(variant -> variant.seeds().count()).sum()) return messages;
         String unused = "%s saved runs are not reused, because %s.";
         if (oldCount > 0) messages.add(unused.formatted(oldCount, "an earlier release made them, and did not record its build"));

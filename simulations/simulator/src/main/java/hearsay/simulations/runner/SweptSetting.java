@@ -1,5 +1,13 @@
 package hearsay.simulations.runner;
 
+import java.util.Comparator;
+import java.time.Duration;
+import java.util.Locale;
+import hearsay.simulations.fault.ScheduledFault;
+import java.util.stream.Stream;
+import hearsay.simulations.fault.TargetSelector;
+import hearsay.simulations.fault.When;
+import hearsay.simulations.fault.Fault;
 import hearsay.simulations.world.ModelledDirectives;
 import hearsay.simulations.story.BadStory;
 import com.typesafe.config.ConfigFactory;
@@ -56,7 +64,21 @@ record SweptSetting(String name, List<String> values, Function<SortedMap<String,
             return tryLoad(with(point, "no such value")).map(other -> !ScenarioKeys.difference(scenario, other).isEmpty()).orElse(true);
         // The default time to settle follows the node timeout.
         if (keys.contains(NODE_TIMEOUT)) keys.remove("settles");
-        return keys.stream().anyMatch(key -> isInEffect(key, scenario.world()));
+        return keys.stream().anyMatch(key -> isInEffect(key, scenario.world()) && !isSetByFirstFault(key, scenario));
+    }
+
+    private static boolean isSetByFirstFault(String key, Scenario scenario) {
+        String directive = key.equals(NODE_TIMEOUT) ? "cluster-node-timeout" : key.replace(DIRECTIVES, "");
+        for (ScheduledFault scheduled : scenario.allFaults().sorted(Comparator.comparing(SweptSetting::earliestTimeOf)).toList()) {
+            if (!(scheduled.fault() instanceof Fault.Order(String command))) return false;
+            String line = command.toLowerCase(Locale.ROOT);
+            if (scheduled.target().equals(TargetSelector.EVERYONE) && line.matches("\\s*config\\s+set\\s.*") && Stream.of(line.split("\\s+")).anyMatch(word -> isSameDirective(word, directive))) return true;
+        }
+        return false;
+    }
+
+    private static Duration earliestTimeOf(ScheduledFault scheduled) {
+        return scheduled.when() instanceof When.At(Duration time) ? time : Duration.ofNanos(1);
     }
 
     /// Returns the keys that depend on the value. A single value is compared with the default.

@@ -34,7 +34,7 @@ public record Variant(Map<String, String> settings, Scenario scenario, SeedRange
     }
 
     /// As in the test kit, an unknown value switches the mode on, so that a typo cannot switch a check off.
-    private static boolean isStrictMode() {
+    static boolean isStrictMode() {
         return Stream.of(System.getProperty("hearsay.strict", ""), System.getenv().getOrDefault("HEARSAY_STRICT", ""))
                 .anyMatch(value -> !value.strip().matches("(?i)|0|false|no|off"));
     }

@@ -369,6 +369,7 @@ public final class ScenarioRun {
         nemesis.heal();
         if (hasEndedEarly) finishClients();
         else settle();
+        if (nemesis.abandonMigrations()) settle();
         if (hasClients()) readBack();
         if (workerGroup != null) workerGroup.stop();
         if (lockKeyRecorder != null) lockKeyRecorder.finish();

@@ -1,5 +1,6 @@
 package hearsay.simulations.sim;
 
+import java.util.Optional;
 import hearsay.simulations.runner.ExhibitResults;
 import hearsay.simulations.runner.Experiment;
 import hearsay.simulations.runner.Results;
@@ -153,13 +154,13 @@ final class KnownBugRunner {
     }
 
     /// Compares the two rules over many seeds.
-    int runSeeds(SeedRange range, TerminalRunner runner) throws IOException, InterruptedException {
+    int runSeeds(SeedRange range, TerminalRunner runner, Optional<Path> directory) throws IOException, InterruptedException {
         List<Variant> variants = scenarios().stream().map(scenario -> Variant.of(scenario, range)).toList();
-        Results results = runner.run(variants, /* isChoice= */ false, this::report);
+        Results results = runner.run(variants, /* isChoice= */ false, finished -> report(finished, directory));
         return new ExhibitResults(knownBug.symptom(), results).outcome().exitCode();
     }
 
-    private void report(Results results) {
+    private void report(Results results, Optional<Path> directory) throws IOException {
         var exhibit = new ExhibitResults(knownBug.symptom(), results);
         SortedSet<Long> withBug = exhibit.seedsWithSymptom(exhibit.withBug());
         SortedSet<Long> withFix = exhibit.seedsWithSymptom(exhibit.withFix());
@@ -168,9 +169,9 @@ final class KnownBugRunner {
         out.printf("%s: reproduced with %s.%n", knownBug.fixedVersion(), seeds(withFix, exhibit.withFix().runs().size()));
         out.println(exhibit.conclusion());
         out.flush();
-        JsonReport.put(out, "seedsReproducedWithOldRule", withBug);
-        JsonReport.put(out, "seedsReproducedWithFixedRule", withFix);
-        JsonReport.put(out, "result", new JsonObject().put("outcome", exhibit.outcome().label()));
+        var json = new JsonObject().put("story", knownBug.name()).put("seedsReproducedWithOldRule", withBug).put("seedsReproducedWithFixedRule", withFix).put("result", new JsonObject().put("outcome", exhibit.outcome().label()));
+        JsonReport.putAll(out, json.members());
+        if (directory.isPresent()) new OutputDirectory(directory.get()).writeSummary(results.variants(), json);
     }
 
     private static String seeds(SortedSet<Long> reproduced, int runCount) {

@@ -261,8 +261,9 @@ public final class SimCommand implements Callable<Integer> {
         CommandOptions.refuse(spec, "a museum scenario", "--limit");
         if (seeds != null) {
             CommandOptions.ignore(spec, "a museum scenario with --seeds", "--report", "--watch", "--all");
-            return run.runSeeds(parseRange(seeds), runner());
+            return run.runSeeds(parseRange(seeds), runner(), Optional.ofNullable(outputDirectory));
         }
+        CommandOptions.refuse(spec, "a museum scenario without --seeds", "--confidence", "--strict");
         return run.runSeed(seed == null ? run.defaultSeed() : parseSeed(seed), showAll, outputDirectory, pageOptions);
     }
 

@@ -102,4 +102,10 @@ class LimitCheckTest {
         assertThat(check(limit, Criteria.NONE, IntStream.range(0, 1000).asDoubleStream().toArray()).outcome()).isEqualTo(Outcome.VIOLATED);
         assertThat(metCount).isLessThanOrEqualTo(50);
     }
+
+    @Test
+    void confidence_does_not_establish_the_excess_of_a_mean() {
+        assertThat(check("mean outage < 10", confident(), 9, 12).outcome()).isEqualTo(Outcome.UNDECIDED);
+        assertThat(check("worst outage < 10", confident(), 9, 12).outcome()).isEqualTo(Outcome.VIOLATED);
+    }
 }

@@ -26,6 +26,8 @@ class SweepTest {
             t=1s,5s                         | node-timeout=2s | world.node-timeout = ${t}, lasts = ${t}
             cluster-node-timeout=1000,5000  | node-timeout=2s | seed = 1
             node-timeout=1s,5s              |                 | world { masters = 1, sentinels { count = 3, down-after = 2s } }
+            node-timeout=1s,5s              |                 | faults = [{ at = 2s, crash = 7000 }, { at = 0s, send = all, command = "CONFIG SET cluster-node-timeout 1000" }]
+            tls-replication=no,yes          |                 | seed = 1
             min-replicas-to-write=0,1       |                 | world.redis-conf.min-slaves-to-write = 0
             """)
     void value_that_does_not_reach_the_run_is_refused(String axis, String fixed, String text) {

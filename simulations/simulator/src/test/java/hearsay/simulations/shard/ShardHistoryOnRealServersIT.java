@@ -1,5 +1,6 @@
 package hearsay.simulations.shard;
 
+import java.util.Optional;
 import java.util.ArrayList;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
@@ -74,7 +75,9 @@ class ShardHistoryOnRealServersIT {
             long toleranceMillis = masters == 1 ? 1200 : 2;
             assertThat(logged).as(text).anyMatch(each -> each.successor.equals(failover.successor()) && Math.abs(failover.electedNanos() / 1_000_000 - each.millis) <= toleranceMillis);
             assertThat(Math.round(failover.shard() * masters / 16384.0)).as(text).isEqualTo((Integer.parseInt(failover.master()) - 7000) % masters);
-            assertThat(failover.failedNanos().orElseThrow() / 1_000_000 - startMillis).as(text + failover).isEqualTo((long) faultMillis.getOrDefault(failover.master(), -1));
+            // Sentinels sometimes replace a new master that had no fault. Such a failover has no start.
+            var failedMillis = failover.failedNanos().stream().mapToObj(nanos -> (int) (nanos / 1_000_000 - startMillis)).findFirst();
+            assertThat(failedMillis).as(text + failover).isEqualTo(Optional.ofNullable(faultMillis.get(failover.master())));
         }
     }
 

@@ -1,5 +1,6 @@
 package hearsay.simulations.virtual;
 
+import hearsay.simulations.museum.KnownBug;
 import hearsay.simulations.report.CommandLineBuilder;
 import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.runner.Experiment;
@@ -55,6 +56,8 @@ record PlannedExperiment(Plan plan) {
     }
 
     private Scenario load(SortedMap<String, String> settings, List<Optional<ServerProgram>> programs) {
+        if (ScenarioCatalogue.isKnownBugName(plan.scenario()) && !settings.containsKey(KnownBug.RULES_PARAMETER))
+            throw new IllegalArgumentException("An exhibit compares a bug with its fix, which hearsay sim does. To run it as a plain scenario, set or sweep its rules.");
         boolean areAllReal = !programs.isEmpty() && programs.stream().allMatch(Optional::isPresent);
         Scenario scenario = RealServers.apply(ScenarioCatalogue.find(plan.scenario(), settings, areAllReal), programs);
         scenario.requireObservableMessages();

@@ -1,5 +1,6 @@
 package hearsay.simulations.virtual;
 
+import org.junit.jupiter.api.Test;
 import hearsay.simulations.claim.ClaimsCommand;
 import hearsay.tiers.ComputeOnly;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -161,5 +162,19 @@ class ExperimentContractIT {
 
     static Path writeFor(Case input, Path directory) throws IOException {
         return Files.writeString(directory.resolve("R99.conf"), COMMON + input.text);
+    }
+
+    @Test
+    void exhibit_does_not_pass_without_its_comparison() throws IOException {
+        assertThat(CommandOutput.of(new SimCommand(), "museum/offset-zero", "--seeds=1", "--confidence=95%").exitCode()).isEqualTo(2);
+        assertThatThrownBy(Experiment.of("museum/offset-zero")::run).hasMessageContaining("An exhibit compares");
+    }
+
+    @Test
+    void later_value_of_a_repeated_option_applies_with_a_warning() throws IOException {
+        var output = CommandOutput.of(new SimCommand(), "calm", "--set=lasts=nonsense", "--set=lasts=1s");
+
+        assertThat(output.exitCode()).isZero();
+        assertThat(output.text()).contains("The later one applies");
     }
 }
