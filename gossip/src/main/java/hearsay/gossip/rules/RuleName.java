@@ -50,8 +50,8 @@ public enum RuleName {
     /// Replicas of masters that failed together request votes one after another, as in Valkey.
     MASTERS_IN_TURN,
 
-    /// As [#MASTERS_IN_TURN], and a candidate whose epoch another one has won tries again at once, as
-    /// in Valkey 8.1.
+    /// As [#MASTERS_IN_TURN], and a candidate whose epoch another one has won tries again at once,
+    /// as in Valkey 8.1.
     ELECTIONS_RESTART,
 
     /// A voter informs a candidate of the newer epoch that it has missed, as in Valkey.

@@ -24,7 +24,10 @@ public final class RuleVariants {
             case FIXED_GOSSIP_COUNT -> new FixedGossipCount(differences);
             case ONLY_PONGS_COUNT -> new OnlyPongsCount(differences);
             case MASTERS_IN_TURN -> unmodified.with(Difference.FAILED_MASTERS_ARE_RANKED);
-            case ELECTIONS_RESTART -> unmodified.with(Difference.FAILED_MASTERS_ARE_RANKED).with(Difference.OVERTAKEN_ELECTION_RESTARTS);
+            case ELECTIONS_RESTART ->
+                    unmodified
+                            .with(Difference.FAILED_MASTERS_ARE_RANKED)
+                            .with(Difference.OVERTAKEN_ELECTION_RESTARTS);
             case REFUSALS_EXPLAINED -> unmodified.with(Difference.DENIED_CANDIDATE_IS_UPDATED);
             case REDIS, INFO_BEFORE_PING, EQUAL_TICKS, HASTY_CORRECTION -> unmodified;
         };

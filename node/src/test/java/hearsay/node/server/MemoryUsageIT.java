@@ -1,13 +1,13 @@
 package hearsay.node.server;
 
-import java.lang.management.MemoryType;
-import java.lang.management.ManagementFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.data.Offset.offset;
 
 import hearsay.node.TestNode;
 import hearsay.node.command.Commands;
 import hearsay.tiers.ComputeOnly;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryType;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

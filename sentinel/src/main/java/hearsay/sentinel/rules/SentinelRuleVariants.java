@@ -28,7 +28,8 @@ public final class SentinelRuleVariants {
                     NO_OFFSET_ZERO,
                     FIXED_GOSSIP_COUNT,
                     ONLY_PONGS_COUNT,
-                    MASTERS_IN_TURN, ELECTIONS_RESTART,
+                    MASTERS_IN_TURN,
+                    ELECTIONS_RESTART,
                     REFUSALS_EXPLAINED ->
                     new SentinelRules(differences);
         };

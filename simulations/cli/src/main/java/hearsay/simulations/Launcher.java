@@ -1,8 +1,6 @@
 package hearsay.simulations;
 
 import hearsay.node.log.LibraryLog;
-import hearsay.simulations.sim.ReplayCommand;
-import hearsay.simulations.sim.SimCommand;
 import hearsay.simulations.claim.ClaimsCommand;
 import hearsay.simulations.clients.ClientsCommand;
 import hearsay.simulations.console.CommandFailedException;
@@ -42,6 +40,8 @@ import hearsay.simulations.review.ReviewCommand;
 import hearsay.simulations.run.RunCommand;
 import hearsay.simulations.search.SearchCommand;
 import hearsay.simulations.serve.ServeCommand;
+import hearsay.simulations.sim.ReplayCommand;
+import hearsay.simulations.sim.SimCommand;
 import hearsay.simulations.specification.ProtocolCommand;
 import hearsay.simulations.workers.SeedsCommand;
 import java.util.List;

@@ -102,7 +102,8 @@ class ArchitectureIT {
                             "hearsay.node.durable..",
                             "hearsay.node.host..",
                             "hearsay.node.remote..",
-                            "hearsay.sentinel.host..", "hearsay.simulations.sim..")
+                            "hearsay.sentinel.host..",
+                            "hearsay.simulations.sim..")
                     .or(
                             isPartOf(
                                     "testkit",
@@ -115,14 +116,20 @@ class ArchitectureIT {
                                     "clients",
                                     "cli"));
 
-    private static final DescribedPredicate<JavaClass> SIMULATOR_SHELL = resideInAnyPackage("hearsay.simulations.campaign..", "hearsay.simulations.preload..", "hearsay.simulations.report..", "hearsay.simulations.runner..", "hearsay.simulations.sim..", "hearsay.simulations.specification..", "hearsay.simulations.usercode..");
+    private static final DescribedPredicate<JavaClass> SIMULATOR_SHELL =
+            resideInAnyPackage(
+                    "hearsay.simulations.campaign..",
+                    "hearsay.simulations.preload..",
+                    "hearsay.simulations.report..",
+                    "hearsay.simulations.runner..",
+                    "hearsay.simulations.sim..",
+                    "hearsay.simulations.specification..",
+                    "hearsay.simulations.usercode..");
 
     /// The deterministic code: the simulator without its command line, its web page, and the code
     /// that starts real servers.
     private static final DescribedPredicate<JavaClass> SIMULATOR_CORE =
-            isPartOf("faults", "observer", "simulator")
-                    .and(
-                            SIMULATOR_SHELL.negate());
+            isPartOf("faults", "observer", "simulator").and(SIMULATOR_SHELL.negate());
 
     private static final JavaClasses PRODUCTION_CLASSES =
             new ClassFileImporter()
@@ -460,7 +467,9 @@ class ArchitectureIT {
                 .that(SIMULATOR_CORE)
                 .should()
                 .dependOnClassesThat(
-                        SIMULATOR_SHELL.or(resideInAnyPackage("hearsay.node.host..", "hearsay.node.net..", "io.netty..")))
+                        SIMULATOR_SHELL.or(
+                                resideInAnyPackage(
+                                        "hearsay.node.host..", "hearsay.node.net..", "io.netty..")))
                 .orShould()
                 .callConstructor(Thread.class, Runnable.class)
                 .orShould()

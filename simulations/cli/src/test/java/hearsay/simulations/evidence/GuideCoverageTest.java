@@ -23,7 +23,8 @@ class GuideCoverageTest {
     /// The guides whose examples `simulations/packages/check` or the tests of the jars run.
     private static final Set<String> PACKAGE_GUIDES =
             Set.of(
-                    "experiments-in-java.md", "test-in-java.md",
+                    "experiments-in-java.md",
+                    "test-in-java.md",
                     "test-in-node.md",
                     "test-in-python.md",
                     "test-in-virtual-time.md",

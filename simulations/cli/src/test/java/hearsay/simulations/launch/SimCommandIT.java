@@ -138,7 +138,7 @@ class SimCommandIT {
         assertUsageError(
                 "'never' is neither on nor off", "sim", "calm", "--law", "sums-stay=never");
         assertUsageError("takes no value", "sim", "calm", "--version", "valkey-9.0");
-        
+
         assertUsageError("expected 'calm'", "sim", "clam");
         assertUsageError("Unknown options: '--sede', '1'", "sim", "calm", "--sede", "1");
         assertUsageError(

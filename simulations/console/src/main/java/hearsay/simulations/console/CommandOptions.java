@@ -27,7 +27,9 @@ public final class CommandOptions {
     public static void ignore(CommandSpec command, String situation, String... options) {
         for (String option : options)
             if (command.commandLine().getParseResult().hasMatchedOption(option))
-                warn(command, "%s does not apply to %s, and is ignored.".formatted(option, situation));
+                warn(
+                        command,
+                        "%s does not apply to %s, and is ignored.".formatted(option, situation));
     }
 
     public static void warn(CommandSpec command, String text) {
@@ -52,7 +54,9 @@ public final class CommandOptions {
         for (String setting : option.originalStringValues()) {
             String earlier = byKey.put(setting.split("=", 2)[0], setting);
             if (earlier != null && !earlier.equals(setting))
-                warn(command.getCommandSpec(), "%s has both %s and %s. The later one applies."
+                warn(
+                        command.getCommandSpec(),
+                        "%s has both %s and %s. The later one applies."
                                 .formatted(option.longestName(), earlier, setting));
         }
     }

@@ -1,8 +1,8 @@
 package hearsay.simulations.console;
 
-import java.util.concurrent.CountDownLatch;
 import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.CountDownLatch;
 
 /// An action that runs if SIGINT or SIGTERM arrives before the hook is closed.
 ///
@@ -39,7 +39,8 @@ public final class InterruptHook implements AutoCloseable {
         return isInterrupted;
     }
 
-    /// Blocks if a signal has arrived, so that work that a hook has stopped is not reported as complete.
+    /// Blocks if a signal has arrived, so that work that a hook has stopped is not reported as
+    /// complete.
     public static void awaitExitIfInterrupted() throws InterruptedException {
         if (isInterrupted) new CountDownLatch(1).await();
     }

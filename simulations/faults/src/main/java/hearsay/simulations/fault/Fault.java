@@ -130,7 +130,9 @@ public sealed interface Fault {
             Step step,
             boolean bySigterm,
             Duration down,
-            Duration gap, Optional<ServerVersion> version, Runbook runbook)
+            Duration gap,
+            Optional<ServerVersion> version,
+            Runbook runbook)
             implements Fault {
         public RollingRestart {
             Objects.requireNonNull(version);

@@ -16,7 +16,8 @@ public record Runbook(boolean failsOver, boolean waits, Optional<Duration> timeo
     /// @param wait `on`, `off` or a timeout
     public static Runbook of(boolean failsOver, String wait) {
         String word = wait.strip().toLowerCase(Locale.ROOT);
-        if (word.matches("on|yes|true|off|no|false")) return new Runbook(failsOver, word.matches("on|yes|true"), Optional.empty());
+        if (word.matches("on|yes|true|off|no|false"))
+            return new Runbook(failsOver, word.matches("on|yes|true"), Optional.empty());
         Duration timeout = Quantities.parseDuration(word);
         ArgumentChecks.requirePositive("the timeout", timeout);
         return new Runbook(failsOver, true, Optional.of(timeout));

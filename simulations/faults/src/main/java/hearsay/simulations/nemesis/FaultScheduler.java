@@ -1,6 +1,5 @@
 package hearsay.simulations.nemesis;
 
-import hearsay.simulations.testbed.OperationState;
 import hearsay.client.connection.Reply;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.Fault.Partition;
@@ -9,6 +8,7 @@ import hearsay.simulations.fault.TargetSelector;
 import hearsay.simulations.fault.TargetSelectorText;
 import hearsay.simulations.fault.When;
 import hearsay.simulations.testbed.FaultEvent;
+import hearsay.simulations.testbed.OperationState;
 import hearsay.simulations.testbed.Operator;
 import hearsay.simulations.testbed.ScenarioTestbed;
 import hearsay.simulations.testbed.ScenarioTestbed.Trigger;
@@ -170,27 +170,37 @@ public final class FaultScheduler {
         return List.copyOf(attempts);
     }
 
-    /// Returns whether no fault is active or still to come, and every operation has ended. A command or a failover does not report its end, so it is never over.
+    /// Returns whether no fault is active or still to come, and every operation has ended. A
+    /// command or a failover does not report its end, so it is never over.
     public boolean isOver() {
-        return !triggers.hasPending() && !nemesis.hasActiveFaults() && attempts.stream().map(Attempt::injection).allMatch(FaultScheduler::hasEnded);
+        return !triggers.hasPending()
+                && !nemesis.hasActiveFaults()
+                && attempts.stream().map(Attempt::injection).allMatch(FaultScheduler::hasEnded);
     }
 
     private static boolean hasEnded(Injection injection) {
-        return injection.operation().map(state -> state.status() != OperationState.Status.UNFINISHED).orElseGet(() -> !isProcedure(injection.fault()));
+        return injection
+                .operation()
+                .map(state -> state.status() != OperationState.Status.UNFINISHED)
+                .orElseGet(() -> !isProcedure(injection.fault()));
     }
 
-    /// Returns each operation with its state when the faults ended. No client watches what it does later.
+    /// Returns each operation with its state when the faults ended. No client watches what it does
+    /// later.
     public Map<Attempt, OperationState> operations() {
         if (operationsAtStop != null) return operationsAtStop;
         Map<Attempt, OperationState> states = new LinkedHashMap<>();
-        for (Attempt attempt : attempts) attempt.injection().operation().ifPresent(state -> states.put(attempt, state));
+        for (Attempt attempt : attempts)
+            attempt.injection().operation().ifPresent(state -> states.put(attempt, state));
         return states;
     }
 
     /// Ends each migration after its current slot, and returns whether one was going on.
     public boolean abandonMigrations() {
         isAbandoned = true;
-        return attempts.stream().map(Attempt::injection).anyMatch(each -> each.fault() instanceof Fault.Reshard && !hasEnded(each));
+        return attempts.stream()
+                .map(Attempt::injection)
+                .anyMatch(each -> each.fault() instanceof Fault.Reshard && !hasEnded(each));
     }
 
     /// Returns the time at which the faults ended, or else the current time.

@@ -52,7 +52,8 @@ final class FaultSeed {
                             var bySigterm,
                             var down,
                             var gap,
-                            var version, var runbook) ->
+                            var version,
+                            var runbook) ->
                     "RollingRestart[order=%s, step=%s, bySigterm=%s, down=%s, gap=%s%s]"
                             .formatted(
                                     order,
@@ -92,4 +93,3 @@ final class FaultSeed {
         return encoded.toString();
     }
 }
-

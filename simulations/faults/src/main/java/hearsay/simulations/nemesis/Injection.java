@@ -1,12 +1,12 @@
 package hearsay.simulations.nemesis;
 
-import hearsay.simulations.testbed.OperationState;
-import java.util.Optional;
-import java.util.function.Supplier;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.testbed.Effect;
+import hearsay.simulations.testbed.OperationState;
 import hearsay.simulations.testbed.Target;
+import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 /// A fault that the [Nemesis] has applied, whether or not it is still active. Thread-safe.
 public final class Injection {

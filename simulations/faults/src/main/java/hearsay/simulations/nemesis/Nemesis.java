@@ -201,7 +201,8 @@ public final class Nemesis {
             case Fault.Restore f ->
                     Effect.onEach(ports, port -> processes.restore(port, platform()));
             case Fault.RollingRestart rolling ->
-                    new RollingRestarter(testbed, processes, operator, rolling, ports, steps, onChange)
+                    new RollingRestarter(
+                                    testbed, processes, operator, rolling, ports, steps, onChange)
                             .begin();
             case Fault.Pause f -> processes.pause(ports, steps);
             case Fault.Busy(var kind) ->

@@ -1,6 +1,5 @@
 package hearsay.simulations.nemesis;
 
-import hearsay.simulations.testbed.OperationState;
 import hearsay.client.connection.Reply;
 import hearsay.gossip.migration.MigrationDialect;
 import hearsay.gossip.migration.MigrationMethod;
@@ -15,6 +14,7 @@ import hearsay.simulations.fault.Topology;
 import hearsay.simulations.testbed.Effect;
 import hearsay.simulations.testbed.FaultEvent;
 import hearsay.simulations.testbed.LiveTestbed;
+import hearsay.simulations.testbed.OperationState;
 import hearsay.simulations.testbed.Operator;
 import hearsay.simulations.testbed.Target;
 import hearsay.simulations.testbed.Testbed;
@@ -338,7 +338,8 @@ final class OperatorActions {
             migration = keyByKey;
         }
         if (moved > 0) return migration.toEffect(moved);
-        return notBegun(master.isPresent()
+        return notBegun(
+                master.isPresent()
                         ? "its target already had those slots"
                         : "its target was a replica");
     }

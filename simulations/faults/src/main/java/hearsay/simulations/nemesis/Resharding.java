@@ -114,7 +114,7 @@ final class Resharding extends SlotMigration {
                                 () -> {
                                     if (from != to) onMoved(1);
                                     slot++;
-if (!steps.isAbandoned()) migrateNext();
+                                    if (!steps.isAbandoned()) migrateNext();
                                 }));
     }
 

@@ -1,19 +1,15 @@
 package hearsay.simulations.nemesis;
 
-import java.util.LinkedHashSet;
-import hearsay.simulations.fault.LiveTargetResolver;
-import java.util.Objects;
-import hearsay.simulations.testbed.OperationState;
-import java.util.Optional;
-import java.util.Set;
-import hearsay.simulations.fault.Fault;
-import hearsay.simulations.fault.Topology;
 import hearsay.node.version.ServerVersion;
+import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.Fault.RollingRestart;
+import hearsay.simulations.fault.LiveTargetResolver;
 import hearsay.simulations.fault.TargetSelector;
+import hearsay.simulations.fault.Topology;
 import hearsay.simulations.testbed.Effect;
 import hearsay.simulations.testbed.FaultEvent;
 import hearsay.simulations.testbed.Machines;
+import hearsay.simulations.testbed.OperationState;
 import hearsay.simulations.testbed.Target;
 import hearsay.simulations.testbed.Testbed;
 import java.time.Duration;
@@ -21,8 +17,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /// Performs a [RollingRestart]. The next node is chosen at each step, because a restart may have
@@ -41,7 +41,8 @@ final class RollingRestarter {
     /// Longer than a small cluster needs to fail over and resynchronize.
     private static final Duration MIN_TIMEOUT = Duration.ofSeconds(10);
 
-    /// Sentinels take up to 25 s to demote a returning master and sync it, and real processes have data of unknown size.
+    /// Sentinels take up to 25 s to demote a returning master and sync it, and real processes have
+    /// data of unknown size.
     private static final Duration LONG_TIMEOUT = Duration.ofSeconds(60);
 
     /// A manual failover gives up after 5 s, and is then ordered again.
@@ -74,7 +75,14 @@ final class RollingRestarter {
     private int finishedCount;
     private String startFailure = "";
 
-    RollingRestarter(Testbed testbed, ProcessFaults processes, OperatorActions operator, RollingRestart spec, List<Integer> ports, Steps steps, Runnable onChange) {
+    RollingRestarter(
+            Testbed testbed,
+            ProcessFaults processes,
+            OperatorActions operator,
+            RollingRestart spec,
+            List<Integer> ports,
+            Steps steps,
+            Runnable onChange) {
         this.testbed = testbed;
         this.processes = processes;
         this.operator = operator;
@@ -87,9 +95,14 @@ final class RollingRestarter {
     }
 
     Effect begin() {
-        steps.validate(spec.step() != RollingRestart.Step.ZONE, "step", "expected node or machine; only scenarios have zones");
+        steps.validate(
+                spec.step() != RollingRestart.Step.ZONE,
+                "step",
+                "expected node or machine; only scenarios have zones");
         beginStep();
-        return Effect.done(() -> nodeCount, "").asOperation(() -> result.orElseGet(() -> OperationState.unfinished(describeProgress())));
+        return Effect.done(() -> nodeCount, "")
+                .asOperation(() ->
+                        result.orElseGet(() -> OperationState.unfinished(describeProgress())));
     }
 
     private String describeProgress() {
@@ -99,7 +112,12 @@ final class RollingRestarter {
     private void beginStep() {
         if (steps.isCancelled()) return;
         finishedCount = nodeCount - remaining.size();
-        if (remaining.isEmpty()) result = Optional.of(new OperationState(OperationState.Status.COMPLETED, String.join(", and ", remarks)));
+        if (remaining.isEmpty())
+            result =
+                    Optional.of(
+                            new OperationState(
+                                    OperationState.Status.COMPLETED,
+                                    String.join(", and ", remarks)));
         else if (spec.runbook().failsOver()) handOver(nextBatch(), 0);
         else restartNext(nextBatch());
     }
@@ -112,19 +130,32 @@ final class RollingRestarter {
         }
         int port = batch.get(index);
         var nodes = testbed.roles().snapshot();
-        boolean needsSuccessor = isMaster(port) && (!isCluster() || !testbed.roles().find(port).orElseThrow().slots().isEmpty());
-        var successor = nodes.stream()
-                .filter(node -> node.isUp() && node.master().equals(Optional.of(port)) && !batch.contains(node.port()))
-                .max(Comparator.comparingLong(LiveTargetResolver.Node::offset));
+        boolean needsSuccessor =
+                isMaster(port)
+                        && (!isCluster()
+                                || !testbed.roles().find(port).orElseThrow().slots().isEmpty());
+        var successor =
+                nodes.stream()
+                        .filter(node ->
+                                node.isUp()
+                                        && node.master().equals(Optional.of(port))
+                                        && !batch.contains(node.port()))
+                        .max(Comparator.comparingLong(LiveTargetResolver.Node::offset));
         if (needsSuccessor && successor.isPresent()) {
-            awaitHandover(port, successor.get().port(), masterCount(), 0, () -> handOver(batch, index + 1));
+            awaitHandover(
+                    port,
+                    successor.get().port(),
+                    masterCount(),
+                    0,
+                    () -> handOver(batch, index + 1));
             return;
         }
         if (needsSuccessor) remarks.add(port + " had no replica to fail over to");
         handOver(batch, index + 1);
     }
 
-    private void awaitHandover(int master, int replica, long masterCount, int checks, Runnable then) {
+    private void awaitHandover(
+            int master, int replica, long masterCount, int checks, Runnable then) {
         if (steps.isCancelled()) return;
         if (!isMaster(master)) {
             // Clients get some time to follow their redirects.
@@ -133,8 +164,13 @@ final class RollingRestarter {
             stop(master + " did not hand over to a replica");
         } else {
             if (checks % CHECKS_PER_ORDER == 0 && masterCount() <= masterCount)
-                operator.failOver(List.of(isCluster() ? replica : master), Fault.ManualFailover.Kind.NORMAL, steps);
-            steps.after(CHECK_INTERVAL_NANOS, () -> awaitHandover(master, replica, masterCount, checks + 1, then));
+                operator.failOver(
+                        List.of(isCluster() ? replica : master),
+                        Fault.ManualFailover.Kind.NORMAL,
+                        steps);
+            steps.after(
+                    CHECK_INTERVAL_NANOS,
+                    () -> awaitHandover(master, replica, masterCount, checks + 1, then));
         }
     }
 
@@ -143,17 +179,20 @@ final class RollingRestarter {
         remaining.removeAll(batch);
         startCounts.clear();
         for (int port : batch)
-            if (testbed.processes().isUp(port)) startCounts.put(port, testbed.processes().startCount(port));
+            if (testbed.processes().isUp(port))
+                startCounts.put(port, testbed.processes().startCount(port));
             else remarks.add(port + " was down and was skipped");
         spec.version().ifPresent(version -> upgrade(batch, version));
         restart(batch);
         steps.after(spec.down().plus(gap()).toNanos(), () -> awaitStart(0));
     }
 
-    /// Nobody wants to wait for a gap after the last node. Peers need a moment to notice a restart, though.
+    /// Nobody wants to wait for a gap after the last node. Peers need a moment to notice a restart,
+    /// though.
     private Duration gap() {
         long gapNanos = remaining.isEmpty() ? 0 : spec.gap().toNanos();
-        return Duration.ofNanos(waitsForSync() ? Math.max(gapNanos, CHECK_INTERVAL_NANOS) : gapNanos);
+        return Duration.ofNanos(
+                waitsForSync() ? Math.max(gapNanos, CHECK_INTERVAL_NANOS) : gapNanos);
     }
 
     /// A scenario needs to know whether the last nodes have come back.
@@ -167,12 +206,15 @@ final class RollingRestarter {
         List<Integer> exiting = startCounts.keySet().stream().filter(this::isExiting).toList();
         if (exiting.isEmpty() && checks == 0) awaitSync(0);
         else if (exiting.isEmpty()) steps.after(gap().toNanos(), () -> awaitSync(0));
-        else if (hasTimedOut(checks, LONG_TIMEOUT)) stop(Target.names(exiting) + " did not exit after SIGTERM");
+        else if (hasTimedOut(checks, LONG_TIMEOUT))
+            stop(Target.names(exiting) + " did not exit after SIGTERM");
         else steps.after(CHECK_INTERVAL_NANOS, () -> awaitStart(checks + 1));
     }
 
     private boolean isExiting(int port) {
-        return !steps.isAwaited() && testbed.processes().isUp(port) && Objects.equals(startCounts.get(port), testbed.processes().startCount(port));
+        return !steps.isAwaited()
+                && testbed.processes().isUp(port)
+                && Objects.equals(startCounts.get(port), testbed.processes().startCount(port));
     }
 
     private void awaitSync(int checks) {
@@ -182,24 +224,40 @@ final class RollingRestarter {
             return;
         }
         boolean isQuick = spec.version().isPresent() && isCluster();
-        Duration timeout = (isQuick ? MIN_TIMEOUT : LONG_TIMEOUT).plus(remaining.isEmpty() ? spec.gap() : Duration.ZERO);
-        health.findUnhealthy(List.copyOf(startCounts.keySet()), unhealthy -> {
-            
-            if (unhealthy.isEmpty()) beginStep();
-            else if (startFailure.isEmpty() && !hasTimedOut(checks, timeout)) steps.after(CHECK_INTERVAL_NANOS, () -> awaitSync(checks + 1));
-            else if (upgraded.isEmpty()) stop(Target.names(unhealthy) + " did not become healthy in time");
-            else rollBack(unhealthy);
-        });
+        Duration timeout =
+                (isQuick ? MIN_TIMEOUT : LONG_TIMEOUT)
+                        .plus(remaining.isEmpty() ? spec.gap() : Duration.ZERO);
+        health.findUnhealthy(
+                List.copyOf(startCounts.keySet()),
+                unhealthy -> {
+                    if (unhealthy.isEmpty()) beginStep();
+                    else if (startFailure.isEmpty() && !hasTimedOut(checks, timeout))
+                        steps.after(CHECK_INTERVAL_NANOS, () -> awaitSync(checks + 1));
+                    else if (upgraded.isEmpty())
+                        stop(Target.names(unhealthy) + " did not become healthy in time");
+                    else rollBack(unhealthy);
+                });
     }
 
     private boolean hasTimedOut(int checks, Duration base) {
-        Duration timeout = spec.runbook().timeout().orElseGet(() -> base.plus(testbed.machines().map(Machines::restartAllowance).orElse(Duration.ZERO)));
+        Duration timeout =
+                spec.runbook()
+                        .timeout()
+                        .orElseGet(() ->
+                                base.plus(
+                                        testbed.machines()
+                                                .map(Machines::restartAllowance)
+                                                .orElse(Duration.ZERO)));
         return (checks + 1L) * CHECK_INTERVAL_NANOS >= timeout.toNanos();
     }
 
     private void stop(String reason) {
         result = Optional.of(OperationState.stopped(reason + ", when " + describeProgress()));
-        testbed.log(FaultEvent.ofWorld(FaultEvent.Type.OPERATOR, "the rolling restart stops: " + reason, List.of()));
+        testbed.log(
+                FaultEvent.ofWorld(
+                        FaultEvent.Type.OPERATOR,
+                        "the rolling restart stops: " + reason,
+                        List.of()));
         steps.require(false, "The rolling restart has stopped: " + reason + ".");
     }
 
@@ -208,11 +266,16 @@ final class RollingRestarter {
     }
 
     private boolean isMaster(int port) {
-        return testbed.roles().find(port).filter(node -> node.isUp() && node.role() == TargetSelector.Role.MASTER).isPresent();
+        return testbed.roles()
+                .find(port)
+                .filter(node -> node.isUp() && node.role() == TargetSelector.Role.MASTER)
+                .isPresent();
     }
 
     private long masterCount() {
-        return testbed.roles().snapshot().stream().filter(node -> node.role() == TargetSelector.Role.MASTER).count();
+        return testbed.roles().snapshot().stream()
+                .filter(node -> node.role() == TargetSelector.Role.MASTER)
+                .count();
     }
 
     private void restart(List<Integer> batch) {
@@ -295,7 +358,14 @@ final class RollingRestarter {
                                     problem + ": the upgrade stops")
                             .withDetail(FaultEvent.NODES, Target.names(batch)));
         }
-        result = Optional.of(OperationState.stopped("%s, so %s went back when %s".formatted(String.join(", ", problems), Target.names(batch), describeProgress())));
+        result =
+                Optional.of(
+                        OperationState.stopped(
+                                "%s, so %s went back when %s"
+                                        .formatted(
+                                                String.join(", ", problems),
+                                                Target.names(batch),
+                                                describeProgress())));
         upgraded.values().forEach(Runnable::run);
         upgraded.clear();
         var stopped = batch.stream().filter(port -> !testbed.processes().isUp(port)).toList();
@@ -314,8 +384,6 @@ final class RollingRestarter {
                                                 spec.version().orElseThrow(),
                                                 cause)));
     }
-
-
 
     private List<Integer> dataNodes() {
         return testbed.ports().stream().filter(port -> !testbed.roles().isSentinel(port)).toList();

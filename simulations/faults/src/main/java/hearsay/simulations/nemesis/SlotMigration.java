@@ -1,16 +1,16 @@
 package hearsay.simulations.nemesis;
 
-import hearsay.simulations.testbed.OperationState;
-import java.util.Optional;
 import hearsay.client.connection.Reply;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.testbed.Effect;
 import hearsay.simulations.testbed.Fact;
 import hearsay.simulations.testbed.FaultEvent;
+import hearsay.simulations.testbed.OperationState;
 import hearsay.simulations.testbed.Operator;
 import hearsay.simulations.testbed.Testbed;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Moves a range of slots to one master, and tries again after a failure.
@@ -102,9 +102,16 @@ abstract class SlotMigration {
     /// @param missingCount how many the destination lacked at the start
     final Effect toEffect(int missingCount) {
         return Effect.done(
-                () -> Math.min(movedCount, missingCount),
-                () -> "no slot was moved" + describeLastError())
- .asOperation(() -> result.orElseGet(() -> OperationState.unfinished("%s of %s slots had moved%s".formatted(movedCount, missingCount, describeLastError()))));
+                        () -> Math.min(movedCount, missingCount),
+                        () -> "no slot was moved" + describeLastError())
+                .asOperation(() ->
+                        result.orElseGet(() ->
+                                OperationState.unfinished(
+                                        "%s of %s slots had moved%s"
+                                                .formatted(
+                                                        movedCount,
+                                                        missingCount,
+                                                        describeLastError()))));
     }
 
     private String describeLastError() {

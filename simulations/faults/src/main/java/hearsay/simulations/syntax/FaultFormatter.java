@@ -1,7 +1,5 @@
 package hearsay.simulations.syntax;
 
-import java.util.Optional;
-import hearsay.simulations.fault.Runbook;
 import com.typesafe.config.ConfigUtil;
 import hearsay.gossip.migration.MigrationMethod;
 import hearsay.gossip.migration.MigrationState;
@@ -9,12 +7,14 @@ import hearsay.simulations.fault.ClientFaultSyntax;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.Fault.Partition;
 import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.fault.Runbook;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.fault.TargetSelector;
 import hearsay.simulations.fault.TargetSelectorText;
 import hearsay.simulations.fault.When;
 import hearsay.simulations.text.CommandRedactor;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Formats a [ScheduledFault] in the syntax that [FaultReader] parses.
@@ -50,8 +50,11 @@ public final class FaultFormatter {
 
     private static String formatRunbook(Fault.RollingRestart restarts) {
         Runbook runbook = restarts.runbook();
-        if (runbook.equals(new Runbook(false, restarts.version().isPresent(), Optional.empty()))) return "";
-        return (runbook.failsOver() ? ", failover-first = yes" : "") + ", wait-for-sync = " + runbook.formatWait();
+        if (runbook.equals(new Runbook(false, restarts.version().isPresent(), Optional.empty())))
+            return "";
+        return (runbook.failsOver() ? ", failover-first = yes" : "")
+                + ", wait-for-sync = "
+                + runbook.formatWait();
     }
 
     private static String formatWhen(ScheduledFault scheduled) {
@@ -174,7 +177,9 @@ public final class FaultFormatter {
                                     Quantities.of(restarts.down()),
                                     Quantities.of(restarts.gap()),
                                     restarts.version()
-                                            .map(version -> ", version = " + version.id()).orElse(""), formatRunbook(restarts));
+                                            .map(version -> ", version = " + version.id())
+                                            .orElse(""),
+                                    formatRunbook(restarts));
             case Fault.ClockJump jump -> ", by = " + Quantities.of(jump.by());
             case Fault.ClockDrift drift -> ", ppm = " + drift.partsPerMillion();
             case Partition partition -> ", clients = " + FaultKeywords.keyword(partition.clients());

@@ -1,6 +1,5 @@
 package hearsay.simulations.syntax;
 
-import hearsay.simulations.fault.Runbook;
 import hearsay.gossip.bus.BusMessage;
 import hearsay.gossip.migration.MigrationMethod;
 import hearsay.gossip.migration.MigrationState;
@@ -13,6 +12,7 @@ import hearsay.simulations.fault.Fault.RollingRestart;
 import hearsay.simulations.fault.Latency;
 import hearsay.simulations.fault.MessageType;
 import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.fault.Runbook;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -218,7 +218,11 @@ public final class FaultKeywords {
     /// A plain restart with a fixed gap is one that does not look at the nodes.
     private static Fault parseRollingRestart(ScenarioSection section) {
         boolean failsOver = section.flag("failover-first", false);
-        var byDefault = new Runbook(failsOver, failsOver || section.has("version") || !section.has("gap"), Optional.empty());
+        var byDefault =
+                new Runbook(
+                        failsOver,
+                        failsOver || section.has("version") || !section.has("gap"),
+                        Optional.empty());
         return new RollingRestart(
                 section.enumValue("order", RollingRestart.Order.REPLICAS_FIRST),
                 section.enumValue("step", RollingRestart.Step.NODE),

@@ -64,7 +64,9 @@ public final class KeywordAliases {
             protected Enumeration<URL> findResources(String name) throws IOException {
                 String current = name.replaceFirst("^stories/", "scenarios/");
                 if (getParent().getResource(current) != null)
-                    return current.equals(name) ? Collections.emptyEnumeration() : getParent().getResources(current);
+                    return current.equals(name)
+                            ? Collections.emptyEnumeration()
+                            : getParent().getResources(current);
                 // The test kit keeps the built-in scenarios off the user's class path.
                 return KeywordAliases.class.getClassLoader().getResources(current);
             }

@@ -1,7 +1,7 @@
 package hearsay.simulations.testbed;
 
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -14,7 +14,12 @@ import java.util.function.Supplier;
 ///   operations or nodes
 /// @param whyNoHits explains a count of 0, as a clause that completes "It had no effect, because"
 /// @param operation present for a procedure that takes time
-public record Effect(Runnable undo, Runnable heal, LongSupplier hits, Supplier<String> whyNoHits, Optional<Supplier<OperationState>> operation) {
+public record Effect(
+        Runnable undo,
+        Runnable heal,
+        LongSupplier hits,
+        Supplier<String> whyNoHits,
+        Optional<Supplier<OperationState>> operation) {
 
     private static final Runnable NOTHING = () -> {};
 

@@ -32,7 +32,8 @@ public interface Machines {
     /// Returns whether a node serves and, if it is a replica, is in sync with its master.
     boolean isHealthy(int port);
 
-    /// Returns a generous time for a node to save, be replaced, load and sync, where that is not negligible.
+    /// Returns a generous time for a node to save, be replaced, load and sync, where that is not
+    /// negligible.
     default Duration restartAllowance() {
         return Duration.ZERO;
     }

@@ -1,21 +1,17 @@
 package hearsay.simulations.claim;
 
-import java.util.ArrayList;
-import hearsay.simulations.runner.Experiment;
-import java.io.IOException;
-import hearsay.simulations.runner.SeedRange;
-import hearsay.simulations.runner.SeedResult;
-import java.io.UncheckedIOException;
-import hearsay.simulations.runner.Variant;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.binary.ServerProgram;
-import hearsay.simulations.runner.WorldPool;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.claim.metric.RunMetrics;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.measure.Measurements;
 import hearsay.simulations.pattern.SessionLine;
+import hearsay.simulations.runner.Experiment;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.runner.Variant;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
@@ -23,7 +19,10 @@ import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.story.BadStory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -133,13 +132,16 @@ final class ClaimExperiment {
         int seedCount = Math.max(claim.minSeedCount(), Math.min(scale.seeds(), claim.seeds()));
         Map<Long, RunMetrics> runs = new ConcurrentSkipListMap<>();
         progress.accept(label);
-        Variant variant = Variant.of(scenario, SeedRange.of(startSeed, seedCount)).simulatedBy(runSeed -> {
-            RunResult run = ScenarioRun.of(scenario, runSeed);
-            if (runSeed == startSeed) recordFirstRun(run);
-            runs.put(runSeed, RunMetrics.of(run, claim.collectors()));
-            progress.accept("%s: %s of %s runs".formatted(label, runs.size(), seedCount));
-            return SeedResult.of(run);
-        });
+        Variant variant =
+                Variant.of(scenario, SeedRange.of(startSeed, seedCount))
+                        .simulatedBy(runSeed -> {
+                            RunResult run = ScenarioRun.of(scenario, runSeed);
+                            if (runSeed == startSeed) recordFirstRun(run);
+                            runs.put(runSeed, RunMetrics.of(run, claim.collectors()));
+                            progress.accept(
+                                    "%s: %s of %s runs".formatted(label, runs.size(), seedCount));
+                            return SeedResult.of(run);
+                        });
         try {
             verdicts.add(new Experiment(List.of(variant)).run().verdict());
         } catch (IOException e) {

@@ -1,16 +1,15 @@
 package hearsay.simulations.claim;
 
-import java.util.ArrayList;
-import hearsay.simulations.check.Invariants;
 import hearsay.simulations.answer.LimitResult;
 import hearsay.simulations.answer.Outcome;
-import java.util.stream.Stream;
 import hearsay.simulations.answer.Verdict;
+import hearsay.simulations.check.Invariants;
 import hearsay.simulations.claim.metric.MetricQuery;
 import hearsay.simulations.claim.metric.RunMetrics;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.limit.Bound;
 import hearsay.simulations.pattern.SessionLine;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,7 +25,8 @@ import java.util.OptionalDouble;
 record ClaimOutcome(
         Claim claim,
         Map<Trial.Subject, List<RunMetrics>> runs,
-        Verdict verdictOfRuns, Map<String, MetricQuery> queries,
+        Verdict verdictOfRuns,
+        Map<String, MetricQuery> queries,
         List<SessionLine> transcript,
         long firstSeed) {
 
@@ -36,11 +36,15 @@ record ClaimOutcome(
     /// @throws CommandFailedException if the claim uses an unknown metric
     ClaimOutcome(
             Claim claim,
-            Map<Trial.Subject, List<RunMetrics>> runs, Verdict verdictOfRuns, List<SessionLine> transcript,
+            Map<Trial.Subject, List<RunMetrics>> runs,
+            Verdict verdictOfRuns,
+            List<SessionLine> transcript,
             long firstSeed) {
         this(
                 claim,
-                runs, verdictOfRuns, claim.resolveMetrics(runs.values().stream().flatMap(List::stream).toList()),
+                runs,
+                verdictOfRuns,
+                claim.resolveMetrics(runs.values().stream().flatMap(List::stream).toList()),
                 transcript,
                 firstSeed);
     }
@@ -60,10 +64,12 @@ record ClaimOutcome(
                 && claim.trials().stream().allMatch(trial -> value(trial).isPresent());
     }
 
-    /// Returns why the runs cannot decide the claim. A violated invariant is no such reason, because many claims are about one.
+    /// Returns why the runs cannot decide the claim. A violated invariant is no such reason,
+    /// because many claims are about one.
     List<String> gaps() {
         List<String> gaps = new ArrayList<>(verdictOfRuns.gaps());
-        for (LimitResult limit : verdictOfRuns.limits()) if (limit.outcome() != Outcome.PASSED) gaps.add(limit.describe());
+        for (LimitResult limit : verdictOfRuns.limits())
+            if (limit.outcome() != Outcome.PASSED) gaps.add(limit.describe());
         if (verdictOfRuns.violated().contains(Invariants.STEPS.name())) gaps.add("A step failed.");
         return gaps;
     }

@@ -1,8 +1,6 @@
 package hearsay.simulations.claim;
 
 import hearsay.simulations.binary.ServerPlan;
-import hearsay.simulations.sim.ServerOption;
-import hearsay.simulations.sim.SimCommand;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.JsonOption;
@@ -13,6 +11,8 @@ import hearsay.simulations.launch.CommandLines;
 import hearsay.simulations.page.ReportOption;
 import hearsay.simulations.page.RunData;
 import hearsay.simulations.scenario.ScenarioFormatter;
+import hearsay.simulations.sim.ServerOption;
+import hearsay.simulations.sim.SimCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -156,7 +156,8 @@ public final class ClaimsCommand implements Callable<Integer> {
                 if (all) out.println(claim.id() + "  " + OutcomeFormatter.verdictSentence(outcome));
                 else out.println(OutcomeFormatter.of(outcome));
                 List<String> violated = outcome.verdictOfRuns().violated();
-                if (!all && !violated.isEmpty()) out.println("Violated in these runs: " + String.join(", ", violated) + ".");
+                if (!all && !violated.isEmpty())
+                    out.println("Violated in these runs: " + String.join(", ", violated) + ".");
             } catch (CommandFailedException e) {
                 skipReasons.put(claim.id(), e.text());
                 JsonReport.add(out, "claims", toJson(claim).put("skipped", e.text()));
@@ -179,7 +180,8 @@ public final class ClaimsCommand implements Callable<Integer> {
     private static JsonObject toJson(ClaimOutcome outcome) {
         return toJson(outcome.claim())
                 .put("verdict", outcome.isDecided() ? outcome.verdict() : null)
-                .put("inconclusiveBecause", outcome.gaps()).put("result", outcome.verdictOfRuns().toJson())
+                .put("inconclusiveBecause", outcome.gaps())
+                .put("result", outcome.verdictOfRuns().toJson())
                 .put("asExpected", outcome.isAsExpected())
                 .put("answer", outcome.answer());
     }

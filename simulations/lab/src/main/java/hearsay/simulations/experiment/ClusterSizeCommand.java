@@ -2,7 +2,6 @@ package hearsay.simulations.experiment;
 
 import static hearsay.simulations.run.option.NumberOption.NODE_TIMEOUT;
 
-import hearsay.simulations.sim.HeartbeatsOption;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.JsonReport;
@@ -14,6 +13,7 @@ import hearsay.simulations.page.ReportOption;
 import hearsay.simulations.run.ExperimentPage;
 import hearsay.simulations.run.option.ExperimentOptions;
 import hearsay.simulations.scenario.MemoryEstimate;
+import hearsay.simulations.sim.HeartbeatsOption;
 import hearsay.simulations.text.Durations;
 import hearsay.simulations.world.HeartbeatMode;
 import hearsay.simulations.world.WorldPlan;

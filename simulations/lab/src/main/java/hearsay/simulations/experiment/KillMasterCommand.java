@@ -10,7 +10,6 @@ import static hearsay.simulations.run.option.NumberOption.TIMEOUT;
 
 import hearsay.gossip.routing.HashSlot;
 import hearsay.gossip.topology.ClusterPlan;
-import hearsay.simulations.sim.SimCommand;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.eventlog.WorldEvent;
@@ -22,6 +21,7 @@ import hearsay.simulations.realtime.WorldKind;
 import hearsay.simulations.run.option.ExperimentOptions;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.sim.SimCommand;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,5 @@
 package hearsay.simulations.experiment;
 
-import hearsay.simulations.run.RealRunReport;
-import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.page.ReportOption;
@@ -10,11 +8,13 @@ import hearsay.simulations.realtime.RealRunOutcome;
 import hearsay.simulations.realtime.ScenarioLauncher;
 import hearsay.simulations.realtime.WorldKind;
 import hearsay.simulations.run.ExperimentPage;
+import hearsay.simulations.run.RealRunReport;
 import hearsay.simulations.run.ScenarioExperiment;
 import hearsay.simulations.run.WorldComparison;
 import hearsay.simulations.run.WorldMetrics;
 import hearsay.simulations.run.option.ExperimentOptions;
 import hearsay.simulations.run.option.NumberOption;
+import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.Scenario;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -88,7 +88,10 @@ abstract class MasterCrashCommand implements Callable<Integer> {
                                 completedRuns.add(outcome);
                                 options.writeJson(toJson(outcomes));
                             });
-            RealRunReport.print(VariantResults.of(ScenarioExperiment.results(completedRuns)), /* showsEvidence= */ false, out);
+            RealRunReport.print(
+                    VariantResults.of(ScenarioExperiment.results(completedRuns)),
+                    /* showsEvidence= */ false,
+                    out);
             page.add(world, ScenarioExperiment.results(completedRuns));
             metrics.add(WorldMetrics.of(world, ScenarioExperiment.results(completedRuns)));
             out.println();

@@ -6,8 +6,6 @@ import static hearsay.simulations.run.option.NumberOption.SEEDS;
 
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.binary.ServerPlan;
-import hearsay.simulations.sim.HeartbeatsOption;
-import hearsay.simulations.sim.ServerOption;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.JsonReport;
@@ -22,6 +20,8 @@ import hearsay.simulations.run.ExperimentPage;
 import hearsay.simulations.run.HelpOption;
 import hearsay.simulations.run.option.ExperimentOptions;
 import hearsay.simulations.scenario.MemoryEstimate;
+import hearsay.simulations.sim.HeartbeatsOption;
+import hearsay.simulations.sim.ServerOption;
 import hearsay.simulations.story.BadStory;
 import hearsay.simulations.world.HeartbeatMode;
 import hearsay.simulations.world.WorldPlan;

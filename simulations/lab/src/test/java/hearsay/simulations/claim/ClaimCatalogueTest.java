@@ -1,9 +1,9 @@
 package hearsay.simulations.claim;
 
-import hearsay.simulations.answer.Verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.claim.metric.MetricCollector;
@@ -154,7 +154,11 @@ class ClaimCatalogueTest {
     private static ClaimOutcome outcome(String bound, RunMetrics... runs) {
         Claim claim = read(VALID_CLAIM.replace("failovers > 0", bound));
         return new ClaimOutcome(
-                claim, Map.of(claim.trials().getFirst().subject(), List.of(runs)), Verdict.ofEach(List.of()), List.of(), 1);
+                claim,
+                Map.of(claim.trials().getFirst().subject(), List.of(runs)),
+                Verdict.ofEach(List.of()),
+                List.of(),
+                1);
     }
 
     private static Claim read(String text) {

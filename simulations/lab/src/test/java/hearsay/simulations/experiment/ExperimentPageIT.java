@@ -1,8 +1,5 @@
 package hearsay.simulations.experiment;
 
-import hearsay.simulations.runner.Experiment;
-import hearsay.simulations.runner.SeedRange;
-import hearsay.simulations.runner.Variant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.experiment.LostWritesReport.KillResult;
@@ -13,6 +10,9 @@ import hearsay.simulations.realtime.WorldKind;
 import hearsay.simulations.run.ExperimentPage;
 import hearsay.simulations.run.WorldComparison;
 import hearsay.simulations.run.WorldMetrics;
+import hearsay.simulations.runner.Experiment;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.Variant;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
@@ -24,7 +24,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;

@@ -1,11 +1,11 @@
 package hearsay.simulations.hosts;
 
 import akka.Done;
-import hearsay.simulations.sim.SeedProgressBar;
-import hearsay.simulations.runner.SeedRange;
-import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.ProgramVersion;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.sim.SeedProgressBar;
 import hearsay.simulations.workers.Coordinator;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package hearsay.simulations.hosts;
 
 import com.typesafe.config.Config;
-import hearsay.simulations.sim.SeedProgressBar;
 import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.runner.SeedRunner;
+import hearsay.simulations.sim.SeedProgressBar;
 import hearsay.simulations.workers.CampaignJournal;
 import hearsay.simulations.workers.CampaignSpec;
 import hearsay.simulations.workers.Coordinator;

@@ -1,11 +1,11 @@
 package hearsay.simulations.hosts;
 
 import com.typesafe.config.ConfigFactory;
+import hearsay.simulations.program.LocalSystem;
+import hearsay.simulations.runner.SeedRunner;
+import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.sim.Machines;
 import hearsay.simulations.sim.SeedProgressBar;
-import hearsay.simulations.runner.SeedRunner;
-import hearsay.simulations.program.LocalSystem;
-import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.workers.CampaignSpec;
 import java.io.IOException;
 

@@ -1,8 +1,5 @@
 package hearsay.simulations.workers;
 
-import hearsay.simulations.runner.Fingerprint;
-import java.util.List;
-import java.io.UncheckedIOException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
@@ -10,8 +7,10 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import hearsay.simulations.console.CommandFailedException;
+import hearsay.simulations.runner.Fingerprint;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
@@ -22,6 +21,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 
 /// The embedded H2 database in which Akka Persistence JDBC keeps a [Coordinator]'s events. It is
@@ -46,7 +46,8 @@ public record CampaignJournal(Path path) {
                             .formatted(directory));
         try {
             String contents = spec.version() + "\n" + spec.scenarioText();
-            for (var server : spec.servers()) contents += "\n" + server.release() + contentOf(server);
+            for (var server : spec.servers())
+                contents += "\n" + server.release() + contentOf(server);
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(contents.getBytes(UTF_8));
             String fingerprint = HexFormat.of().formatHex(digest, 0, FINGERPRINT_BYTES);
             return new CampaignJournal(

@@ -1,8 +1,8 @@
 package hearsay.simulations.workers;
 
-import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.program.LocalSystem;
+import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.workers.SeedsCommand.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;

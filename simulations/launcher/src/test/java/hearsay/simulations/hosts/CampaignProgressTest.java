@@ -3,9 +3,9 @@ package hearsay.simulations.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.simulations.sim.SeedProgressBar;
-import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.console.ProgramVersion;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.sim.SeedProgressBar;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;

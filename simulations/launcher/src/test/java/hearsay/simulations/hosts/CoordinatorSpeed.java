@@ -3,10 +3,10 @@ package hearsay.simulations.hosts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.typesafe.config.ConfigFactory;
-import hearsay.simulations.sim.SeedProgressBar;
 import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.scenario.ScenarioCatalogue;
+import hearsay.simulations.sim.SeedProgressBar;
 import hearsay.simulations.workers.CampaignSpec;
 import hearsay.simulations.workers.InProcessSimulator;
 import hearsay.simulations.workers.Simulator;

@@ -1,8 +1,5 @@
 package hearsay.simulations.hosts;
 
-import hearsay.simulations.sim.CampaignRun;
-import hearsay.simulations.sim.TerminalRunner;
-import hearsay.simulations.runner.Variant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
@@ -10,11 +7,14 @@ import com.typesafe.config.ConfigFactory;
 import hearsay.node.certificate.CertificateAuthority;
 import hearsay.node.certificate.Validity;
 import hearsay.node.host.FreePorts;
-import hearsay.simulations.sim.Machines;
-import hearsay.simulations.sim.RemoteCampaignOptions;
 import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.Variant;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.sim.CampaignRun;
+import hearsay.simulations.sim.Machines;
+import hearsay.simulations.sim.RemoteCampaignOptions;
+import hearsay.simulations.sim.TerminalRunner;
 import hearsay.simulations.workers.CampaignSpec;
 import hearsay.simulations.workers.Simulator;
 import hearsay.tiers.Eventually;
@@ -177,7 +177,11 @@ final class TestGroup implements AutoCloseable {
             throws IOException, InterruptedException {
         var out = new StringWriter();
         new CampaignRun(Variant.of(SCENARIO, seeds), true, false, new PrintWriter(out, true))
-                .run(new TerminalRunner(1, remote, Optional.empty(), new PrintWriter(messages, true)), files, results -> {});
+                .run(
+                        new TerminalRunner(
+                                1, remote, Optional.empty(), new PrintWriter(messages, true)),
+                        files,
+                        results -> {});
         return out.toString()
                 .substring(out.toString().indexOf('\n'))
                 .replaceFirst("written to .*", "");

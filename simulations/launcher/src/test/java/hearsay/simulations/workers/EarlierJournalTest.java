@@ -2,10 +2,10 @@ package hearsay.simulations.workers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.check.Invariant;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Metric;
+import hearsay.simulations.runner.SeedResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

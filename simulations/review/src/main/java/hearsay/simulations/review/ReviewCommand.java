@@ -1,6 +1,5 @@
 package hearsay.simulations.review;
 
-import hearsay.simulations.sim.ServerOption;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.InterruptHook;
 import hearsay.simulations.console.OutputPath;
@@ -27,6 +26,7 @@ import hearsay.simulations.review.verdict.ReviewEffort;
 import hearsay.simulations.review.verdict.ReviewQuery;
 import hearsay.simulations.review.verdict.ReviewVerdict;
 import hearsay.simulations.review.verdict.Reviewer;
+import hearsay.simulations.sim.ServerOption;
 import hearsay.simulations.text.Typography;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -3,13 +3,13 @@ package hearsay.simulations.review;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.simulations.sim.ServerOption;
 import hearsay.simulations.deployment.Member;
 import hearsay.simulations.deployment.input.InventoryReader;
 import hearsay.simulations.review.ReviewCommandIT.CommandResult;
 import hearsay.simulations.review.analysis.Failure;
 import hearsay.simulations.review.trial.FailureTrial;
 import hearsay.simulations.review.trial.ScenarioWriter;
+import hearsay.simulations.sim.ServerOption;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import java.io.IOException;

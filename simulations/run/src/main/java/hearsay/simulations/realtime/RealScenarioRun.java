@@ -1,7 +1,5 @@
 package hearsay.simulations.realtime;
 
-import hearsay.simulations.scenario.OperationResult;
-import hearsay.simulations.shard.ShardHistory;
 import hearsay.gossip.model.NodeId;
 import hearsay.simulations.check.CheckResults;
 import hearsay.simulations.check.History;
@@ -24,10 +22,12 @@ import hearsay.simulations.process.NodeStatus;
 import hearsay.simulations.program.RespConnection;
 import hearsay.simulations.scenario.EarlyEnd;
 import hearsay.simulations.scenario.FaultEffects;
+import hearsay.simulations.scenario.OperationResult;
 import hearsay.simulations.scenario.RunCoverageCheck;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioMetrics;
+import hearsay.simulations.shard.ShardHistory;
 import hearsay.simulations.status.Observer;
 import hearsay.simulations.step.StepReport;
 import hearsay.simulations.step.StepRunner;
@@ -178,7 +178,8 @@ public final class RealScenarioRun {
             EventLog eventLog = logs.mergeWith(faults);
             CheckResults findings =
                     invariants.check(polls, eventLog.entries(), healedNanos, history);
-            ShardHistory shards = ScenarioMetrics.shardsOf(eventLog.entries(), scenario.world(), scheduler);
+            ShardHistory shards =
+                    ScenarioMetrics.shardsOf(eventLog.entries(), scenario.world(), scheduler);
             var faultCheck = new FaultEffects(scenario, scheduler, eventLog.entries());
             var coverage = new RunCoverageCheck(scenario, history, findings, faultCheck);
             var result =
@@ -201,7 +202,10 @@ public final class RealScenarioRun {
                             Stream.concat(coverage.findGaps().stream(), steps.gaps().stream())
                                     .toList(),
                             coverage.findUnobservedFault(),
-                            scenario.world().platform().original().notes(), steps, shards, OperationResult.of(scheduler));
+                            scenario.world().platform().original().notes(),
+                            steps,
+                            shards,
+                            OperationResult.of(scheduler));
             return new RealRunOutcome(result, recovery);
         }
     }
@@ -364,12 +368,15 @@ public final class RealScenarioRun {
     }
 
     private List<Metric> metrics(
-            EventLog eventLog, ShardHistory shards, CheckResults findings, Optional<Recovery> recovery) {
+            EventLog eventLog,
+            ShardHistory shards,
+            CheckResults findings,
+            Optional<Recovery> recovery) {
         List<Metric> metrics =
-                new ArrayList<>(ScenarioMetrics.of(eventLog.entries(), shards, history, scenario.world()));
+                new ArrayList<>(
+                        ScenarioMetrics.of(eventLog.entries(), shards, history, scenario.world()));
         metrics.addAll(findings.metrics());
         recovery.ifPresent(measured -> metrics.addAll(measured.metrics()));
         return metrics;
     }
 }
-

@@ -1,14 +1,6 @@
 package hearsay.simulations.run;
 
-import java.util.ArrayList;
-import hearsay.simulations.report.CommandLineBuilder;
-import hearsay.simulations.runner.Results;
-import java.util.TreeMap;
-import hearsay.simulations.runner.VariantResults;
-import hearsay.simulations.answer.OutcomeReport;
 import hearsay.simulations.answer.ReferenceValue;
-import hearsay.simulations.answer.RunSummary;
-import hearsay.simulations.report.SeedsPage;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.console.ShellQuoting;
 import hearsay.simulations.page.ManyRunsData;
@@ -17,12 +9,18 @@ import hearsay.simulations.page.ManyRunsData.World;
 import hearsay.simulations.page.ReportOption;
 import hearsay.simulations.page.RunData;
 import hearsay.simulations.realtime.WorldKind;
+import hearsay.simulations.report.CommandLineBuilder;
+import hearsay.simulations.report.SeedsPage;
+import hearsay.simulations.runner.Results;
+import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import picocli.CommandLine.Model.CommandSpec;
 
 /// The optional HTML report of a scenario's runs in one or more worlds.
@@ -82,14 +80,18 @@ public final class ExperimentPage {
     public void add(VariantResults campaign) {
         if (!report.isRequested()) return;
         worlds.add(campaign);
-var seedsPage = new SeedsPage(campaign, new CommandLineBuilder(nameOrFile, new TreeMap<>(settings), List.of()));
+        var seedsPage =
+                new SeedsPage(
+                        campaign,
+                        new CommandLineBuilder(nameOrFile, new TreeMap<>(settings), List.of()));
         seedsPage.addTo(page);
         seedsPage.embedWorstRuns(page);
     }
 
     /// Adds the results from real processes.
     public void add(WorldKind world, List<RunResult> results) {
-        if (report.isRequested() && !results.isEmpty()) add(world, VariantResults.of(results), results);
+        if (report.isRequested() && !results.isEmpty())
+            add(world, VariantResults.of(results), results);
     }
 
     /// @param recorded the runs that are available in full
@@ -98,7 +100,8 @@ var seedsPage = new SeedsPage(campaign, new CommandLineBuilder(nameOrFile, new T
         worlds.add(results);
 
         List<Run> runs =
-                results.runs().stream().map(runResult -> new Run(runResult.seed(), runResult.metrics()))
+                results.runs().stream()
+                        .map(runResult -> new Run(runResult.seed(), runResult.metrics()))
                         .toList();
         List<String> answer = results.answer();
         page.add(

@@ -1,26 +1,26 @@
 package hearsay.simulations.run;
 
-import hearsay.simulations.sim.CampaignRun;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import hearsay.node.version.ServerVersion;
+import hearsay.simulations.answer.Verdict;
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.console.JsonReport;
+import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.report.ResultJson;
 import hearsay.simulations.runner.Results;
 import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.runner.VariantResults;
-import hearsay.simulations.answer.Verdict;
-import hearsay.node.version.ServerVersion;
-import hearsay.simulations.check.MetricId;
-import hearsay.simulations.console.JsonReport;
-import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.sim.CampaignRun;
 import hearsay.simulations.statistics.Sample;
 import hearsay.simulations.world.WorldPlan;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /// Runs one scenario in virtual time for each of several server versions, to show what an upgrade
@@ -67,7 +67,12 @@ final class MultiVersionExperiment {
             out.flush();
             var world = scenario.world().withDirective("hearsay-version", exactVersion.id());
             var results =
-                    CampaignRun.ofComparison(scenario.withWorld(world), SeedRange.of(seed, runCount), directory.map(parent -> parent.resolve(version.id())), out, err);
+                    CampaignRun.ofComparison(
+                            scenario.withWorld(world),
+                            SeedRange.of(seed, runCount),
+                            directory.map(parent -> parent.resolve(version.id())),
+                            out,
+                            err);
             metrics.add(new WorldMetrics(exactVersion.id(), results.metrics()));
             byVersion.put(exactVersion.id(), results);
             out.println();

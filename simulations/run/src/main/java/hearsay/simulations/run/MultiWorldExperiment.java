@@ -1,37 +1,35 @@
 package hearsay.simulations.run;
 
-import hearsay.simulations.sim.CampaignRun;
-import java.util.LinkedHashMap;
-import java.util.Objects;
-import hearsay.simulations.report.ResultJson;
-import hearsay.simulations.runner.Results;
-import hearsay.simulations.runner.SeedRange;
-import hearsay.simulations.runner.VariantResults;
-import hearsay.simulations.answer.Verdict;
 import static hearsay.simulations.run.option.NumberOption.AT_ONCE;
 import static hearsay.simulations.run.option.NumberOption.RUNS;
 import static hearsay.simulations.run.option.NumberOption.SEEDS;
 
+import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.console.IndentedJson;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.OwnedFiles;
 import hearsay.simulations.process.ParallelTasks;
-import hearsay.simulations.realtime.RealRunOutcome;
 import hearsay.simulations.realtime.WorldKind;
+import hearsay.simulations.report.ResultJson;
 import hearsay.simulations.run.ElectionComparison.WorldLogs;
 import hearsay.simulations.run.option.ExperimentOptions;
+import hearsay.simulations.runner.Results;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.sim.CampaignRun;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 
 /// Runs one scenario in several worlds, one after another, and compares their metrics. Real
 /// processes are mostly idle, so their worlds may instead run concurrently. In that case they start
@@ -45,7 +43,7 @@ final class MultiWorldExperiment {
 
     private final Scenario scenario;
     private final Map<WorldKind, RealRuns> realRuns;
-private final boolean showAll;
+    private final boolean showAll;
     private final ExperimentOptions options;
     private final Optional<Path> outputDir;
     private final ExperimentPage page;
@@ -57,7 +55,8 @@ private final boolean showAll;
 
     MultiWorldExperiment(
             Scenario scenario,
-            Map<WorldKind, RealRuns> realRuns, boolean showAll,
+            Map<WorldKind, RealRuns> realRuns,
+            boolean showAll,
             ExperimentOptions options,
             Optional<Path> outputDir,
             ExperimentPage page,
@@ -65,7 +64,7 @@ private final boolean showAll;
             PrintWriter err) {
         this.scenario = scenario;
         this.realRuns = realRuns;
-this.showAll = showAll;
+        this.showAll = showAll;
         this.options = options;
         this.outputDir = outputDir;
         this.page = page;
@@ -106,14 +105,20 @@ this.showAll = showAll;
     private void runVirtual() throws IOException, InterruptedException {
         int seedCount = options.find(SEEDS).orElse(options.get(RUNS));
         var results =
-                CampaignRun.ofComparison(scenario, SeedRange.of(options.seed(), seedCount), directoryOf(WorldKind.VIRTUAL), out, err);
+                CampaignRun.ofComparison(
+                        scenario,
+                        SeedRange.of(options.seed(), seedCount),
+                        directoryOf(WorldKind.VIRTUAL),
+                        out,
+                        err);
         page.add(results);
         byWorld.put(WorldKind.VIRTUAL.toString(), results);
         metrics.add(new WorldMetrics(WorldKind.VIRTUAL.toString(), results.metrics()));
     }
 
     private VariantResults runReal(WorldKind world) throws IOException, InterruptedException {
-        return Objects.requireNonNull(realRuns.get(world)).run(directoryOf(world), err, results -> {});
+        return Objects.requireNonNull(realRuns.get(world))
+                .run(directoryOf(world), err, results -> {});
     }
 
     private void report(WorldKind world, VariantResults results) {
@@ -125,7 +130,10 @@ this.showAll = showAll;
         byWorld.put(world.toString(), results);
         // A journal has no event logs.
         if (recorded.size() == results.runs().size())
-            eventLogs.add(new WorldLogs(world.toString(), recorded.stream().map(run -> run.eventLog().entries()).toList()));
+            eventLogs.add(
+                    new WorldLogs(
+                            world.toString(),
+                            recorded.stream().map(run -> run.eventLog().entries()).toList()));
     }
 
     private Optional<Path> directoryOf(WorldKind world) {
@@ -136,9 +144,10 @@ this.showAll = showAll;
         out.print(comparison.table());
         out.println();
         out.println(comparison.summary());
-        Map<String, Object> json = new LinkedHashMap<>(comparison.toJson(scenario.name(), scenario.parameters()));
-json.put("outcome", verdict.outcome().label());
-JsonReport.put(out, "result", ResultJson.ofWorlds(verdict, byWorld));
+        Map<String, Object> json =
+                new LinkedHashMap<>(comparison.toJson(scenario.name(), scenario.parameters()));
+        json.put("outcome", verdict.outcome().label());
+        JsonReport.put(out, "result", ResultJson.ofWorlds(verdict, byWorld));
         JsonReport.putAll(out, json);
         if (outputDir.isPresent()) {
             Path file = Files.createDirectories(outputDir.get()).resolve(COMPARISON_FILE);

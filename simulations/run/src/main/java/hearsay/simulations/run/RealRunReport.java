@@ -1,11 +1,11 @@
 package hearsay.simulations.run;
 
-import hearsay.simulations.text.Durations;
 import hearsay.simulations.check.MetricId;
-import java.io.PrintWriter;
-import hearsay.simulations.statistics.Sample;
 import hearsay.simulations.console.Table;
 import hearsay.simulations.runner.VariantResults;
+import hearsay.simulations.statistics.Sample;
+import hearsay.simulations.text.Durations;
+import java.io.PrintWriter;
 
 /// The text about the runs of a scenario on real processes.
 public final class RealRunReport {
@@ -16,13 +16,21 @@ public final class RealRunReport {
     public static void print(VariantResults results, boolean showsEvidence, PrintWriter out) {
         out.println();
         results.answer().forEach(out::println);
-        if (results.scenario().fix().isPresent()) out.println("The scenario's fix was not run; only sim does that. To try it here, pass its parameters with --set.");
+        if (results.scenario().fix().isPresent())
+            out.println(
+                    "The scenario's fix was not run; only sim does that. To try it here, pass its parameters with --set.");
         out.println();
         var metrics = new WorldMetrics("", results.metrics());
         var table = new Table("metric", "min", "median", "p90", "max", "runs");
         for (MetricId id : metrics.ids()) {
             Sample sample = Sample.of(metrics.of(id));
-            table.addRow(id.title(), formatNumber(sample.min()), formatNumber(sample.median()), formatNumber(sample.p90()), formatNumber(sample.max()), Integer.toString(sample.size()));
+            table.addRow(
+                    id.title(),
+                    formatNumber(sample.min()),
+                    formatNumber(sample.median()),
+                    formatNumber(sample.p90()),
+                    formatNumber(sample.max()),
+                    Integer.toString(sample.size()));
         }
         out.println(table);
         if (showsEvidence) out.println(results.verdict().details());

@@ -1,33 +1,29 @@
 package hearsay.simulations.run;
 
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.Consumer;
-import hearsay.simulations.text.Durations;
-import java.util.function.Function;
-import java.io.IOException;
 import hearsay.simulations.console.JsonObject;
-import java.util.List;
-import hearsay.simulations.check.MetricId;
-import java.util.Optional;
 import hearsay.simulations.report.OutputDirectory;
-import java.nio.file.Path;
-import java.io.PrintWriter;
 import hearsay.simulations.report.ResultJson;
 import hearsay.simulations.runner.RunJournal;
-import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.statistics.Sample;
-import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.runner.SeedRunner;
-import java.util.SortedMap;
-import hearsay.simulations.console.Table;
-import hearsay.simulations.sim.TerminalRunner;
 import hearsay.simulations.runner.Variant;
 import hearsay.simulations.runner.VariantResults;
-import hearsay.simulations.realtime.WorldKind;
+import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.sim.TerminalRunner;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
-/// Makes the runs of an experiment on real processes, and keeps them in full, because they cannot be repeated.
+/// Makes the runs of an experiment on real processes, and keeps them in full, because they cannot
+/// be repeated.
 final class RealRuns {
 
     private final Scenario scenario;
@@ -38,7 +34,12 @@ final class RealRuns {
     /// @param clusterCount the number of clusters that share the runs
     /// @param runtime the options of the command that choose the processes
     /// @param servers the real servers that they run
-    record Plan(SeedRange seeds, int clusterCount, String runtime, List<Path> servers, boolean resumes) {}
+    record Plan(
+            SeedRange seeds,
+            int clusterCount,
+            String runtime,
+            List<Path> servers,
+            boolean resumes) {}
 
     RealRuns(Scenario scenario, Function<Scenario, ScenarioExperiment> launcher, Plan plan) {
         this.scenario = scenario;
@@ -49,22 +50,41 @@ final class RealRuns {
 
     /// Returns the runs as a point of a sweep, which neither prints nor keeps them.
     Variant asPoint(Variant point) {
-        return point.runBy(plan.runtime, (seeds, onComplete) ->
-                processes.runQuietly(seeds.count(), seeds.from(), plan.clusterCount, (run, outcome) -> onComplete.accept(SeedResult.of(outcome.result()))));
+        return point.runBy(
+                plan.runtime,
+                (seeds, onComplete) ->
+                        processes.runQuietly(
+                                seeds.count(),
+                                seeds.from(),
+                                plan.clusterCount,
+                                (run, outcome) ->
+                                        onComplete.accept(SeedResult.of(outcome.result()))));
     }
 
     /// @param onResults also receives those of an interrupted experiment
-    VariantResults run(Optional<Path> directory, PrintWriter errors, Consumer<VariantResults> onResults) throws IOException, InterruptedException {
-        SeedRunner runner = (seeds, onComplete) ->
-                processes.run(seeds.count(), seeds.from(), plan.clusterCount, (run, outcome) -> onComplete.accept(keep(outcome.result(), directory)));
+    VariantResults run(
+            Optional<Path> directory, PrintWriter errors, Consumer<VariantResults> onResults)
+            throws IOException, InterruptedException {
+        SeedRunner runner =
+                (seeds, onComplete) ->
+                        processes.run(
+                                seeds.count(),
+                                seeds.from(),
+                                plan.clusterCount,
+                                (run, outcome) ->
+                                        onComplete.accept(keep(outcome.result(), directory)));
         Variant variant = Variant.of(scenario, plan.seeds).runBy(plan.runtime, runner);
         Optional<Path> shared = directory.filter(path -> !isSingle());
-        TerminalRunner.Reporter reporter = results -> {
-            onResults.accept(results.first());
-            if (shared.isPresent()) new OutputDirectory(shared.get()).writeSummary(results.first());
-        };
+        TerminalRunner.Reporter reporter =
+                results -> {
+                    onResults.accept(results.first());
+                    if (shared.isPresent())
+                        new OutputDirectory(shared.get()).writeSummary(results.first());
+                };
         var journal = shared.map(path -> new RunJournal(path, plan.servers, plan.resumes));
-        return TerminalRunner.local(journal, errors).run(List.of(variant), /* isChoice= */ false, reporter).first();
+        return TerminalRunner.local(journal, errors)
+                .run(List.of(variant), /* isChoice= */ false, reporter)
+                .first();
     }
 
     private boolean isSingle() {
@@ -87,7 +107,8 @@ final class RealRuns {
 
     JsonObject toJson(SeedResult run) {
         RunResult whole = recorded.get(run.seed());
-        return whole != null ? ResultJson.of(whole) : ResultJson.of(run).putAll(ResultJson.of(run.verdict()));
+        return whole != null
+                ? ResultJson.of(whole)
+                : ResultJson.of(run).putAll(ResultJson.of(run.verdict()));
     }
-
 }

@@ -1,15 +1,5 @@
 package hearsay.simulations.run;
 
-import hearsay.simulations.sim.CriteriaOptions;
-import java.util.EnumMap;
-import hearsay.simulations.program.LocalSystem;
-import hearsay.simulations.runner.RunJournal;
-import java.util.SortedMap;
-import hearsay.simulations.runner.Sweep;
-import hearsay.simulations.sim.SweepRun;
-import hearsay.simulations.sim.TerminalRunner;
-import hearsay.simulations.runner.Variant;
-import hearsay.simulations.runner.VariantResults;
 import static hearsay.simulations.run.option.NumberOption.AT_ONCE;
 import static hearsay.simulations.run.option.NumberOption.PORT;
 import static hearsay.simulations.run.option.NumberOption.RUNS;
@@ -18,15 +8,6 @@ import static hearsay.simulations.run.option.NumberOption.TIMEOUT;
 
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.binary.ServerProgram;
-import hearsay.simulations.report.OutputDirectory;
-import hearsay.simulations.report.ResultJson;
-import hearsay.simulations.sim.SeedProgressBar;
-import hearsay.simulations.runner.SeedRange;
-import hearsay.simulations.runner.SeedResult;
-import hearsay.simulations.runner.SeedRunner;
-import hearsay.simulations.sim.ServerOption;
-import hearsay.simulations.sim.SimCommand;
-import hearsay.simulations.sim.SweepOptions;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.CommandOptions;
 import hearsay.simulations.console.JsonReport;
@@ -36,25 +17,37 @@ import hearsay.simulations.console.ShellQuoting;
 import hearsay.simulations.deployment.ReportedVersion;
 import hearsay.simulations.launch.CommandLines;
 import hearsay.simulations.page.ReportOption;
+import hearsay.simulations.program.LocalSystem;
 import hearsay.simulations.realtime.PortRangeAllocator;
-import hearsay.simulations.realtime.RealRunOutcome;
 import hearsay.simulations.realtime.ScenarioLauncher;
 import hearsay.simulations.realtime.WorldKind;
+import hearsay.simulations.report.OutputDirectory;
+import hearsay.simulations.report.ResultJson;
 import hearsay.simulations.run.option.ExperimentOptions;
-import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.runner.RunJournal;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.Sweep;
+import hearsay.simulations.runner.Variant;
+import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.sim.CriteriaOptions;
+import hearsay.simulations.sim.ServerOption;
+import hearsay.simulations.sim.SimCommand;
+import hearsay.simulations.sim.SweepOptions;
+import hearsay.simulations.sim.SweepRun;
+import hearsay.simulations.sim.TerminalRunner;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -172,7 +165,10 @@ public class RunCommand implements Callable<Integer> {
             description = "Shows each invariant with its evidence, and each fault with its result.")
     private boolean showAll;
 
-    @Option(names = "--resume", description = "Keeps the runs on real processes that --out already has. Sweeps and virtual time always do.")
+    @Option(
+            names = "--resume",
+            description =
+                    "Keeps the runs on real processes that --out already has. Sweeps and virtual time always do.")
     private boolean resume;
 
     @Mixin private ReportOption report = new ReportOption();
@@ -187,7 +183,8 @@ public class RunCommand implements Callable<Integer> {
         if (problem.isPresent())
             throw CommandFailedException.usage("--out: " + problem.get() + ".");
         if (!report.validationError().isEmpty()) throw options.usageError(report.validationError());
-        if (resume && outputDir == null) throw options.usageError("--resume requires the --out of the interrupted command.");
+        if (resume && outputDir == null)
+            throw options.usageError("--resume requires the --out of the interrupted command.");
         List<WorldKind> worlds = options.worlds();
         boolean isVirtualOnly = worlds.equals(List.of(WorldKind.VIRTUAL));
         if (options.find(SEEDS).isPresent() && worlds.size() == 1)
@@ -205,14 +202,14 @@ public class RunCommand implements Callable<Integer> {
         if (versions.isPresent()) CommandOptions.ignore(spec, "--version", "--parallel");
         Scenario loaded = find(Map.of());
         loaded.seed().ifPresent(options::setDefaultSeed);
-        if (sweep.isSweep()
-                && (versions.isPresent() || worlds.size() > 1))
+        if (sweep.isSweep() && (versions.isPresent() || worlds.size() > 1))
             throw options.usageError(
                     "A sweep takes one world at a time. To compare versions, use --sweep version=A,B.");
         if (versions.isPresent()) return runVersions(loaded, isVirtualOnly);
         if (isVirtualOnly) return runVirtual(name);
         try {
-            if (sweep.isSweep() || (worlds.size() == 1 && !loaded.schedule().cases().isEmpty())) return runSweep(loaded, worlds.getFirst());
+            if (sweep.isSweep() || (worlds.size() == 1 && !loaded.schedule().cases().isEmpty()))
+                return runSweep(loaded, worlds.getFirst());
             return worlds.size() > 1 ? runWorlds(loaded) : runReal(loaded, worlds.getFirst());
         } catch (CommandFailedException e) {
             // A run that could not finish has not violated an invariant, so the result is unknown.
@@ -255,7 +252,9 @@ public class RunCommand implements Callable<Integer> {
         String baseName = name.replaceFirst("\\.conf$", "");
         if (ScenarioCatalogue.names().contains(baseName) && !Files.exists(Path.of(name)))
             return criteria.applyTo(ScenarioCatalogue.scenario(baseName, parameters));
-        boolean isForRealServers = !versions.isPresent() && options.worlds().stream().allMatch(this::hasOnlyRealServers);
+        boolean isForRealServers =
+                !versions.isPresent()
+                        && options.worlds().stream().allMatch(this::hasOnlyRealServers);
         return criteria.applyTo(ScenarioCatalogue.find(name, parameters, isForRealServers));
     }
 
@@ -263,30 +262,49 @@ public class RunCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         RealRuns runs = realRuns(loaded, world, newPortAllocator(loaded));
         if (outputDir != null) {
-            Optional<String> conflict = options.get(RUNS) == 1 ? OutputDirectory.findConflict(outputDir, false) : OutputDirectory.findSummaryConflict(outputDir);
+            Optional<String> conflict =
+                    options.get(RUNS) == 1
+                            ? OutputDirectory.findConflict(outputDir, false)
+                            : OutputDirectory.findSummaryConflict(outputDir);
             if (conflict.isPresent()) throw options.usageError(conflict.get());
         }
         out.println(loaded.name() + ": " + loaded.description());
-        VariantResults results = runs.run(Optional.ofNullable(outputDir), spec.commandLine().getErr(), finished -> {
-            RealRunReport.print(finished, showAll, out);
-            JsonReport.put(out, "story", loaded.name());
-            JsonReport.putAll(out, ResultJson.of(finished.verdict()).members());
-            JsonReport.put(out, "runs", finished.runs().stream().map(runs::toJson).toList());
-        });
+        VariantResults results =
+                runs.run(
+                        Optional.ofNullable(outputDir),
+                        spec.commandLine().getErr(),
+                        finished -> {
+                            RealRunReport.print(finished, showAll, out);
+                            JsonReport.put(out, "story", loaded.name());
+                            JsonReport.putAll(out, ResultJson.of(finished.verdict()).members());
+                            JsonReport.put(
+                                    out,
+                                    "runs",
+                                    finished.runs().stream().map(runs::toJson).toList());
+                        });
         ExperimentPage page = newPage(loaded);
         page.add(world, results, runs.recorded());
         page.write(out);
         return results.verdict().exitCode();
     }
 
-    private int runSweep(Scenario loaded, WorldKind world) throws IOException, InterruptedException {
+    private int runSweep(Scenario loaded, WorldKind world)
+            throws IOException, InterruptedException {
         CommandOptions.refuse(spec, "--sweep", "--all");
         Sweep grid = sweep.toSweep(settings);
         PortRangeAllocator ports = newPortAllocator(loaded);
-        List<Variant> variants = grid.variants(this::load, seeds(), world.usesRedisServer()).stream().map(point -> realRuns(point.scenario(), world, ports).asPoint(point)).toList();
+        List<Variant> variants =
+                grid.variants(this::load, seeds(), world.usesRedisServer()).stream()
+                        .map(point -> realRuns(point.scenario(), world, ports).asPoint(point))
+                        .toList();
         Optional<Path> directory = Optional.ofNullable(outputDir);
-        var journal = directory.map(path -> new RunJournal(path, serverPaths(world), /* resumes= */ true));
-        return new SweepRun(variants, (variant, seed) -> commandOf(world, grid.settingsOf(variant), seed), spec)
+        var journal =
+                directory.map(
+                        path -> new RunJournal(path, serverPaths(world), /* resumes= */ true));
+        return new SweepRun(
+                        variants,
+                        (variant, seed) -> commandOf(world, grid.settingsOf(variant), seed),
+                        spec)
                 .run(TerminalRunner.local(journal, spec.commandLine().getErr()), directory, report);
     }
 
@@ -295,14 +313,22 @@ public class RunCommand implements Callable<Integer> {
     }
 
     private RealRuns realRuns(Scenario scenario, WorldKind world, PortRangeAllocator ports) {
-        var plan = new RealRuns.Plan(seeds(), options.get(AT_ONCE), runtimeArguments(world), serverPaths(world), resume);
+        var plan =
+                new RealRuns.Plan(
+                        seeds(),
+                        options.get(AT_ONCE),
+                        runtimeArguments(world),
+                        serverPaths(world),
+                        resume);
         return new RealRuns(scenario, each -> newExperiment(each, world, ports), plan);
     }
 
     private List<Path> serverPaths(WorldKind world) {
         if (!world.usesRedisServer()) return List.of();
         if (realServer().isPresent()) return List.of(realServer().get().path());
-        return Stream.of("redis-server", "redis-sentinel").flatMap(name -> LocalSystem.findOnPath(name).stream()).toList();
+        return Stream.of("redis-server", "redis-sentinel")
+                .flatMap(name -> LocalSystem.findOnPath(name).stream())
+                .toList();
     }
 
     private String runtimeArguments(WorldKind world) {
@@ -315,8 +341,17 @@ public class RunCommand implements Callable<Integer> {
     }
 
     private String commandOf(WorldKind world, Map<String, String> point, long seed) {
-        String sets = point.entrySet().stream().map(entry -> " --set " + ShellQuoting.quote(entry)).collect(Collectors.joining());
-        return "%s run %s %s%s --seed %s --report".formatted(ProgramName.NAME, ShellQuoting.quote(scenarioName.orElseThrow()), runtimeArguments(world), sets, seed);
+        String sets =
+                point.entrySet().stream()
+                        .map(entry -> " --set " + ShellQuoting.quote(entry))
+                        .collect(Collectors.joining());
+        return "%s run %s %s%s --seed %s --report"
+                .formatted(
+                        ProgramName.NAME,
+                        ShellQuoting.quote(scenarioName.orElseThrow()),
+                        runtimeArguments(world),
+                        sets,
+                        seed);
     }
 
     private boolean hasOnlyRealServers(WorldKind world) {
@@ -339,8 +374,7 @@ public class RunCommand implements Callable<Integer> {
                         options.get(TIMEOUT),
                         realServer().map(ServerProgram::path));
         var experiment =
-                new ScenarioExperiment(run -> loaded, launch, ports, spec.commandLine().getOut())
-                        ;
+                new ScenarioExperiment(run -> loaded, launch, ports, spec.commandLine().getOut());
         return endsAtFailover ? experiment.untilFailover() : experiment;
     }
 
@@ -367,9 +401,13 @@ public class RunCommand implements Callable<Integer> {
         for (WorldKind world : options.worlds()) {
             if (world == WorldKind.VIRTUAL) continue;
             PortRangeAllocator ports = options.get(AT_ONCE) > 1 ? shared : newPortAllocator(loaded);
-            realRuns.put(world, realRuns(world.usesRedisServer() ? loaded : emulated, world, ports));
+            realRuns.put(
+                    world, realRuns(world.usesRedisServer() ? loaded : emulated, world, ports));
         }
-        return new MultiWorldExperiment(virtual, realRuns, showAll,
+        return new MultiWorldExperiment(
+                        virtual,
+                        realRuns,
+                        showAll,
                         options,
                         Optional.ofNullable(outputDir),
                         newPage(loaded),
@@ -417,7 +455,7 @@ public class RunCommand implements Callable<Integer> {
         if (showAll) arguments.add("--all");
         arguments.addAll(servers.toArguments());
         arguments.addAll(sweep.toArguments());
-arguments.addAll(criteria.criteria().toArguments());
+        arguments.addAll(criteria.criteria().toArguments());
         arguments.addAll(report.toArgs());
         var commandLine = CommandLines.of(new SimCommand());
         commandLine.setOut(spec.commandLine().getOut()).setErr(spec.commandLine().getErr());

@@ -1,14 +1,10 @@
 package hearsay.simulations.run;
 
 import hearsay.simulations.answer.Outcome;
-import hearsay.simulations.answer.OutcomeReport;
-import hearsay.simulations.answer.RunSummary;
 import hearsay.simulations.answer.Verdict;
-import hearsay.simulations.report.OutputDirectory;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
-import hearsay.simulations.console.Table;
 import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventLogFormatter;
@@ -26,24 +22,21 @@ import hearsay.simulations.realtime.ScenarioLauncher;
 import hearsay.simulations.realtime.ScenarioProgressBar;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.statistics.Sample;
 import hearsay.simulations.text.Durations;
 import hearsay.simulations.world.WorldPlan;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
-/// Runs a scenario on real processes: launches the nodes that it requires, and runs it the requested
-/// number of times.
+/// Runs a scenario on real processes: launches the nodes that it requires, and runs it the
+/// requested number of times.
 public final class ScenarioExperiment {
 
     private static final List<MetricId> PER_RUN_METRICS =
@@ -85,8 +78,6 @@ public final class ScenarioExperiment {
         this.ports = ports;
         this.out = out;
     }
-
-
 
     /// Ends each run early. See [RealScenarioRun#until].
     public ScenarioExperiment until(Predicate<RealScenarioRun.Progress> condition) {
@@ -262,17 +253,7 @@ public final class ScenarioExperiment {
         return line.toString();
     }
 
-
-
-
-
     public static List<RunResult> results(List<RealRunOutcome> outcomes) {
         return outcomes.stream().map(RealRunOutcome::result).toList();
     }
-
-
-
-
-
-
 }

@@ -1,14 +1,14 @@
 package hearsay.simulations.search;
 
-import hearsay.simulations.report.OutputDirectory;
-import hearsay.simulations.runner.Shrinker;
-import hearsay.simulations.report.ViolationFormatter;
 import hearsay.simulations.check.Invariant;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.console.ShellQuoting;
 import hearsay.simulations.page.RunData;
 import hearsay.simulations.page.SavedPage;
+import hearsay.simulations.report.OutputDirectory;
+import hearsay.simulations.report.ViolationFormatter;
+import hearsay.simulations.runner.Shrinker;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFormatter;

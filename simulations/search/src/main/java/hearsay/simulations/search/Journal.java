@@ -29,7 +29,12 @@ final class Journal {
     /// @param millis the time that the search has run, over all its interruptions
     /// @param trial of a run that had a symptom, reduced to the steps of its [Trigger]
     /// @param notJudged why a run could not be judged
-    record Line(long runCount, long millis, Optional<Trial> trial, Optional<Symptom> symptom, Optional<String> notJudged) {
+    record Line(
+            long runCount,
+            long millis,
+            Optional<Trial> trial,
+            Optional<Symptom> symptom,
+            Optional<String> notJudged) {
 
         Line(long runCount, long millis, Optional<Trial> trial, Optional<Symptom> symptom) {
             this(runCount, millis, trial, symptom, Optional.empty());
@@ -117,7 +122,11 @@ final class Journal {
                         : Optional.empty(),
                 json.hasPath("symptom")
                         ? Optional.of(
-                                new Symptom(json.getString("invariant"), json.getString("symptom"))) : Optional.empty(), json.hasPath("notJudged") ? Optional.of(json.getString("notJudged")) : Optional.empty());
+                                new Symptom(json.getString("invariant"), json.getString("symptom")))
+                        : Optional.empty(),
+                json.hasPath("notJudged")
+                        ? Optional.of(json.getString("notJudged"))
+                        : Optional.empty());
     }
 
     private static JsonObject toJson(Trial trial) {

@@ -1,7 +1,6 @@
 package hearsay.simulations.search;
 
 import hearsay.simulations.binary.ServerPlan;
-import hearsay.simulations.report.OutputDirectory;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.realtime.PortRangeAllocator;
@@ -9,6 +8,7 @@ import hearsay.simulations.realtime.ProcessGroup;
 import hearsay.simulations.realtime.RealScenarioRun;
 import hearsay.simulations.realtime.ScenarioLauncher;
 import hearsay.simulations.realtime.WorldKind;
+import hearsay.simulations.report.OutputDirectory;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import java.io.IOException;

@@ -2,11 +2,11 @@ package hearsay.simulations.search;
 
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.binary.ServerPlan;
+import hearsay.simulations.check.Invariant;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.runner.Exploration;
 import hearsay.simulations.runner.LocalExplorer;
 import hearsay.simulations.runner.SeedResult;
-import hearsay.simulations.check.Invariant;
-import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFormatter;
 import java.io.IOException;
@@ -181,7 +181,13 @@ final class Search implements Exploration {
     /// Keeps the first run with each reason, because a server that hangs may be a finding too.
     private synchronized void onFailure(Trial trial, String failure) {
         String reason = Symptom.withoutNames(failure.lines().findFirst().orElse(""));
-        journal.append(new Journal.Line(tally.runCount(), millis(), Optional.empty(), Optional.empty(), Optional.of(reason)));
+        journal.append(
+                new Journal.Line(
+                        tally.runCount(),
+                        millis(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(reason)));
         if (failures.merge(reason, 1, Integer::sum) > 1) return;
         try {
             progress.accept(

@@ -1,17 +1,17 @@
 package hearsay.simulations.search;
 
 import hearsay.simulations.binary.ServerPlan;
-import hearsay.simulations.runner.Explorer;
-import hearsay.simulations.runner.LocalExplorer;
-import hearsay.simulations.sim.ServerOption;
-import hearsay.simulations.runner.WorldPool;
 import hearsay.simulations.console.InterruptHook;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.OutputPath;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.hosts.HostExplorer;
+import hearsay.simulations.runner.Explorer;
+import hearsay.simulations.runner.LocalExplorer;
+import hearsay.simulations.runner.WorldPool;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
+import hearsay.simulations.sim.ServerOption;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

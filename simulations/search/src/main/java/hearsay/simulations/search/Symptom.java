@@ -1,8 +1,8 @@
 package hearsay.simulations.search;
 
 import hearsay.simulations.binary.ServerException;
-import hearsay.simulations.runner.LocalSeedRunner;
 import hearsay.simulations.check.InvariantResult;
+import hearsay.simulations.runner.LocalSeedRunner;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioRun;
 import java.util.List;

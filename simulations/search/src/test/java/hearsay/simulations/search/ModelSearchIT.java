@@ -7,18 +7,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.binary.ServerPlan;
+import hearsay.simulations.check.InvariantResult;
+import hearsay.simulations.check.Operation;
 import hearsay.simulations.runner.Exploration.Probe;
 import hearsay.simulations.runner.LocalExplorer;
 import hearsay.simulations.runner.LocalSeedRunner;
-import hearsay.simulations.sim.ReplayCommand;
 import hearsay.simulations.runner.SeedResult;
-import hearsay.simulations.sim.SimCommand;
-import hearsay.simulations.check.InvariantResult;
-import hearsay.simulations.check.Operation;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioFormatter;
 import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.simulations.sim.ReplayCommand;
+import hearsay.simulations.sim.SimCommand;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Soak;
 import java.io.IOException;
@@ -344,11 +344,10 @@ class ModelSearchIT {
         Function<String, Optional<Symptom>> symptomOf =
                 message -> {
                     var runner =
-                            new LocalSeedRunner(
-                                    seed -> {
-                                        throw new ServerException(message);
-                                    });
-return Symptom.of(runner.runSeed(1).failedVerdicts());
+                            new LocalSeedRunner(seed -> {
+                                throw new ServerException(message);
+                            });
+                    return Symptom.of(runner.runSeed(1).failedVerdicts());
                 };
 
         assertThat(symptomOf.apply(ServerException.ENDLESS_TURN + " in 5 s"))

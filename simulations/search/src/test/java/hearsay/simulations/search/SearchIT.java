@@ -3,13 +3,13 @@ package hearsay.simulations.search;
 import static hearsay.simulations.search.Searches.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.sim.ServerOption;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.simulations.sim.ServerOption;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import hearsay.tiers.Soak;

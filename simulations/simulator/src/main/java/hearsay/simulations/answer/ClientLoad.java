@@ -77,4 +77,3 @@ final class ClientLoad {
         return String.format(Locale.ROOT, "%,.0f requests per second", rate);
     }
 }
-

@@ -1,10 +1,10 @@
 package hearsay.simulations.answer;
 
 import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.limit.Share;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import hearsay.simulations.limit.Share;
 import java.util.stream.Stream;
 
 /// The result of one limit on the runs of a scenario.
@@ -14,18 +14,28 @@ import java.util.stream.Stream;
 /// @param evidence empty if some run has not measured the metric
 /// @param seedsNeeded the number of seeds that would decide it, if that is known
 /// @param warning why meeting it may mean less than its author thinks
-public record LimitResult(String limit, String statistic, Outcome outcome, String detail, Optional<Evidence> evidence, OptionalInt seedsNeeded, Optional<String> warning) {
+public record LimitResult(
+        String limit,
+        String statistic,
+        Outcome outcome,
+        String detail,
+        Optional<Evidence> evidence,
+        OptionalInt seedsNeeded,
+        Optional<String> warning) {
 
     /// @param value of the statistic; infinite for a recovery that never came
-    /// @param maxShare the largest share of runs beyond the bound that cannot be ruled out with the confidence
-    public record Evidence(double value, String formatted, Share beyond, double maxShare, double confidence) {}
+    /// @param maxShare the largest share of runs beyond the bound that cannot be ruled out with the
+    ///   confidence
+    public record Evidence(
+            double value, String formatted, Share beyond, double maxShare, double confidence) {}
 
     public String describe() {
-        String result = switch (outcome) {
-            case PASSED -> "Limit met";
-            case VIOLATED -> "LIMIT EXCEEDED";
-            case UNDECIDED, INCONCLUSIVE -> "Limit undecided";
-        };
+        String result =
+                switch (outcome) {
+                    case PASSED -> "Limit met";
+                    case VIOLATED -> "LIMIT EXCEEDED";
+                    case UNDECIDED, INCONCLUSIVE -> "Limit undecided";
+                };
         return "%s: %s (%s).".formatted(result, limit, detail);
     }
 
@@ -38,12 +48,18 @@ public record LimitResult(String limit, String statistic, Outcome outcome, Strin
     }
 
     public JsonObject toJson() {
-        var json = new JsonObject().put("limit", limit).put("outcome", outcome.label()).put("detail", detail).put("statistic", statistic);
-        evidence.ifPresent(shown -> json.put("value", Double.isFinite(shown.value) ? shown.value : null)
-                .put("runs", shown.beyond.runCount())
-                .put("runsBeyond", shown.beyond.count())
-                .put("maxShareBeyond", shown.maxShare)
-                .put("confidence", shown.confidence));
+        var json =
+                new JsonObject()
+                        .put("limit", limit)
+                        .put("outcome", outcome.label())
+                        .put("detail", detail)
+                        .put("statistic", statistic);
+        evidence.ifPresent(shown ->
+                json.put("value", Double.isFinite(shown.value) ? shown.value : null)
+                        .put("runs", shown.beyond.runCount())
+                        .put("runsBeyond", shown.beyond.count())
+                        .put("maxShareBeyond", shown.maxShare)
+                        .put("confidence", shown.confidence));
         seedsNeeded.ifPresent(count -> json.put("seedsNeeded", count));
         warning.ifPresent(text -> json.put("warning", text));
         return json;

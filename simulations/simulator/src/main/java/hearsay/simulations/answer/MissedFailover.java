@@ -1,7 +1,5 @@
 package hearsay.simulations.answer;
 
-import hearsay.simulations.shard.ShardHistory;
-import hearsay.simulations.shard.ShardTracker;
 import hearsay.gossip.eventlog.ClusterLogEvent;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventNames;
@@ -11,6 +9,8 @@ import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.serverlog.SentinelLine;
+import hearsay.simulations.shard.ShardHistory;
+import hearsay.simulations.shard.ShardTracker;
 import hearsay.simulations.text.Durations;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -50,8 +50,12 @@ record MissedFailover(String reason, String remedy) {
         Analyzer(RunResult result) {
             this.result = result;
             missed = Uncertainty.findMissedFailover(result);
-            long untilNanos = missed.map(lost -> Math.min(lost.untilNanos(), result.shards().endNanos())).orElse(ShardHistory.OPEN);
-            long failoverNanos = ShardTracker.failoverNanos(result.scenario().world().detectionTimeout().toNanos());
+            long untilNanos =
+                    missed.map(lost -> Math.min(lost.untilNanos(), result.shards().endNanos()))
+                            .orElse(ShardHistory.OPEN);
+            long failoverNanos =
+                    ShardTracker.failoverNanos(
+                            result.scenario().world().detectionTimeout().toNanos());
             for (EventLogEntry entry : result.eventLog().entries()) {
                 if (entry.nanos() >= untilNanos) break;
                 onEntry(entry);
@@ -79,7 +83,8 @@ record MissedFailover(String reason, String remedy) {
             switch (entry.type()) {
                 case EventNames.ELECTED, EventNames.TAKEOVER -> {
                     for (var failover : result.shards().failovers())
-                        if (failover.electedNanos() == entry.nanos()) downSince.remove(failover.master());
+                        if (failover.electedNanos() == entry.nanos())
+                            downSince.remove(failover.master());
                 }
                 case EventNames.ASKS_FOR_VOTES -> hasElection = true;
                 // Promoted without an election, possibly by an operator.
@@ -205,7 +210,9 @@ record MissedFailover(String reason, String remedy) {
                                         deniedVote.source(),
                                         result.eventLog().names().replaceIds(deniedVote.text())),
                         "an operator's CLUSTER FAILOVER TAKEOVER");
-            if (missed.isEmpty() && firstRestart != null && servingNanos > firstRestart.restartNanos)
+            if (missed.isEmpty()
+                    && firstRestart != null
+                    && servingNanos > firstRestart.restartNanos)
                 return explanation(
                         "%s is back after %s, before a majority has detected the failure, and serves %s later: a restarted master waits, because it may have been replaced."
                                 .formatted(

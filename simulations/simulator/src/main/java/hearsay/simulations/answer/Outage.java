@@ -1,9 +1,8 @@
 package hearsay.simulations.answer;
 
-import hearsay.simulations.scenario.ShardOutages;
 import hearsay.simulations.check.History;
 import hearsay.simulations.scenario.Outages;
-import hearsay.simulations.world.WorldPlan;
+import hearsay.simulations.scenario.ShardOutages;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

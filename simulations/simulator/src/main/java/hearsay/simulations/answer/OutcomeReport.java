@@ -1,13 +1,13 @@
 package hearsay.simulations.answer;
 
-import hearsay.simulations.scenario.OperationResult;
-import hearsay.simulations.testbed.OperationState;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.scenario.FailoverTimeline;
 import hearsay.simulations.scenario.FaultResult;
+import hearsay.simulations.scenario.OperationResult;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.statistics.Distribution;
 import hearsay.simulations.statistics.Sample;
+import hearsay.simulations.testbed.OperationState;
 import hearsay.simulations.text.Durations;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -49,7 +49,9 @@ public final class OutcomeReport {
     /// Returns the summary of one run.
     public static List<String> of(RunResult result) {
         List<String> sentences = of(List.of(RunSummary.of(result)));
-        return result.scenario().criteria().limits().isEmpty() ? sentences : Verdict.of(result).addLimitsTo(sentences);
+        return result.scenario().criteria().limits().isEmpty()
+                ? sentences
+                : Verdict.of(result).addLimitsTo(sentences);
     }
 
     /// Returns the summary of one or more runs of a scenario with different seeds, one sentence per
@@ -63,7 +65,7 @@ public final class OutcomeReport {
             report.reportIneffectiveFaults();
             report.reportGuarantees();
             report.reportUpgrade();
-report.reportOperations();
+            report.reportOperations();
             report.reportOutages();
             report.reportFailovers();
             report.reportConnections();
@@ -188,11 +190,17 @@ report.reportOperations();
 
     /// An upgrade that was rolled back has a sentence of its own.
     private void reportOperations() {
-        boolean wasRolledBack = runs.stream().anyMatch(run -> run.upgrade().filter(UpgradeOutcome::aborted).isPresent());
-        for (OperationResult operation : Verdict.ofAll(runs.stream().map(RunSummary::verdict).toList()).operations()) {
-            boolean isReported = wasRolledBack && operation.state().status() == OperationState.Status.STOPPED;
+        boolean wasRolledBack =
+                runs.stream()
+                        .anyMatch(run -> run.upgrade().filter(UpgradeOutcome::aborted).isPresent());
+        for (OperationResult operation :
+                Verdict.ofAll(runs.stream().map(RunSummary::verdict).toList()).operations()) {
+            boolean isReported =
+                    wasRolledBack && operation.state().status() == OperationState.Status.STOPPED;
             if (!isReported && !operation.state().equals(OperationState.COMPLETED))
-                addSentence(runCountPrefix(Math.min(operation.count(), runs.size())) + operation.describe());
+                addSentence(
+                        runCountPrefix(Math.min(operation.count(), runs.size()))
+                                + operation.describe());
         }
     }
 

@@ -1,55 +1,86 @@
 package hearsay.simulations.answer;
 
+import hearsay.simulations.answer.Uncertainty.FailoverState;
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.StandardMetrics;
+import hearsay.simulations.scenario.OperationResult;
 import hearsay.simulations.text.Durations;
 import java.util.Map;
-import hearsay.simulations.check.MetricId;
-import hearsay.simulations.scenario.OperationResult;
 import java.util.Optional;
-import hearsay.simulations.check.StandardMetrics;
-import hearsay.simulations.answer.Uncertainty.FailoverState;
 
 /// The metrics of one run, as limits and comparisons see them.
 ///
 /// @param values by the metric's name; infinite for a recovery that never came
 /// @param incomplete an operation that the run has not completed
-public record RunRow(long seed, Outcome outcome, Map<String, Double> values, Uncertainty uncertainty, Optional<OperationResult> incomplete) {
+public record RunRow(
+        long seed,
+        Outcome outcome,
+        Map<String, Double> values,
+        Uncertainty uncertainty,
+        Optional<OperationResult> incomplete) {
 
     /// The share of operations that may fail before a latency says nothing about them, in percent.
-    private static final Map<MetricId, Double> LATENCY_TAILS = Map.of(MetricId.MEDIAN_LATENCY, 50.0, MetricId.P99_LATENCY, 1.0, MetricId.MAX_LATENCY, 0.0);
+    private static final Map<MetricId, Double> LATENCY_TAILS =
+            Map.of(
+                    MetricId.MEDIAN_LATENCY,
+                    50.0,
+                    MetricId.P99_LATENCY,
+                    1.0,
+                    MetricId.MAX_LATENCY,
+                    0.0);
 
     /// Returns false for the time of a failover that the run did not need.
     public boolean needs(MetricId metric) {
-        return outcome == Outcome.INCONCLUSIVE || !isFailoverTime(metric) || uncertainty.failover() != FailoverState.NOT_NEEDED;
+        return outcome == Outcome.INCONCLUSIVE
+                || !isFailoverTime(metric)
+                || uncertainty.failover() != FailoverState.NOT_NEEDED;
     }
 
     /// Returns NaN if the run has not measured the metric, as when it is inconclusive.
     public double valueOf(MetricId metric) {
         if (outcome == Outcome.INCONCLUSIVE || values.isEmpty()) return Double.NaN;
         if (isFailoverTime(metric) && uncertainty.failover() != FailoverState.MEASURED)
-            return uncertainty.failover() == FailoverState.NEVER ? Double.POSITIVE_INFINITY : Double.NaN;
+            return uncertainty.failover() == FailoverState.NEVER
+                    ? Double.POSITIVE_INFINITY
+                    : Double.NaN;
         // The writes to a key that could not be read back may be lost.
-        if (metric.name().startsWith("lost ") && (count(MetricId.UNREADABLE_KEYS) > 0 || count(MetricId.ACKNOWLEDGED_WRITES) == 0)) return Double.NaN;
+        if (metric.name().startsWith("lost ")
+                && (count(MetricId.UNREADABLE_KEYS) > 0
+                        || count(MetricId.ACKNOWLEDGED_WRITES) == 0)) return Double.NaN;
         Double value = values.get(metric.name());
         if (value != null) return value;
         if (metric.equals(MetricId.LONGEST_FAILOVER)) return valueOf(MetricId.FAILOVER);
-        if (metric.equals(MetricId.TIME_TO_FIRST_WRITE) && Double.isInfinite(count(MetricId.OUTAGE))) return Double.POSITIVE_INFINITY;
-        return StandardMetrics.lossDetails().contains(metric) && values.containsKey(MetricId.LOST_WRITES.name()) ? 0 : Double.NaN;
+        if (metric.equals(MetricId.TIME_TO_FIRST_WRITE)
+                && Double.isInfinite(count(MetricId.OUTAGE))) return Double.POSITIVE_INFINITY;
+        return StandardMetrics.lossDetails().contains(metric)
+                        && values.containsKey(MetricId.LOST_WRITES.name())
+                ? 0
+                : Double.NaN;
     }
 
     /// Returns the highest value that the run cannot rule out.
     double highestOf(MetricId metric) {
         double value = needs(metric) ? valueOf(metric) : 0;
         if (isFailoverTime(metric)) return Math.max(value, uncertainty.unreplacedMillis());
-        if (metric.equals(MetricId.OUTAGE)) return Math.max(value, uncertainty.outageAtMostMillis());
+        if (metric.equals(MetricId.OUTAGE))
+            return Math.max(value, uncertainty.outageAtMostMillis());
         double failedPercent = 100 - values.getOrDefault(MetricId.AVAILABILITY.name(), 100.0);
-        return failedPercent > LATENCY_TAILS.getOrDefault(metric, 100.0) ? Double.POSITIVE_INFINITY : value;
+        return failedPercent > LATENCY_TAILS.getOrDefault(metric, 100.0)
+                ? Double.POSITIVE_INFINITY
+                : value;
     }
 
     /// Explains why [#highestOf] is above the measured value.
     String describeDoubt(MetricId metric) {
-        if (isFailoverTime(metric)) return "a master was away for %s without a failover".formatted(Durations.formatMillis(uncertainty.unreplacedMillis()));
-        if (!metric.equals(MetricId.OUTAGE)) return "too many operations failed, and their latency ends with their error or timeout";
-        return Double.isInfinite(uncertainty.outageAtMostMillis()) ? "the run ended in an outage, so raise lasts" : "the requests were too rare to rule out an outage of " + Durations.formatMillis(uncertainty.outageAtMostMillis());
+        if (isFailoverTime(metric))
+            return "a master was away for %s without a failover"
+                    .formatted(Durations.formatMillis(uncertainty.unreplacedMillis()));
+        if (!metric.equals(MetricId.OUTAGE))
+            return "too many operations failed, and their latency ends with their error or timeout";
+        return Double.isInfinite(uncertainty.outageAtMostMillis())
+                ? "the run ended in an outage, so raise lasts"
+                : "the requests were too rare to rule out an outage of "
+                        + Durations.formatMillis(uncertainty.outageAtMostMillis());
     }
 
     private double count(MetricId metric) {

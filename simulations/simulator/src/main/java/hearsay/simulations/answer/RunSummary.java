@@ -1,14 +1,14 @@
 package hearsay.simulations.answer;
 
-import java.util.Objects;
-import hearsay.simulations.scenario.ShardOutages;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.scenario.FailoverTimeline;
 import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.scenario.ShardOutages;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
@@ -57,7 +57,8 @@ public record RunSummary(
         Optional<String> unobservedFault,
         List<String> alarms,
         int unreadKeyCount,
-        List<String> caveats, Uncertainty uncertainty) {
+        List<String> caveats,
+        Uncertainty uncertainty) {
 
     public RunSummary {
         guarantees = List.copyOf(guarantees);
@@ -68,8 +69,8 @@ public record RunSummary(
 
         alarms = List.copyOf(alarms);
         caveats = List.copyOf(caveats);
-// The journals of 6e5424234 and earlier lack the field.
-uncertainty = Objects.requireNonNullElse(uncertainty, Uncertainty.NONE);
+        // The journals of 6e5424234 and earlier lack the field.
+        uncertainty = Objects.requireNonNullElse(uncertainty, Uncertainty.NONE);
     }
 
     /// Whether the run went wrong in a way that its invariants may allow.
@@ -79,7 +80,8 @@ uncertainty = Objects.requireNonNullElse(uncertainty, Uncertainty.NONE);
 
     /// Returns the sentence that best explains why the run went wrong, if it did.
     public Optional<String> cause() {
-        if (uncertainty.failover() == Uncertainty.FailoverState.NEVER && missedFailover.isPresent()) return missedFailover.map(MissedFailover::reason);
+        if (uncertainty.failover() == Uncertainty.FailoverState.NEVER && missedFailover.isPresent())
+            return missedFailover.map(MissedFailover::reason);
         return alarms.stream().findFirst();
     }
 
@@ -92,23 +94,26 @@ uncertainty = Objects.requireNonNullElse(uncertainty, Uncertainty.NONE);
             values.remove(MetricId.AVAILABILITY.name());
         }
         if (verdict.endsInOutage()) values.put(MetricId.OUTAGE.name(), Double.POSITIVE_INFINITY);
-        return new RunRow(seed, verdict.outcome(), values, uncertainty, verdict.incompleteOperation());
+        return new RunRow(
+                seed, verdict.outcome(), values, uncertainty, verdict.incompleteOperation());
     }
 
     public static RunSummary of(RunResult result) {
         var allOutages = ShardOutages.of(result);
-List<Outage> outages = Outage.of(allOutages);
+        List<Outage> outages = Outage.of(allOutages);
         OptionalDouble takeover = MetricId.FAILOVER.find(result.metrics());
         OptionalDouble lost = MetricId.LOST_WRITES.find(result.metrics());
         boolean failoverMissed =
-                (takeover.isEmpty() || Uncertainty.findMissedFailover(result).isPresent()) && (!outages.isEmpty()
+                (takeover.isEmpty() || Uncertainty.findMissedFailover(result).isPresent())
+                        && (!outages.isEmpty()
                                 || result.scenario().workloads().isEmpty()
                                         && result.scenario().programs().isEmpty());
         var missedFailover =
                 failoverMissed ? MissedFailover.of(result) : Optional.<MissedFailover>empty();
         var staleMaster =
                 lost.orElse(0) > 0 ? StaleMaster.of(result) : Optional.<StaleMaster>empty();
-        Optional<FailoverTimeline> timeline = FailoverTimeline.findLongest(result.eventLog(), result.shards());
+        Optional<FailoverTimeline> timeline =
+                FailoverTimeline.findLongest(result.eventLog(), result.shards());
         List<EmptyRestartDetector.EmptyRestart> emptyRestarts = EmptyRestartDetector.of(result);
         var advice = new AdviceCollector(result);
         missedFailover.ifPresent(advice::onMissedFailover);
@@ -147,7 +152,7 @@ List<Outage> outages = Outage.of(allOutages);
                 alarms,
                 // This metric is absent if all keys were readable.
                 (int) MetricId.UNREADABLE_KEYS.find(result.metrics()).orElse(0),
-                result.caveats(), Uncertainty.of(result, allOutages));
+                result.caveats(),
+                Uncertainty.of(result, allOutages));
     }
 }
-

@@ -1,23 +1,28 @@
 package hearsay.simulations.answer;
 
+import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.scenario.ShardOutages;
+import hearsay.simulations.shard.ShardHistory;
+import hearsay.simulations.shard.ShardTracker;
 import java.util.Locale;
 import java.util.Optional;
-import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.shard.ShardHistory;
-import hearsay.simulations.scenario.ShardOutages;
-import hearsay.simulations.shard.ShardTracker;
 
 /// The part of a run's harm that its metrics cannot show.
 ///
 /// @param outageAtMostMillis how long an outage may have been, if requests were too rare to tell
 /// @param unreplacedMillis the longest time for which a master was lost and not replaced
 /// @param mayEndEarly whether the length of the run depends on its course
-public record Uncertainty(FailoverState failover, double outageAtMostMillis, double unreplacedMillis, boolean mayEndEarly) {
+public record Uncertainty(
+        FailoverState failover,
+        double outageAtMostMillis,
+        double unreplacedMillis,
+        boolean mayEndEarly) {
 
     public static final Uncertainty NONE = new Uncertainty(FailoverState.MEASURED, 0, 0, false);
 
     /// For a run that has not reached its end.
-    public static final Uncertainty UNKNOWN = new Uncertainty(FailoverState.NOT_MEASURED, 0, 0, false);
+    public static final Uncertainty UNKNOWN =
+            new Uncertainty(FailoverState.NOT_MEASURED, 0, 0, false);
 
     public enum FailoverState {
         MEASURED,
@@ -37,22 +42,38 @@ public record Uncertainty(FailoverState failover, double outageAtMostMillis, dou
     }
 
     static Uncertainty of(RunResult run, ShardOutages outages) {
-        double unreplacedMillis = run.shards().longestWithoutFailover().map(run.shards()::nanosOf).orElse(0L) / 1e6;
-        double atMostMillis = outages.atMostNanos() == ShardHistory.OPEN ? Double.POSITIVE_INFINITY : outages.atMostNanos() / 1e6;
-        return new Uncertainty(failoverStateOf(run), atMostMillis, unreplacedMillis, run.scenario().schedule().healthyTime().isPresent());
+        double unreplacedMillis =
+                run.shards().longestWithoutFailover().map(run.shards()::nanosOf).orElse(0L) / 1e6;
+        double atMostMillis =
+                outages.atMostNanos() == ShardHistory.OPEN
+                        ? Double.POSITIVE_INFINITY
+                        : outages.atMostNanos() / 1e6;
+        return new Uncertainty(
+                failoverStateOf(run),
+                atMostMillis,
+                unreplacedMillis,
+                run.scenario().schedule().healthyTime().isPresent());
     }
 
     public static FailoverState failoverStateOf(RunResult run) {
         if (findMissedFailover(run).isPresent()) return FailoverState.NEVER;
         var failovers = run.shards().failovers();
         if (failovers.isEmpty()) return FailoverState.NOT_NEEDED;
-        return failovers.stream().allMatch(each -> each.failedNanos().isPresent()) ? FailoverState.MEASURED : FailoverState.NOT_MEASURED;
+        return failovers.stream().allMatch(each -> each.failedNanos().isPresent())
+                ? FailoverState.MEASURED
+                : FailoverState.NOT_MEASURED;
     }
 
-    /// Returns a loss of a master that outlasted a normal failover, or that ended a run without any.
+    /// Returns a loss of a master that outlasted a normal failover, or that ended a run without
+    /// any.
     static Optional<ShardHistory.Vacancy> findMissedFailover(RunResult run) {
         ShardHistory shards = run.shards();
-        long dueNanos = ShardTracker.failoverNanos(run.scenario().world().detectionTimeout().toNanos());
-        return shards.longestWithoutFailover().filter(lost -> shards.nanosOf(lost) > dueNanos || (shards.failovers().isEmpty() && lost.untilNanos() >= shards.endNanos()));
+        long dueNanos =
+                ShardTracker.failoverNanos(run.scenario().world().detectionTimeout().toNanos());
+        return shards.longestWithoutFailover()
+                .filter(lost ->
+                        shards.nanosOf(lost) > dueNanos
+                                || (shards.failovers().isEmpty()
+                                        && lost.untilNanos() >= shards.endNanos()));
     }
 }

@@ -1,11 +1,11 @@
 package hearsay.simulations.answer;
 
-import hearsay.simulations.scenario.OperationResult;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.check.IncompatibleSnapshotMatcher;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.LogLine;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.scenario.OperationResult;
 import hearsay.simulations.scenario.RunResult;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,7 +35,9 @@ record UpgradeOutcome(String description, boolean aborted) {
                 return Optional.of(abortedOutcome(result, entry, version, upgraded, reasons));
             }
         }
-        if (upgraded.isEmpty() || !result.operations().stream().allMatch(OperationResult::isCompleted)) return Optional.empty();
+        if (upgraded.isEmpty()
+                || !result.operations().stream().allMatch(OperationResult::isCompleted))
+            return Optional.empty();
         String prefix = upgraded.size() == nodeCount(result) ? "all " : "";
         String nodes = upgraded.size() == 1 ? " node runs" : " nodes run";
         return Optional.of(

@@ -1,22 +1,22 @@
 package hearsay.simulations.answer;
 
-import hearsay.simulations.scenario.OperationResult;
-import java.util.Optional;
-import java.util.Collections;
-import java.util.Comparator;
-import hearsay.simulations.limit.Criteria;
-import java.util.Objects;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.Table;
+import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.scenario.FaultResult;
+import hearsay.simulations.scenario.OperationResult;
 import hearsay.simulations.scenario.RunResult;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /// The judgement of a run, or of many runs. Text, JSON, exit code and page are views of it.
@@ -36,7 +36,9 @@ public record Verdict(
         List<FaultResult> faults,
         List<String> gaps,
         boolean hasAllowedFailure,
-        boolean endsInOutage, List<OperationResult> operations, List<LimitResult> limits) {
+        boolean endsInOutage,
+        List<OperationResult> operations,
+        List<LimitResult> limits) {
 
     public Verdict {
         // The journals of 6e5424234 and earlier lack these fields.
@@ -44,38 +46,50 @@ public record Verdict(
         limits = List.copyOf(Objects.requireNonNullElse(limits, List.of()));
     }
 
-
     /// Judges a run by itself, with the limits of its scenario.
     public static Verdict of(RunResult result) {
         RunSummary summary = RunSummary.of(result);
         Verdict verdict = summary.verdict();
-        return verdict.with(verdict.gaps, checkLimits(result.scenario().criteria(), List.of(summary.toRow(result.metrics())), 1));
+        return verdict.with(
+                verdict.gaps,
+                checkLimits(
+                        result.scenario().criteria(), List.of(summary.toRow(result.metrics())), 1));
     }
 
     /// Judges the runs of one scenario together.
     ///
     /// @param rows their metrics
     /// @param plannedCount the number of runs that should have been made
-    public static Verdict ofRuns(List<Verdict> runs, List<RunRow> rows, int plannedCount, Criteria criteria) {
+    public static Verdict ofRuns(
+            List<Verdict> runs, List<RunRow> rows, int plannedCount, Criteria criteria) {
         Verdict all = ofAll(runs);
-        List<String> gaps = new ArrayList<>(criteria.needsAllConclusive() ? gapsOf(runs) : all.gaps);
-        if (runs.size() < plannedCount) gaps.add("Only %s of %s runs were made.".formatted(runs.size(), plannedCount));
+        List<String> gaps =
+                new ArrayList<>(criteria.needsAllConclusive() ? gapsOf(runs) : all.gaps);
+        if (runs.size() < plannedCount)
+            gaps.add("Only %s of %s runs were made.".formatted(runs.size(), plannedCount));
         return all.with(gaps, checkLimits(criteria, rows, plannedCount));
     }
 
     /// Combines variants of which each must pass.
     public static Verdict ofEach(List<Verdict> variants) {
-        return ofAll(variants).with(gapsOf(variants), variants.stream().flatMap(each -> each.limits.stream()).toList());
+        return ofAll(variants)
+                .with(
+                        gapsOf(variants),
+                        variants.stream().flatMap(each -> each.limits.stream()).toList());
     }
 
-    /// Combines variants among which the user chooses. The limits are those of the best one, and any other problem counts in all.
+    /// Combines variants among which the user chooses. The limits are those of the best one, and
+    /// any other problem counts in all.
     public static Verdict ofChoice(List<Verdict> variants) {
         Verdict best = Collections.min(variants, Comparator.comparing(Verdict::outcome));
         return ofAll(variants).with(gapsOf(variants), best.limits);
     }
 
-    private static List<LimitResult> checkLimits(Criteria criteria, List<RunRow> rows, int plannedCount) {
-        return criteria.limits().stream().map(limit -> LimitCheck.of(limit, criteria, rows, plannedCount)).toList();
+    private static List<LimitResult> checkLimits(
+            Criteria criteria, List<RunRow> rows, int plannedCount) {
+        return criteria.limits().stream()
+                .map(limit -> LimitCheck.of(limit, criteria, rows, plannedCount))
+                .toList();
     }
 
     private static List<String> gapsOf(List<Verdict> verdicts) {
@@ -83,12 +97,24 @@ public record Verdict(
     }
 
     private Verdict with(List<String> newGaps, List<LimitResult> newLimits) {
-        return new Verdict(failures, held, notExercised, notObservable, faults, newGaps, hasAllowedFailure, endsInOutage, operations, newLimits);
+        return new Verdict(
+                failures,
+                held,
+                notExercised,
+                notObservable,
+                faults,
+                newGaps,
+                hasAllowedFailure,
+                endsInOutage,
+                operations,
+                newLimits);
     }
 
     /// Returns the verdict on work of which only the failures are known.
     public static Verdict of(List<InvariantResult> failures, List<String> gaps) {
-        return new Verdict(failures, Map.of(), List.of(), Map.of(), List.of(), gaps, false, false, List.of(), List.of());
+        return new Verdict(
+                failures, Map.of(), List.of(), Map.of(), List.of(), gaps, false, false, List.of(),
+                List.of());
     }
 
     static Verdict of(RunResult run, boolean hasAllowedFailure, boolean endsInOutage) {
@@ -114,7 +140,10 @@ public record Verdict(
                 notObservable,
                 run.faultResults(),
                 run.coverageGaps(),
-                hasAllowedFailure, endsInOutage, run.operations(), List.of());
+                hasAllowedFailure,
+                endsInOutage,
+                run.operations(),
+                List.of());
     }
 
     /// Combines the runs of one scenario. They are inconclusive only if each of them is, and an
@@ -143,24 +172,28 @@ public record Verdict(
                 List.copyOf(notExercised),
                 notObservable,
                 List.copyOf(faults.values()),
-                isConclusive
-                        ? List.of()
-                        : gapsOf(runs),
+                isConclusive ? List.of() : gapsOf(runs),
                 runs.stream().anyMatch(Verdict::hasAllowedFailure),
-                runs.stream().anyMatch(Verdict::endsInOutage), OperationResult.merge(runs.stream().flatMap(run -> run.operations.stream()).toList()), List.of());
+                runs.stream().anyMatch(Verdict::endsInOutage),
+                OperationResult.merge(
+                        runs.stream().flatMap(run -> run.operations.stream()).toList()),
+                List.of());
     }
 
     public Outcome outcome() {
         if (!violated().isEmpty() || hasLimit(Outcome.VIOLATED)) return Outcome.VIOLATED;
         if (!gaps.isEmpty()) return Outcome.INCONCLUSIVE;
-        return failures.isEmpty() && !hasLimit(Outcome.UNDECIDED) ? Outcome.PASSED : Outcome.UNDECIDED;
+        return failures.isEmpty() && !hasLimit(Outcome.UNDECIDED)
+                ? Outcome.PASSED
+                : Outcome.UNDECIDED;
     }
 
     private boolean hasLimit(Outcome outcome) {
         return limits.stream().anyMatch(limit -> limit.outcome() == outcome);
     }
 
-    /// Adds the limits to the sentences about the runs: first those that decide a bad outcome, and last the others.
+    /// Adds the limits to the sentences about the runs: first those that decide a bad outcome, and
+    /// last the others.
     public List<String> addLimitsTo(List<String> sentences) {
         List<String> first = new ArrayList<>();
         List<String> rest = new ArrayList<>(sentences);
@@ -218,12 +251,17 @@ public record Verdict(
                 + count(undecided().size(), "undecided")
                 + count(notExercised.size(), "not exercised")
                 + count(notObservable.size(), "not observable")
- + incompleteOperation().map(operation -> "; " + operation.summary()).orElse("") + countLimits(Outcome.VIOLATED, "EXCEEDED") + countLimits(Outcome.UNDECIDED, "undecided") + countLimits(Outcome.PASSED, "met");
+                + incompleteOperation().map(operation -> "; " + operation.summary()).orElse("")
+                + countLimits(Outcome.VIOLATED, "EXCEEDED")
+                + countLimits(Outcome.UNDECIDED, "undecided")
+                + countLimits(Outcome.PASSED, "met");
     }
 
     private String countLimits(Outcome outcome, String result) {
         long count = limits.stream().filter(limit -> limit.outcome() == outcome).count();
-        return count == 0 ? "" : "; %s %s %s".formatted(count, count == 1 ? "limit was" : "limits were", result);
+        return count == 0
+                ? ""
+                : "; %s %s %s".formatted(count, count == 1 ? "limit was" : "limits were", result);
     }
 
     private static String count(int count, String result) {
@@ -261,11 +299,13 @@ public record Verdict(
                 .put("notObservable", notObservable)
                 .put("faults", faults.stream().map(Verdict::toJson).toList())
                 .put("allowedFailure", hasAllowedFailure)
-                .put("endsInOutage", endsInOutage).put("operations", operations.stream().map(OperationResult::toJson).toList()).put("limits", limitsJson());
-}
+                .put("endsInOutage", endsInOutage)
+                .put("operations", operations.stream().map(OperationResult::toJson).toList())
+                .put("limits", limitsJson());
+    }
 
-public List<JsonObject> limitsJson() {
-return limits.stream().map(LimitResult::toJson).toList();
+    public List<JsonObject> limitsJson() {
+        return limits.stream().map(LimitResult::toJson).toList();
     }
 
     private static JsonObject toJson(FaultResult fault) {

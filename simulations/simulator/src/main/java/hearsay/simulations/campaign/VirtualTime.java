@@ -1,25 +1,23 @@
 package hearsay.simulations.campaign;
 
-import hearsay.simulations.limit.Criteria;
-import hearsay.simulations.runner.Experiment;
-import java.io.IOException;
-import hearsay.simulations.runner.SeedRange;
-import hearsay.simulations.runner.SeedResult;
-import java.io.UncheckedIOException;
-import hearsay.simulations.runner.Variant;
-import hearsay.simulations.runner.VariantResults;
-import hearsay.simulations.report.CommandLineBuilder;
-import hearsay.simulations.report.ViolationFormatter;
-import hearsay.simulations.runner.WorldPool;
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.OutcomeReport;
-import hearsay.simulations.answer.Verdict;
+import hearsay.simulations.limit.Criteria;
+import hearsay.simulations.report.CommandLineBuilder;
+import hearsay.simulations.report.ViolationFormatter;
+import hearsay.simulations.runner.Experiment;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.runner.Variant;
+import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.workload.Program;
 import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.util.List;
@@ -47,8 +45,8 @@ public final class VirtualTime {
     ///
     /// @param scenario a file or a catalogue name; its classes are loaded from the test's class
     ///   path
-    /// @throws AssertionError if an invariant is violated, a limit is not met or a run is inconclusive; the message has
-    ///   the details and the replay command
+    /// @throws AssertionError if an invariant is violated, a limit is not met or a run is
+    ///   inconclusive; the message has the details and the replay command
     /// @throws hearsay.simulations.story.BadStory if the scenario is invalid
     public static void check(String scenario, int seeds) {
         checkSeeds(scenario, seeds, null);
@@ -74,21 +72,35 @@ public final class VirtualTime {
         if (seeds < 1)
             throw new IllegalArgumentException("seeds must be at least 1, but was " + seeds);
         Scenario found = ScenarioCatalogue.find(scenario, new TreeMap<>());
-        Scenario parsed = (assertion == null ? found : found.withCommandLog()).withCriteria(Criteria.ALL_CONCLUSIVE.with(found.criteria()));
+        Scenario parsed =
+                (assertion == null ? found : found.withCommandLog())
+                        .withCriteria(Criteria.ALL_CONCLUSIVE.with(found.criteria()));
         var failures = new ConcurrentSkipListMap<Long, Failure>();
-        Variant variant = Variant.of(parsed, SeedRange.of(1, seeds)).simulatedBy(seed -> {
-            RunResult run = ScenarioRun.of(parsed.withoutCriteria(), seed);
-            SeedResult summary = SeedResult.of(run);
-            Outcome outcome = summary.verdict().outcome();
-            if (outcome != Outcome.INCONCLUSIVE || parsed.criteria().needsAllConclusive())
-                findFailure(run, outcome, assertion).ifPresent(failure -> failures.put(seed, failure));
-            return summary;
-        });
-        VariantResults results = run(new Experiment(List.of(variant)).until(run -> failures.containsKey(run.seed())));
+        Variant variant =
+                Variant.of(parsed, SeedRange.of(1, seeds))
+                        .simulatedBy(seed -> {
+                            RunResult run = ScenarioRun.of(parsed.withoutCriteria(), seed);
+                            SeedResult summary = SeedResult.of(run);
+                            Outcome outcome = summary.verdict().outcome();
+                            if (outcome != Outcome.INCONCLUSIVE
+                                    || parsed.criteria().needsAllConclusive())
+                                findFailure(run, outcome, assertion)
+                                        .ifPresent(failure -> failures.put(seed, failure));
+                            return summary;
+                        });
+        VariantResults results =
+                run(
+                        new Experiment(List.of(variant))
+                                .until(run -> failures.containsKey(run.seed())));
         if (failures.isEmpty()) {
             if (results.verdict().outcome() != Outcome.PASSED)
-                throw new AssertionError(String.join("\n", results.answer()) + "\n" + commandOf(scenario, parsed).seeds(variant.seeds().toString()));
-            results.verdict().limits().forEach(limit -> limit.describeWarning().ifPresent(System.err::println));
+                throw new AssertionError(
+                        String.join("\n", results.answer())
+                                + "\n"
+                                + commandOf(scenario, parsed).seeds(variant.seeds().toString()));
+            results.verdict()
+                    .limits()
+                    .forEach(limit -> limit.describeWarning().ifPresent(System.err::println));
             return;
         }
         Failure first = failures.firstEntry().getValue();
@@ -112,12 +124,19 @@ public final class VirtualTime {
     }
 
     private static CommandLineBuilder commandOf(String name, Scenario scenario) {
-        return new CommandLineBuilder(name, new TreeMap<>(), List.of(), classPath(scenario), Optional.empty(), List.of(), Criteria.NONE);
+        return new CommandLineBuilder(
+                name,
+                new TreeMap<>(),
+                List.of(),
+                classPath(scenario),
+                Optional.empty(),
+                List.of(),
+                Criteria.NONE);
     }
 
-    private static Optional<Failure> findFailure(RunResult result, Outcome outcome, @Nullable Consumer<VirtualRun> assertion) {
-        if (outcome != Outcome.PASSED)
-            return Optional.of(new Failure(result, null));
+    private static Optional<Failure> findFailure(
+            RunResult result, Outcome outcome, @Nullable Consumer<VirtualRun> assertion) {
+        if (outcome != Outcome.PASSED) return Optional.of(new Failure(result, null));
         try {
             if (assertion != null) assertion.accept(new VirtualRun(result));
             return Optional.empty();
@@ -158,4 +177,3 @@ public final class VirtualTime {
         }
     }
 }
-

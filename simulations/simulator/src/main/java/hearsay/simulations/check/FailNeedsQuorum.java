@@ -1,7 +1,5 @@
 package hearsay.simulations.check;
 
-import hearsay.simulations.eventlog.PlatformEvents;
-import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.gossip.bus.BusMessage;
 import hearsay.gossip.eventlog.ClusterLogEvent;
 import hearsay.gossip.model.NodeFlags;
@@ -9,6 +7,8 @@ import hearsay.gossip.model.NodeId;
 import hearsay.gossip.version.Difference;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.MemberEvent;
+import hearsay.simulations.eventlog.PlatformEvents;
+import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.status.InspectedNode;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -56,7 +56,8 @@ final class FailNeedsQuorum extends InvariantCheck {
         /// Whether the node was a master at the last sample. A FAIL decision is logged after the
         /// whole message has been processed, which may have turned the node into a replica.
         boolean wasMaster;
-boolean isLoadingAtStart;
+
+        boolean isLoadingAtStart;
 
         /// Arrival time of each failure report, by suspected node and then by reporter.
         final Map<NodeId, Map<NodeId, Long>> reports = new HashMap<>();
@@ -141,9 +142,13 @@ boolean isLoadingAtStart;
         if (entry.content() instanceof MemberEvent(ClusterLogEvent.IdentityLoaded loaded))
             tracker.startedNanos = entry.nanos();
         // A node counts the masters only some time after it has loaded its data.
-        if (entry.is(PlatformEvents.LOADING) && entry.nanos() - tracker.startedNanos <= TOLERANCE_NANOS) tracker.isLoadingAtStart = true;
+        if (entry.is(PlatformEvents.LOADING)
+                && entry.nanos() - tracker.startedNanos <= TOLERANCE_NANOS)
+            tracker.isLoadingAtStart = true;
         if (tracker.isLoadingAtStart) tracker.startedNanos = entry.nanos();
-        if (entry.is(PlatformEvents.SERVING) || entry.is(PlatformEvents.SYNCING) || entry.is(WorldEvent.START)) tracker.isLoadingAtStart = false;
+        if (entry.is(PlatformEvents.SERVING)
+                || entry.is(PlatformEvents.SYNCING)
+                || entry.is(WorldEvent.START)) tracker.isLoadingAtStart = false;
         // A real server reports its new role only after it has saved it.
         if (entry.content() instanceof MemberEvent(ClusterLogEvent.ElectionWon won))
             tracker.wasMaster = true;

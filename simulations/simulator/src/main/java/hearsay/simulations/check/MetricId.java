@@ -123,7 +123,13 @@ public record MetricId(String name, String unit) {
 
     /// Returns whether the worst run is the one with the lowest value.
     public boolean isLowWorse() {
-        return List.of(AVAILABILITY, OPERATIONS, ACKNOWLEDGED_WRITES, CONFIRMED_WRITES, LINEARIZABILITY_KEYS).contains(this);
+        return List.of(
+                        AVAILABILITY,
+                        OPERATIONS,
+                        ACKNOWLEDGED_WRITES,
+                        CONFIRMED_WRITES,
+                        LINEARIZABILITY_KEYS)
+                .contains(this);
     }
 
     /// Returns a measurement of this metric.

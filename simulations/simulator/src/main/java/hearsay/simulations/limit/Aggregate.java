@@ -1,8 +1,8 @@
 package hearsay.simulations.limit;
 
-import java.util.OptionalDouble;
 import hearsay.simulations.statistics.Sample;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -40,7 +40,8 @@ public record Aggregate(String prefix) {
         };
     }
 
-    /// Returns the share of runs that lie below the result; empty unless it is the median or a percentile.
+    /// Returns the share of runs that lie below the result; empty unless it is the median or a
+    /// percentile.
     public OptionalDouble quantile() {
         if (prefix.startsWith("p")) return OptionalDouble.of(percent() / 100);
         return name().equals("median") ? OptionalDouble.of(0.5) : OptionalDouble.empty();

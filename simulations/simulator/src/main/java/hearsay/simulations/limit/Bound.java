@@ -1,8 +1,8 @@
 package hearsay.simulations.limit;
 
-import java.util.Locale;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.text.Typography;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -14,11 +14,18 @@ import java.util.regex.Pattern;
 public record Bound(String metric, String comparison, double limit, String unit) {
 
     private static final Pattern SYNTAX =
-            Pattern.compile("([^<>=!]+?) ?([<>]=?|=) ?(-?[0-9]*\\.?[0-9]+|[0-9]+\\.) ?([a-zA-Zµ]*|%)");
+            Pattern.compile(
+                    "([^<>=!]+?) ?([<>]=?|=) ?(-?[0-9]*\\.?[0-9]+|[0-9]+\\.) ?([a-zA-Zµ]*|%)");
 
     /// @throws IllegalArgumentException if the text is not a bound
     public static Bound parse(String text) {
-        String plain = Typography.toAscii(text).strip().replaceAll("\\s+", " ").replace("==", "=").replaceAll("≤|=<", "<=").replaceAll("≥|=>", ">=");
+        String plain =
+                Typography.toAscii(text)
+                        .strip()
+                        .replaceAll("\\s+", " ")
+                        .replace("==", "=")
+                        .replaceAll("≤|=<", "<=")
+                        .replaceAll("≥|=>", ">=");
         Matcher matcher = SYNTAX.matcher(plain);
         if (!matcher.matches())
             throw new IllegalArgumentException(

@@ -1,29 +1,37 @@
 package hearsay.simulations.limit;
 
-import java.util.ArrayList;
+import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.syntax.ScenarioSection;
+import hearsay.simulations.text.Typography;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import hearsay.simulations.fault.Quantities;
-import hearsay.simulations.syntax.ScenarioSection;
 import java.util.SortedMap;
-import java.util.stream.Stream;
 import java.util.TreeMap;
-import hearsay.simulations.text.Typography;
+import java.util.stream.Stream;
 
 /// The rules by which the runs of a scenario are judged together. They change no run.
 ///
-/// @param confidence with which the seeds must establish each limit; empty to judge only the runs that were made
+/// @param confidence with which the seeds must establish each limit; empty to judge only the runs
+///   that were made
 /// @param isStrict whether a limit with a warning is undecided
 /// @param conclusive empty for the default of the caller
-public record Criteria(List<Limit> limits, OptionalDouble confidence, boolean isStrict, Optional<Conclusive> conclusive) {
+public record Criteria(
+        List<Limit> limits,
+        OptionalDouble confidence,
+        boolean isStrict,
+        Optional<Conclusive> conclusive) {
 
-    public static final Criteria NONE = new Criteria(List.of(), OptionalDouble.empty(), false, Optional.empty());
+    public static final Criteria NONE =
+            new Criteria(List.of(), OptionalDouble.empty(), false, Optional.empty());
 
-    public static final Criteria STRICT = new Criteria(List.of(), OptionalDouble.empty(), true, Optional.empty());
+    public static final Criteria STRICT =
+            new Criteria(List.of(), OptionalDouble.empty(), true, Optional.empty());
 
-    public static final Criteria ALL_CONCLUSIVE = new Criteria(List.of(), OptionalDouble.empty(), false, Optional.of(Conclusive.ALL));
+    public static final Criteria ALL_CONCLUSIVE =
+            new Criteria(List.of(), OptionalDouble.empty(), false, Optional.of(Conclusive.ALL));
 
     /// The runs that must be conclusive for the whole to be.
     public enum Conclusive {
@@ -31,7 +39,8 @@ public record Criteria(List<Limit> limits, OptionalDouble confidence, boolean is
         ALL;
 
         public static Conclusive parse(String text) {
-            for (Conclusive value : values()) if (value.name().equalsIgnoreCase(text.strip())) return value;
+            for (Conclusive value : values())
+                if (value.name().equalsIgnoreCase(text.strip())) return value;
             throw new IllegalArgumentException("'%s' is neither all nor any".formatted(text));
         }
     }
@@ -42,10 +51,16 @@ public record Criteria(List<Limit> limits, OptionalDouble confidence, boolean is
 
     /// Parses `95%`, `95` or `0.95`.
     public static OptionalDouble parseConfidence(String text) {
-        double number = Quantities.parseNumber(Typography.toAscii(text).strip().replaceFirst("%$", ""));
-        double level = text.contains("%") || number > 1 ? BigDecimal.valueOf(number).movePointLeft(2).doubleValue() : number;
+        double number =
+                Quantities.parseNumber(Typography.toAscii(text).strip().replaceFirst("%$", ""));
+        double level =
+                text.contains("%") || number > 1
+                        ? BigDecimal.valueOf(number).movePointLeft(2).doubleValue()
+                        : number;
         if (level > 0.5 && level < 1) return OptionalDouble.of(level);
-        throw new IllegalArgumentException("'%s' is not a confidence; expected more than 50%% and less than 100%%, as in 95%%".formatted(text));
+        throw new IllegalArgumentException(
+                "'%s' is not a confidence; expected more than 50%% and less than 100%%, as in 95%%"
+                        .formatted(text));
     }
 
     /// Adds the limits of other criteria, whose options take precedence.

@@ -1,8 +1,8 @@
 package hearsay.simulations.limit;
 
-import java.util.Optional;
-import java.util.List;
 import hearsay.simulations.check.MetricId;
+import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 
 /// A bound that the runs of a scenario must meet.
@@ -15,17 +15,24 @@ public record Limit(String text, Aggregate aggregate, MetricId metric, Bound bou
         return LimitSyntax.parse(text);
     }
 
-    /// Returns the share of runs that may be beyond the bound; empty unless the statistic is a percentile.
+    /// Returns the share of runs that may be beyond the bound; empty unless the statistic is a
+    /// percentile.
     public OptionalDouble allowedShare() {
         return aggregate.quantile().stream()
-                .map(below -> Math.min(bound.excludesHighValues() ? 1 - below : 1, bound.excludesLowValues() ? below : 1))
+                .map(below ->
+                        Math.min(
+                                bound.excludesHighValues() ? 1 - below : 1,
+                                bound.excludesLowValues() ? below : 1))
                 .findFirst();
     }
 
     /// Returns whether one run beyond the bound settles it, whatever further seeds give.
     public boolean isBrokenByOneRun() {
         if (aggregate.equals(Aggregate.MINIMUM)) return bound.excludesLowValues();
-        return bound.excludesHighValues() && (aggregate.equals(Aggregate.MAXIMUM) || aggregate.equals(Aggregate.SUM) || bound.limit() == 0);
+        return bound.excludesHighValues()
+                && (aggregate.equals(Aggregate.MAXIMUM)
+                        || aggregate.equals(Aggregate.SUM)
+                        || bound.limit() == 0);
     }
 
     /// Returns whether the bound says anything about one run. That of a sum of counts does not.
@@ -38,21 +45,33 @@ public record Limit(String text, Aggregate aggregate, MetricId metric, Bound bou
     /// @param hasRunsBeyond whether some run is beyond the bound
     public Optional<String> findWeakness(boolean hasRunsBeyond) {
         double quantile = aggregate.quantile().orElse(0.5);
-        boolean isAtGoodEnd = metric.isLowWorse() ? quantile > 0.5 && bound.excludesLowValues() : quantile < 0.5 && bound.excludesHighValues();
+        boolean isAtGoodEnd =
+                metric.isLowWorse()
+                        ? quantile > 0.5 && bound.excludesLowValues()
+                        : quantile < 0.5 && bound.excludesHighValues();
         if (isAtGoodEnd)
-            return Optional.of("%s is at the good end of %s. Write p%s or worst for the bad runs".formatted(
-                    aggregate.name(), metric.name(), Share.formatPercent(1 - quantile)));
+            return Optional.of(
+                    "%s is at the good end of %s. Write p%s or worst for the bad runs"
+                            .formatted(
+                                    aggregate.name(),
+                                    metric.name(),
+                                    Share.formatPercent(1 - quantile)));
         if (!hasRunsBeyond || !appliesToEachRun()) return Optional.empty();
         if (aggregate.equals(Aggregate.UNNAMED))
-            return Optional.of("it names no statistic over the runs, so only their median counts. Write %s before it for every run, or median to accept the others".formatted(wordForEveryRun()));
+            return Optional.of(
+                    "it names no statistic over the runs, so only their median counts. Write %s before it for every run, or median to accept the others"
+                            .formatted(wordForEveryRun()));
         if (List.of(Aggregate.MAXIMUM, Aggregate.MINIMUM, Aggregate.SUM).contains(aggregate))
-            return Optional.of("only the %s counts. Write %s for every run".formatted(aggregate.name(), wordForEveryRun()));
+            return Optional.of(
+                    "only the %s counts. Write %s for every run"
+                            .formatted(aggregate.name(), wordForEveryRun()));
         return Optional.empty();
     }
 
     private String wordForEveryRun() {
         if (!bound.excludesHighValues()) return metric.isLowWorse() ? "worst" : "min";
-        if (!bound.excludesLowValues() || bound.limit() == 0) return metric.isLowWorse() ? "max" : "worst";
+        if (!bound.excludesLowValues() || bound.limit() == 0)
+            return metric.isLowWorse() ? "max" : "worst";
         return "min and max, in two limits,";
     }
 }

@@ -1,25 +1,27 @@
 package hearsay.simulations.limit;
 
-import java.util.stream.Collectors;
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.StandardMetrics;
+import hearsay.simulations.syntax.SpellingSuggester;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Matcher;
-import hearsay.simulations.check.MetricId;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import hearsay.simulations.syntax.SpellingSuggester;
-import hearsay.simulations.check.StandardMetrics;
+import java.util.stream.Collectors;
 
 /// Reads a limit in the forms that people type, such as `P99(outage) ≤ 1min`.
 public final class LimitSyntax {
 
-    private static final String STATISTIC = "(?<statistic>worst(?: case)?|most|max(?:imum)?|longest|highest|least|min(?:imum)?|shortest|lowest|all|sum|total|share|mean|avg|average|median|p100|p9{3,5}|p[1-9][0-9]?(?:\\.[0-9]{1,3})?)";
+    private static final String STATISTIC =
+            "(?<statistic>worst(?: case)?|most|max(?:imum)?|longest|highest|least|min(?:imum)?|shortest|lowest|all|sum|total|share|mean|avg|average|median|p100|p9{3,5}|p[1-9][0-9]?(?:\\.[0-9]{1,3})?)";
 
-    private static final List<Pattern> FORMS = List.of(
-            Pattern.compile(STATISTIC + " (?:of )?(?<metric>.+)"),
-            Pattern.compile("(?<metric>.+) " + STATISTIC));
+    private static final List<Pattern> FORMS =
+            List.of(
+                    Pattern.compile(STATISTIC + " (?:of )?(?<metric>.+)"),
+                    Pattern.compile("(?<metric>.+) " + STATISTIC));
 
     // spotless:off
     private static final Map<String, MetricId> ALIASES = Map.of(
@@ -31,37 +33,54 @@ public final class LimitSyntax {
             "median latency", MetricId.MEDIAN_LATENCY);
     // spotless:on
 
-    private static final Map<String, MetricId> METRICS = StandardMetrics.all().stream().distinct().collect(Collectors.toMap(id -> toWords(id.name()), id -> id));
+    private static final Map<String, MetricId> METRICS =
+            StandardMetrics.all().stream()
+                    .distinct()
+                    .collect(Collectors.toMap(id -> toWords(id.name()), id -> id));
 
     private LimitSyntax() {}
 
     static Limit parse(String text) {
         Bound bound = Bound.parse(text);
-        String words = toWords(bound.metric())
-                .replaceAll("([0-9.]+)(?:st|nd|rd|th) percentile", "p$1")
-                .replaceAll("\\bp (?=[0-9])", "p")
-                .replaceAll("^(?:worst (?:case )?)?(?:worst|max|maximum|longest) latency$", "worst latency longest");
+        String words =
+                toWords(bound.metric())
+                        .replaceAll("([0-9.]+)(?:st|nd|rd|th) percentile", "p$1")
+                        .replaceAll("\\bp (?=[0-9])", "p")
+                        .replaceAll(
+                                "^(?:worst (?:case )?)?(?:worst|max|maximum|longest) latency$",
+                                "worst latency longest");
         // A metric's own name may start or end like a statistic.
         if (findMetric(words).isEmpty())
             for (Pattern form : FORMS) {
                 Matcher parts = form.matcher(words);
-                if (parts.matches()) return create(text, parts.group("statistic"), parseMetric(parts.group("metric")), bound);
+                if (parts.matches())
+                    return create(
+                            text,
+                            parts.group("statistic"),
+                            parseMetric(parts.group("metric")),
+                            bound);
             }
         return create(text, "", parseMetric(words), bound);
     }
 
     /// @throws IllegalArgumentException if no standard metric has this name
     public static MetricId parseMetric(String name) {
-        return findMetric(toWords(name)).orElseThrow(() -> new IllegalArgumentException(
-                "unknown metric '%s'; expected %s".formatted(name, suggestionsFor(name))));
+        return findMetric(toWords(name))
+                .orElseThrow(() ->
+                        new IllegalArgumentException(
+                                "unknown metric '%s'; expected %s"
+                                        .formatted(name, suggestionsFor(name))));
     }
 
     private static String suggestionsFor(String name) {
-        return name.contains("latency") ? "'latency median', 'latency p99' or 'latency longest'" : SpellingSuggester.formatChoices(name, StandardMetrics.names());
+        return name.contains("latency")
+                ? "'latency median', 'latency p99' or 'latency longest'"
+                : SpellingSuggester.formatChoices(name, StandardMetrics.names());
     }
 
     private static Optional<MetricId> findMetric(String words) {
-        return Optional.ofNullable(METRICS.get(words)).or(() -> Optional.ofNullable(ALIASES.get(words)));
+        return Optional.ofNullable(METRICS.get(words))
+                .or(() -> Optional.ofNullable(ALIASES.get(words)));
     }
 
     private static String toWords(String text) {
@@ -70,16 +89,28 @@ public final class LimitSyntax {
 
     private static Limit create(String text, String statistic, MetricId metric, Bound bound) {
         if (!bound.unit().isEmpty() && !bound.unit().equals(metric.unit()))
-            throw new IllegalArgumentException("'%s' has the wrong unit for %s".formatted(text, metric.title()));
-        boolean isFraction = metric.equals(MetricId.AVAILABILITY) && bound.unit().isEmpty() && bound.limit() <= 1;
-        double limit = isFraction ? BigDecimal.valueOf(bound.limit()).movePointRight(2).doubleValue() : bound.limit();
-        return new Limit(text.strip(), aggregateOf(statistic, metric), metric, new Bound(metric.name(), bound.comparison(), limit, metric.unit()));
+            throw new IllegalArgumentException(
+                    "'%s' has the wrong unit for %s".formatted(text, metric.title()));
+        boolean isFraction =
+                metric.equals(MetricId.AVAILABILITY)
+                        && bound.unit().isEmpty()
+                        && bound.limit() <= 1;
+        double limit =
+                isFraction
+                        ? BigDecimal.valueOf(bound.limit()).movePointRight(2).doubleValue()
+                        : bound.limit();
+        return new Limit(
+                text.strip(),
+                aggregateOf(statistic, metric),
+                metric,
+                new Bound(metric.name(), bound.comparison(), limit, metric.unit()));
     }
 
     private static Aggregate aggregateOf(String statistic, MetricId metric) {
         return switch (statistic) {
             case "" -> Aggregate.UNNAMED;
-            case "worst", "worst case" -> metric.isLowWorse() ? Aggregate.MINIMUM : Aggregate.MAXIMUM;
+            case "worst", "worst case" ->
+                    metric.isLowWorse() ? Aggregate.MINIMUM : Aggregate.MAXIMUM;
             case "max", "maximum", "longest", "highest", "p100" -> Aggregate.MAXIMUM;
             case "min", "minimum", "shortest", "lowest" -> Aggregate.MINIMUM;
             case "sum", "total" -> Aggregate.SUM;

@@ -1,7 +1,7 @@
 package hearsay.simulations.museum;
 
-import hearsay.simulations.check.Metric;
 import hearsay.simulations.answer.RunSummary;
+import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.StandardMetrics;
 import hearsay.simulations.scenario.RunResult;

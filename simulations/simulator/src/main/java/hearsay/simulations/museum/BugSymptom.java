@@ -1,14 +1,15 @@
 package hearsay.simulations.museum;
 
+import hearsay.simulations.answer.RunSummary;
 import hearsay.simulations.check.Invariant;
 import hearsay.simulations.check.Invariants;
-import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.limit.Limit;
-import java.util.List;
 import hearsay.simulations.check.Metric;
-import hearsay.simulations.answer.RunSummary;
+import hearsay.simulations.limit.Limit;
+import hearsay.simulations.scenario.RunResult;
+import java.util.List;
 
-/// The symptom by which a bug is detected in a run: a violated invariant, such as `views-converge`, or a metric beyond a threshold, such as `outage > 20000`.
+/// The symptom by which a bug is detected in a run: a violated invariant, such as `views-converge`,
+/// or a metric beyond a threshold, such as `outage > 20000`.
 public sealed interface BugSymptom {
 
     boolean appearsIn(List<Metric> metrics, RunSummary summary);
@@ -21,7 +22,8 @@ public sealed interface BugSymptom {
     static BugSymptom parse(String text) {
         if (text.matches(".*[<>=].*")) return new Threshold(Limit.parse(text));
         Invariant invariant = Invariants.findByName(text);
-        if (invariant == null) throw new IllegalArgumentException("unknown invariant '" + text + "'");
+        if (invariant == null)
+            throw new IllegalArgumentException("unknown invariant '" + text + "'");
         return new Violated(invariant);
     }
 
@@ -29,7 +31,8 @@ public sealed interface BugSymptom {
     record Threshold(Limit limit) implements BugSymptom {
         @Override
         public boolean appearsIn(List<Metric> metrics, RunSummary summary) {
-            return BehaviorTemplate.value(limit.metric(), metrics, summary).stream().anyMatch(limit.bound()::holds);
+            return BehaviorTemplate.value(limit.metric(), metrics, summary).stream()
+                    .anyMatch(limit.bound()::holds);
         }
     }
 

@@ -2,18 +2,13 @@ package hearsay.simulations.museum;
 
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.scenario.ResultPair;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioRun;
 import java.time.Duration;
 import java.util.List;
 
 /// Two runs of a known bug's scenario with the same seed: one under the old rule and one under the
 /// rule that fixed the bug.
 public record KnownBugComparison(KnownBug knownBug, RunResult before, RunResult now) {
-
-
 
     /// Returns whether the bug appears only under the old rule, and no invariant is violated under
     /// the new one.

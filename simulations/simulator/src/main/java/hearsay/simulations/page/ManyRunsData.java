@@ -1,7 +1,7 @@
 package hearsay.simulations.page;
 
-import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.answer.ReferenceValue;
+import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.console.JsonObject;
 import java.util.ArrayList;

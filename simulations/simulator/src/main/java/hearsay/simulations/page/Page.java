@@ -58,7 +58,8 @@ public final class Page {
                     "many",
                     "steps",
                     "rules",
-                    "sweepplot", "sweep",
+                    "sweepplot",
+                    "sweep",
                     "page");
 
     /// Matches a placeholder in the page template.

@@ -1,11 +1,10 @@
 package hearsay.simulations.page;
 
-import hearsay.simulations.answer.Verdict;
 import static hearsay.simulations.page.PageData.millis;
 
 import hearsay.simulations.answer.MetricExplanations;
 import hearsay.simulations.answer.OutcomeReport;
-import hearsay.simulations.answer.RunSummary;
+import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.belief.BeliefLog;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
@@ -188,4 +187,3 @@ public final class RunData implements PageData {
         };
     }
 }
-

@@ -1,7 +1,5 @@
 package hearsay.simulations.page;
 
-import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.scenario.ShardOutages;
 import static hearsay.simulations.page.PageData.millis;
 
 import hearsay.gossip.model.Slot;
@@ -12,8 +10,9 @@ import hearsay.simulations.belief.BeliefLog;
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.Operation;
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.scenario.Outages;
 import hearsay.simulations.scenario.Outages.Outage;
+import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.scenario.ShardOutages;
 import hearsay.simulations.text.SlotText;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -65,9 +64,11 @@ final class ShardRows {
     static List<JsonObject> of(Buckets buckets, RunResult run) {
         var rows = new ShardRows(buckets, run.beliefs());
         rows.count(run.history());
-        ShardOutages.of(run).atLeast(MIN_OUTAGE_NANOS).forEach((slot, outages) -> {
-            if (rows.bySlot[slot] != null) rows.bySlot[slot].outages = outages;
-        });
+        ShardOutages.of(run)
+                .atLeast(MIN_OUTAGE_NANOS)
+                .forEach((slot, outages) -> {
+                    if (rows.bySlot[slot] != null) rows.bySlot[slot].outages = outages;
+                });
         return rows.shards.values().stream().map(ShardRows::toJson).toList();
     }
 

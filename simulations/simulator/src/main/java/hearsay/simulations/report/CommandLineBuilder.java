@@ -1,15 +1,15 @@
 package hearsay.simulations.report;
 
-import java.util.stream.Collectors;
-import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.console.ShellQuoting;
 import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.world.HeartbeatMode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 
 /// Builds the command lines that reproduce a run.
 ///
@@ -26,23 +26,35 @@ public record CommandLineBuilder(
         List<String> invariants,
         String classPath,
         Optional<HeartbeatMode> heartbeatMode,
-        List<String> servers, Criteria criteria) {
+        List<String> servers,
+        Criteria criteria) {
 
     public CommandLineBuilder(
             String scenario, SortedMap<String, String> settings, List<String> invariants) {
         this(scenario, settings, invariants, "", Optional.empty(), List.of(), Criteria.NONE);
-}
+    }
 
-public CommandLineBuilder withSettings(SortedMap<String, String> newSettings) {
-return new CommandLineBuilder(scenario, newSettings, invariants, classPath, heartbeatMode, servers, criteria);
+    public CommandLineBuilder withSettings(SortedMap<String, String> newSettings) {
+        return new CommandLineBuilder(
+                scenario, newSettings, invariants, classPath, heartbeatMode, servers, criteria);
     }
 
     public String replayCommand(long seed) {
-        return ProgramName.NAME + " replay " + seed + " " + scenarioArguments() + criteriaArguments();
+        return ProgramName.NAME
+                + " replay "
+                + seed
+                + " "
+                + scenarioArguments()
+                + criteriaArguments();
     }
 
     public String simCommand(long seed) {
-        return ProgramName.NAME + " sim " + scenarioArguments() + criteriaArguments() + " --seed " + seed;
+        return ProgramName.NAME
+                + " sim "
+                + scenarioArguments()
+                + criteriaArguments()
+                + " --seed "
+                + seed;
     }
 
     /// Returns the command that shows a run in the browser. The caller appends the seed.
@@ -57,11 +69,18 @@ return new CommandLineBuilder(scenario, newSettings, invariants, classPath, hear
     }
 
     public String seeds(String range) {
-        return ProgramName.NAME + " sim " + scenarioArguments() + criteriaArguments() + " --seeds " + range;
-}
+        return ProgramName.NAME
+                + " sim "
+                + scenarioArguments()
+                + criteriaArguments()
+                + " --seeds "
+                + range;
+    }
 
-private String criteriaArguments() {
-return criteria.toArguments().stream().map(word -> " " + ShellQuoting.quote(word)).collect(Collectors.joining());
+    private String criteriaArguments() {
+        return criteria.toArguments().stream()
+                .map(word -> " " + ShellQuoting.quote(word))
+                .collect(Collectors.joining());
     }
 
     private String scenarioArguments() {

@@ -1,10 +1,10 @@
 package hearsay.simulations.report;
 
-import java.math.BigDecimal;
-import hearsay.simulations.text.Durations;
-import java.util.Locale;
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.text.Durations;
+import java.math.BigDecimal;
 import java.math.MathContext;
+import java.util.Locale;
 
 /// Formats the value of a metric with a unit and with as many digits as a reader needs.
 final class MetricFormat {
@@ -15,8 +15,12 @@ final class MetricFormat {
         if (Double.isInfinite(value)) return "never";
         if (metric.unit().equals("ms")) return value == 0 ? "0 ms" : Durations.formatMillis(value);
         // An availability differs in its distance from 100 %.
-        if (metric.unit().equals("%") && value > 90) return BigDecimal.valueOf(100).subtract(round(100 - value, 2)).toPlainString() + " %";
-        String number = value >= 100 ? String.format(Locale.ROOT, "%,.0f", value) : round(value, value < 10 ? 2 : 3).toPlainString();
+        if (metric.unit().equals("%") && value > 90)
+            return BigDecimal.valueOf(100).subtract(round(100 - value, 2)).toPlainString() + " %";
+        String number =
+                value >= 100
+                        ? String.format(Locale.ROOT, "%,.0f", value)
+                        : round(value, value < 10 ? 2 : 3).toPlainString();
         return (number + " " + metric.unit()).strip();
     }
 

@@ -1,11 +1,11 @@
 package hearsay.simulations.report;
 
 import hearsay.simulations.answer.Uncertainty;
-import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.StandardMetrics;
 import hearsay.simulations.console.Table;
+import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.statistics.Distribution;
 import hearsay.simulations.statistics.Sample;
 import hearsay.simulations.text.Durations;
@@ -26,8 +26,8 @@ public final class MetricTable {
     /// The seeds that ended in an outage.
     private final SortedSet<Long> unrecovered;
 
-/// The seeds in which a lost master was never replaced.
-private final List<Long> unreplaced;
+    /// The seeds in which a lost master was never replaced.
+    private final List<Long> unreplaced;
 
     public MetricTable(List<SeedResult> summaries) {
         runCount = summaries.size();
@@ -36,7 +36,13 @@ private final List<Long> unreplaced;
                         .filter(each -> each.verdict().endsInOutage())
                         .map(SeedResult::seed)
                         .collect(Collectors.toCollection(TreeSet::new));
-unreplaced = summaries.stream().filter(each -> each.toRow().uncertainty().failover() == Uncertainty.FailoverState.NEVER).map(SeedResult::seed).toList();
+        unreplaced =
+                summaries.stream()
+                        .filter(each ->
+                                each.toRow().uncertainty().failover()
+                                        == Uncertainty.FailoverState.NEVER)
+                        .map(SeedResult::seed)
+                        .toList();
         for (SeedResult summary : summaries)
             for (Metric metric : summary.metrics())
                 distributions
@@ -91,7 +97,8 @@ unreplaced = summaries.stream().filter(each -> each.toRow().uncertainty().failov
         if (!isOutage && !StandardMetrics.isTimeToRecovery(id)) return measured;
         var values = new TreeMap<Long, Double>();
         measured.sorted().forEach(point -> values.put(point.seed(), point.value()));
-        for (long seed : isOutage ? unrecovered : unreplaced) values.put(seed, Double.POSITIVE_INFINITY);
+        for (long seed : isOutage ? unrecovered : unreplaced)
+            values.put(seed, Double.POSITIVE_INFINITY);
         var all = new Distribution();
         values.forEach((seed, value) -> all.add(value, seed));
         return all;

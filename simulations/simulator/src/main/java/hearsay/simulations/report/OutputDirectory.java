@@ -1,19 +1,17 @@
 package hearsay.simulations.report;
 
-import hearsay.simulations.statistics.Distribution;
-import hearsay.simulations.console.JsonObject;
-import java.util.Map;
-import hearsay.simulations.check.MetricId;
-import hearsay.simulations.runner.VariantResults;
-import hearsay.simulations.runner.SeedResult;
 import hearsay.node.fault.CommandFilter;
 import hearsay.node.fault.CommandLog;
 import hearsay.simulations.check.History;
+import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Operation;
+import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.OwnedFiles;
+import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFormatter;
+import hearsay.simulations.statistics.Distribution;
 import hearsay.simulations.trace.EventLogFiles;
 import java.io.IOException;
 import java.io.Writer;
@@ -21,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -125,17 +124,22 @@ public final class OutputDirectory {
         Map<MetricId, Distribution> plotted = hasPlots ? table.varyingMetrics() : Map.of();
         List<String> names = new ArrayList<>(CAMPAIGN_FILES);
         for (MetricId metric : plotted.keySet()) names.add(DistributionPlot.fileNameOf(metric));
-        filesOf(directory).write(names, () -> {
-            for (var metric : plotted.entrySet())
-                DistributionPlot.write(metric.getKey(), metric.getValue().sample(), results.scenario().name(), directory);
-            write(results.scenario());
-            Files.writeString(directory.resolve("figures.txt"), table.format(true));
-            RunsCsv.write(List.of(results), directory);
-            ResultJson.of(results).writeTo(directory.resolve(METRICS_FILE));
-        });
+        filesOf(directory)
+                .write(
+                        names,
+                        () -> {
+                            for (var metric : plotted.entrySet())
+                                DistributionPlot.write(
+                                        metric.getKey(),
+                                        metric.getValue().sample(),
+                                        results.scenario().name(),
+                                        directory);
+                            write(results.scenario());
+                            Files.writeString(directory.resolve("figures.txt"), table.format(true));
+                            RunsCsv.write(List.of(results), directory);
+                            ResultJson.of(results).writeTo(directory.resolve(METRICS_FILE));
+                        });
     }
-
-
 
     public void write(SweepReport sweep) throws IOException {
         writeSummary(sweep.results().variants(), sweep.toJson());
@@ -147,13 +151,14 @@ public final class OutputDirectory {
     }
 
     public void writeSummary(List<VariantResults> variants, JsonObject json) throws IOException {
-        filesOf(directory).write(SUMMARY_FILES, () -> {
-            RunsCsv.write(variants, directory);
-            json.writeTo(directory.resolve(METRICS_FILE));
-        });
+        filesOf(directory)
+                .write(
+                        SUMMARY_FILES,
+                        () -> {
+                            RunsCsv.write(variants, directory);
+                            json.writeTo(directory.resolve(METRICS_FILE));
+                        });
     }
-
-
 
     /// Returns the sorted times of failed operations: the completion time, or the invocation time
     /// if no node replied.

@@ -1,16 +1,16 @@
 package hearsay.simulations.report;
 
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.limit.Estimate;
+import hearsay.simulations.runner.VariantResults;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
-import java.util.ArrayList;
-import hearsay.simulations.limit.Estimate;
-import java.util.function.Function;
-import hearsay.simulations.console.JsonObject;
-import java.util.List;
-import hearsay.simulations.check.MetricId;
 import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import hearsay.simulations.runner.VariantResults;
 
 /// One metric at one point of a sweep.
 ///
@@ -21,7 +21,11 @@ record PointEstimate(MetricId metric, VariantResults point, Optional<VariantResu
         List<PointEstimate> estimates = new ArrayList<>();
         for (VariantResults point : points) {
             var earlier = points.subList(0, estimates.size()).reversed().stream();
-            estimates.add(new PointEstimate(metric, point, earlier.filter(other -> areNeighbours(point, other)).findFirst()));
+            estimates.add(
+                    new PointEstimate(
+                            metric,
+                            point,
+                            earlier.filter(other -> areNeighbours(point, other)).findFirst()));
         }
         return estimates;
     }
@@ -29,7 +33,10 @@ record PointEstimate(MetricId metric, VariantResults point, Optional<VariantResu
     private static boolean areNeighbours(VariantResults first, VariantResults second) {
         if (!first.variant().eachCase().equals(second.variant().eachCase())) return false;
         var settings = first.variant().settings().entrySet();
-        return second.variant().settings().entrySet().stream().filter(entry -> !settings.contains(entry)).count() == 1;
+        return second.variant().settings().entrySet().stream()
+                        .filter(entry -> !settings.contains(entry))
+                        .count()
+                == 1;
     }
 
     static String headingOf(MetricId metric) {
@@ -39,15 +46,25 @@ record PointEstimate(MetricId metric, VariantResults point, Optional<VariantResu
     List<String> cells() {
         Optional<Estimate> estimate = point.estimate(metric);
         boolean isNeverNeeded = !point.runs().isEmpty() && point.neededValuesOf(metric).length == 0;
-        return List.of(point.label(),
-                estimate.map(each -> MetricFormat.of(each.value(), metric)).orElse(isNeverNeeded ? "not needed" : "not measured"),
+        return List.of(
+                point.label(),
+                estimate.map(each -> MetricFormat.of(each.value(), metric))
+                        .orElse(isNeverNeeded ? "not needed" : "not measured"),
                 estimate.map(this::describeInterval).orElse(""),
-                point.runs().isEmpty() || isNeverNeeded ? "-" : Long.toString(point.worstSeed(metric)),
-                baseline.filter(other -> estimate.isPresent() && other.estimate(metric).isPresent()).map(this::describeChange).orElse(""));
+                point.runs().isEmpty() || isNeverNeeded
+                        ? "-"
+                        : Long.toString(point.worstSeed(metric)),
+                baseline.filter(other -> estimate.isPresent() && other.estimate(metric).isPresent())
+                        .map(this::describeChange)
+                        .orElse(""));
     }
 
     JsonObject toJson() {
-        return new JsonObject().put("value", finite(Estimate::value)).put("low", finite(Estimate::low)).put("high", finite(Estimate::high)).put("cells", cells());
+        return new JsonObject()
+                .put("value", finite(Estimate::value))
+                .put("low", finite(Estimate::low))
+                .put("high", finite(Estimate::high))
+                .put("cells", cells());
     }
 
     private @Nullable Double finite(Function<Estimate, Double> part) {
@@ -56,9 +73,12 @@ record PointEstimate(MetricId metric, VariantResults point, Optional<VariantResu
 
     private String describeInterval(Estimate estimate) {
         if (estimate.low() == Double.NEGATIVE_INFINITY) return "needs 6 seeds";
-        if (estimate.low() == estimate.high() && !Estimate.isMedian(metric)) return "all runs equal";
+        if (estimate.low() == estimate.high() && !Estimate.isMedian(metric))
+            return "all runs equal";
         double high = metric.unit().equals("%") ? Math.min(100, estimate.high()) : estimate.high();
-        return MetricFormat.of(Math.max(0, estimate.low()), metric) + " to " + MetricFormat.of(high, metric);
+        return MetricFormat.of(Math.max(0, estimate.low()), metric)
+                + " to "
+                + MetricFormat.of(high, metric);
     }
 
     private String describeChange(VariantResults other) {
@@ -66,11 +86,19 @@ record PointEstimate(MetricId metric, VariantResults point, Optional<VariantResu
         double[] after = point.valuesOf(metric);
         long neverBefore = DoubleStream.of(before).filter(Double::isInfinite).count();
         long neverAfter = DoubleStream.of(after).filter(Double::isInfinite).count();
-        if (neverBefore != neverAfter) return "never in %s runs, against %s with %s".formatted(neverAfter, neverBefore, other.label());
-        if (after.length < Estimate.MIN_RUN_COUNT || Stream.of(before, after).flatMapToDouble(DoubleStream::of).anyMatch(Double::isNaN)) return "";
+        if (neverBefore != neverAfter)
+            return "never in %s runs, against %s with %s"
+                    .formatted(neverAfter, neverBefore, other.label());
+        if (after.length < Estimate.MIN_RUN_COUNT
+                || Stream.of(before, after)
+                        .flatMapToDouble(DoubleStream::of)
+                        .anyMatch(Double::isNaN)) return "";
         Estimate change = Estimate.ofChange(metric, before, after);
         if (!change.excludesZero()) return "no difference shown from " + other.label();
-        String size = Double.isFinite(change.value()) ? MetricFormat.of(Math.abs(change.value()), metric) + " " : "";
+        String size =
+                Double.isFinite(change.value())
+                        ? MetricFormat.of(Math.abs(change.value()), metric) + " "
+                        : "";
         return size + (change.low() > 0 ? "more than " : "less than ") + other.label();
     }
 }

@@ -1,14 +1,13 @@
 package hearsay.simulations.report;
 
-import hearsay.simulations.runner.VariantResults;
-import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.answer.MetricExplanations;
 import hearsay.simulations.answer.OutcomeReport;
-import hearsay.simulations.answer.RunSummary;
+import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.console.Table;
+import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import java.util.List;
@@ -26,8 +25,7 @@ public final class ResultFormatter {
     public static String of(RunResult result, boolean showAll) {
         var text = new StringBuilder();
         Verdict verdict = Verdict.of(result);
-        for (String sentence : OutcomeReport.of(result))
-            text.append(sentence).append('\n');
+        for (String sentence : OutcomeReport.of(result)) text.append(sentence).append('\n');
         text.append('\n');
         if (showAll || hasNoFailure(result) && result.scenario().fix().isEmpty())
             text.append(metricTable(result, showAll)).append('\n');
@@ -111,7 +109,8 @@ public final class ResultFormatter {
         results.answer().forEach(sentence -> text.append(sentence).append('\n'));
         text.append('\n');
         var violations = new ViolationTable(results.runs());
-        if (!isBrief || violations.isEmpty()) text.append(new MetricTable(results.runs()).format(showAll, isBrief)).append('\n');
+        if (!isBrief || violations.isEmpty())
+            text.append(new MetricTable(results.runs()).format(showAll, isBrief)).append('\n');
         if (showAll) text.append(results.verdict().details()).append('\n');
         text.append(violations.isEmpty() ? results.verdict().conclusion() + ".\n" : violations);
         return text.append(formatUnchecked(results.scenario())).toString();

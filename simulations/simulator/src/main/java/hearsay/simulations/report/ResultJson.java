@@ -1,17 +1,17 @@
 package hearsay.simulations.report;
 
 import hearsay.simulations.answer.Uncertainty;
-import java.util.Map;
-import hearsay.simulations.runner.VariantResults;
-import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.page.StepsData;
+import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import java.util.List;
+import java.util.Map;
 
 /// Converts results to the JSON of `figures.json` and `--json`. The field names are a released
 /// format and must not change.
@@ -39,14 +39,18 @@ public final class ResultJson {
                                 .filter(ResultJson::wasChecked)
                                 .map(ResultJson::of)
                                 .toList())
-                .put("figures", of(result.metrics())).put("failoverState", Uncertainty.failoverStateOf(result).label()).put("shards", result.shards().toJson());
+                .put("figures", of(result.metrics()))
+                .put("failoverState", Uncertainty.failoverStateOf(result).label())
+                .put("shards", result.shards().toJson());
     }
 
     /// Converts the results of many seeds, each with only the invariants that did not hold.
     public static JsonObject of(VariantResults results) {
         JsonObject json = describe(results.scenario());
-        if (results.variant().isInVirtualTime()) json.put("ranOn", results.scenario().world().describeServers());
-        return json.putAll(of(results.verdict())).put("seeds", results.runs().stream().map(ResultJson::of).toList());
+        if (results.variant().isInVirtualTime())
+            json.put("ranOn", results.scenario().world().describeServers());
+        return json.putAll(of(results.verdict()))
+                .put("seeds", results.runs().stream().map(ResultJson::of).toList());
     }
 
     public static JsonObject of(Verdict verdict) {
@@ -68,7 +72,8 @@ public final class ResultJson {
                 .put("hash", "%016x".formatted(summary.hash()))
                 .put("outcome", summary.verdict().outcome().label())
                 .put("verdicts", summary.failedVerdicts().stream().map(ResultJson::of).toList())
-                .put("figures", of(summary.metrics())).put("failoverState", summary.toRow().uncertainty().failover().label());
+                .put("figures", of(summary.metrics()))
+                .put("failoverState", summary.toRow().uncertainty().failover().label());
     }
 
     /// Programs take any entry of `verdicts` other than `held` for a failure, so it omits the rest.

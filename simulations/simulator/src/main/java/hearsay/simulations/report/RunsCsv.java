@@ -1,7 +1,6 @@
 package hearsay.simulations.report;
 
 import hearsay.simulations.answer.Outcome;
-import java.util.Map;
 import hearsay.simulations.answer.RunRow;
 import hearsay.simulations.runner.VariantResults;
 import java.io.IOException;
@@ -10,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,12 +28,41 @@ public final class RunsCsv {
                         .distinct()
                         .toList();
         try (var out = Files.newBufferedWriter(directory.resolve(FILE))) {
-            out.write(line(Stream.of(settingsOf(points.getFirst()).keySet(), List.of("seed", "verdict"), metrics, List.of("failover state", "operation", "verdict on all seeds"))));
+            out.write(
+                    line(
+                            Stream.of(
+                                    settingsOf(points.getFirst()).keySet(),
+                                    List.of("seed", "verdict"),
+                                    metrics,
+                                    List.of(
+                                            "failover state",
+                                            "operation",
+                                            "verdict on all seeds"))));
             for (VariantResults point : points)
                 for (RunRow run : point.rows()) {
-                    List<String> values = metrics.stream().map(name -> format(run.values().get(name))).toList();
-                    String operation = run.incomplete().map(result -> result.state().status().label()).orElse(point.verdict().operations().isEmpty() || run.outcome() == Outcome.INCONCLUSIVE || run.values().isEmpty() ? "" : "completed");
-                    out.write(line(Stream.of(settingsOf(point).values(), List.of(Long.toString(run.seed()), run.outcome().label()), values, List.of(run.uncertainty().failover().label(), operation, point.verdict().outcome().label()))));
+                    List<String> values =
+                            metrics.stream().map(name -> format(run.values().get(name))).toList();
+                    String operation =
+                            run.incomplete()
+                                    .map(result -> result.state().status().label())
+                                    .orElse(
+                                            point.verdict().operations().isEmpty()
+                                                            || run.outcome() == Outcome.INCONCLUSIVE
+                                                            || run.values().isEmpty()
+                                                    ? ""
+                                                    : "completed");
+                    out.write(
+                            line(
+                                    Stream.of(
+                                            settingsOf(point).values(),
+                                            List.of(
+                                                    Long.toString(run.seed()),
+                                                    run.outcome().label()),
+                                            values,
+                                            List.of(
+                                                    run.uncertainty().failover().label(),
+                                                    operation,
+                                                    point.verdict().outcome().label()))));
                 }
         }
     }
@@ -51,12 +80,15 @@ public final class RunsCsv {
     }
 
     private static String line(Stream<Collection<String>> parts) {
-        return parts.flatMap(Collection::stream).map(RunsCsv::escape).collect(Collectors.joining(",", "", "\n"));
+        return parts.flatMap(Collection::stream)
+                .map(RunsCsv::escape)
+                .collect(Collectors.joining(",", "", "\n"));
     }
 
     /// A spreadsheet evaluates text that starts like a formula, unless an apostrophe comes first.
     static String escape(String cell) {
-        String text = cell.matches("(?s)\\s*[-+=@].*") && !cell.matches("-[0-9.]+") ? "'" + cell : cell;
+        String text =
+                cell.matches("(?s)\\s*[-+=@].*") && !cell.matches("-[0-9.]+") ? "'" + cell : cell;
         return text.matches("[^\",;\t\r\n]*") ? text : '"' + text.replace("\"", "\"\"") + '"';
     }
 }

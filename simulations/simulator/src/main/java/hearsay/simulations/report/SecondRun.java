@@ -7,15 +7,12 @@ import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.console.ShellQuoting;
 import hearsay.simulations.scenario.Fix;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.scenario.ScenarioRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /// The run of a scenario's [Fix], with the seed of the first run.
 public record SecondRun(Fix fix, RunResult first, RunResult result) {
-
-
 
     /// Returns the change and its effect, followed by the answer of this run.
     public List<String> sentences() {

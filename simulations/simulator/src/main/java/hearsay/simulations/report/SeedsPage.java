@@ -1,21 +1,19 @@
 package hearsay.simulations.report;
 
-import hearsay.simulations.runner.VariantResults;
-import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.answer.ReferenceValue;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.page.ManyRunsData;
 import hearsay.simulations.page.ManyRunsData.Run;
 import hearsay.simulations.page.ManyRunsData.World;
 import hearsay.simulations.page.RunData;
+import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.statistics.Distribution;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 
 /// The report page for many seeds. It has the metrics of all seeds and a few complete runs: the
 /// first that violated an invariant, and the worst and median runs for each key metric.
@@ -87,8 +85,7 @@ public final class SeedsPage {
         int budget = SIZE_BUDGET;
         for (long seed : notableSeeds()) {
             String run =
-                    new RunData(results.variant().replay(seed), command.simCommand(seed))
-                            .json();
+                    new RunData(results.variant().replay(seed), command.simCommand(seed)).json();
             budget -= run.length();
             if (budget < 0) return;
             page.addFullRun(VIRTUAL_WORLD_ID, seed, run);
@@ -110,7 +107,8 @@ public final class SeedsPage {
                 if (rank == 1) seeds.add(sorted.get(sorted.size() / 2).seed());
             }
         }
-        if (seeds.isEmpty() && summaries.getFirst().runSummary().isPresent()) seeds.add(summaries.getFirst().seed());
+        if (seeds.isEmpty() && summaries.getFirst().runSummary().isPresent())
+            seeds.add(summaries.getFirst().seed());
         return new LinkedHashSet<>(seeds.stream().limit(MAX_RUNS).toList());
     }
 }

@@ -1,28 +1,28 @@
 package hearsay.simulations.report;
 
-import hearsay.simulations.fault.Fault;
-import java.util.ArrayList;
-import hearsay.simulations.text.ByteSizes;
-import hearsay.simulations.runner.Candidate;
-import hearsay.simulations.status.Durability;
-import java.util.stream.IntStream;
-import hearsay.simulations.check.Invariants;
 import hearsay.simulations.answer.LimitResult;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import hearsay.simulations.check.MetricId;
-import hearsay.simulations.scenario.OperationResult;
-import hearsay.simulations.testbed.OperationState;
 import hearsay.simulations.answer.Outcome;
+import hearsay.simulations.answer.Verdict;
+import hearsay.simulations.check.Invariants;
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.runner.Candidate;
 import hearsay.simulations.runner.Results;
 import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.runner.Variant;
 import hearsay.simulations.runner.VariantResults;
-import hearsay.simulations.answer.Verdict;
+import hearsay.simulations.scenario.OperationResult;
+import hearsay.simulations.status.Durability;
+import hearsay.simulations.testbed.OperationState;
+import hearsay.simulations.text.ByteSizes;
 import hearsay.simulations.workload.Workload;
 import hearsay.simulations.world.WorldPlan;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 
 /// The sentences that a reader needs beside the table of a sweep.
 public record SweepFindings(Results results) {
@@ -31,29 +31,49 @@ public record SweepFindings(Results results) {
     public List<String> warnings() {
         Map<List<Long>, List<String>> labelsByHashes = new LinkedHashMap<>();
         for (Candidate point : results.candidates()) {
-            List<Long> hashes = point.cases().stream().flatMap(each -> each.runs().stream()).map(SeedResult::hash).filter(hash -> hash != 0).toList();
-            if (!hashes.isEmpty() && results.first().variant().isInVirtualTime()) labelsByHashes.computeIfAbsent(hashes, unused -> new ArrayList<>()).add(point.label());
+            List<Long> hashes =
+                    point.cases().stream()
+                            .flatMap(each -> each.runs().stream())
+                            .map(SeedResult::hash)
+                            .filter(hash -> hash != 0)
+                            .toList();
+            if (!hashes.isEmpty() && results.first().variant().isInVirtualTime())
+                labelsByHashes
+                        .computeIfAbsent(hashes, unused -> new ArrayList<>())
+                        .add(point.label());
         }
-        return labelsByHashes.values().stream().filter(labels -> labels.size() > 1)
-                .map(labels -> "Warning: %s give identical runs, so this experiment does not test their difference.".formatted(String.join(" and ", labels))).toList();
+        return labelsByHashes.values().stream()
+                .filter(labels -> labels.size() > 1)
+                .map(labels ->
+                        "Warning: %s give identical runs, so this experiment does not test their difference."
+                                .formatted(String.join(" and ", labels)))
+                .toList();
     }
 
-    /// Returns what went wrong apart from exceeded limits, and why limits are undecided or doubtful.
+    /// Returns what went wrong apart from exceeded limits, and why limits are undecided or
+    /// doubtful.
     List<String> problems() {
         Map<String, List<String>> labelsByProblem = new LinkedHashMap<>();
         for (VariantResults point : results.variants()) {
             List<String> problems = describeProblems(point);
             for (LimitResult limit : point.verdict().limits()) {
-                boolean needsReason = limit.outcome() == Outcome.UNDECIDED && point.verdict().incompleteOperation().isEmpty();
+                boolean needsReason =
+                        limit.outcome() == Outcome.UNDECIDED
+                                && point.verdict().incompleteOperation().isEmpty();
                 if (needsReason || limit.warning().isPresent()) problems.addAll(limit.sentences());
             }
-            problems.forEach(problem -> labelsByProblem.computeIfAbsent(problem, unused -> new ArrayList<>()).add(point.label()));
+            problems.forEach(problem ->
+                    labelsByProblem
+                            .computeIfAbsent(problem, unused -> new ArrayList<>())
+                            .add(point.label()));
         }
         return toLines(labelsByProblem);
     }
 
     static List<String> toLines(Map<String, List<String>> labelsBySentence) {
-        return labelsBySentence.entrySet().stream().map(entry -> String.join("; ", entry.getValue()) + ": " + entry.getKey()).toList();
+        return labelsBySentence.entrySet().stream()
+                .map(entry -> String.join("; ", entry.getValue()) + ": " + entry.getKey())
+                .toList();
     }
 
     /// Returns what all points have in common, and the caveats of any run.
@@ -62,24 +82,51 @@ public record SweepFindings(Results results) {
         results.variants().forEach(point -> shared.retainAll(describe(point.variant())));
         List<String> sentences = new ArrayList<>();
         if (!shared.isEmpty()) sentences.add("Every run has " + String.join("; ", shared) + ".");
-        if (results.first().scenario().allFaults().anyMatch(each -> each.fault() instanceof Fault.Order(String command) && command.matches("(?is)\\s*(config|sentinel)\\s+set\\s.*")))
-            sentences.add("The scenario changes settings while it runs, which replaces any swept value of them.");
-        if (results.first().variant().isInVirtualTime()) sentences.add("Commands take no CPU time in the simulator, so it shows no overload.");
-        results.variants().stream().flatMap(point -> point.runs().stream()).flatMap(run -> run.runSummary().stream()).flatMap(summary -> summary.caveats().stream()).distinct().forEach(sentences::add);
+        if (results.first()
+                .scenario()
+                .allFaults()
+                .anyMatch(each ->
+                        each.fault() instanceof Fault.Order(String command)
+                                && command.matches("(?is)\\s*(config|sentinel)\\s+set\\s.*")))
+            sentences.add(
+                    "The scenario changes settings while it runs, which replaces any swept value of them.");
+        if (results.first().variant().isInVirtualTime())
+            sentences.add("Commands take no CPU time in the simulator, so it shows no overload.");
+        results.variants().stream()
+                .flatMap(point -> point.runs().stream())
+                .flatMap(run -> run.runSummary().stream())
+                .flatMap(summary -> summary.caveats().stream())
+                .distinct()
+                .forEach(sentences::add);
         return sentences;
     }
 
     private static List<String> describe(Variant variant) {
         WorldPlan world = variant.scenario().world();
         List<String> facts = new ArrayList<>();
-        if (variant.isInVirtualTime()) facts.addAll(List.of(world.describeServers(), "a network latency of " + world.latency()));
-        facts.add(count(world.masters(), "master") + " and " + count(world.replicaCount(), "replica"));
-        if (!world.sentinelPlan().isNone()) facts.add(count(world.sentinelPlan().sentinels(), "Sentinel"));
-        facts.add((world.isCluster() ? "a node timeout of " : "a down-after time of ") + Quantities.of(world.detectionTimeout()));
-        facts.add(world.platform().data().map(data -> ByteSizes.format(data.size()) + " per shard").orElse("almost no data"));
-        if (IntStream.rangeClosed(world.firstPort(), world.lastPort()).allMatch(port -> world.durabilityOf(port).equals(Durability.NONE))) facts.add("no persistence");
+        if (variant.isInVirtualTime())
+            facts.addAll(
+                    List.of(world.describeServers(), "a network latency of " + world.latency()));
+        facts.add(
+                count(world.masters(), "master")
+                        + " and "
+                        + count(world.replicaCount(), "replica"));
+        if (!world.sentinelPlan().isNone())
+            facts.add(count(world.sentinelPlan().sentinels(), "Sentinel"));
+        facts.add(
+                (world.isCluster() ? "a node timeout of " : "a down-after time of ")
+                        + Quantities.of(world.detectionTimeout()));
+        facts.add(
+                world.platform()
+                        .data()
+                        .map(data -> ByteSizes.format(data.size()) + " per shard")
+                        .orElse("almost no data"));
+        if (IntStream.rangeClosed(world.firstPort(), world.lastPort())
+                .allMatch(port -> world.durabilityOf(port).equals(Durability.NONE)))
+            facts.add("no persistence");
         double rate = variant.scenario().workloads().stream().mapToDouble(Workload::rate).sum();
-        if (rate > 0) facts.add(MetricFormat.of(rate, MetricId.OPERATIONS) + " operations a second");
+        if (rate > 0)
+            facts.add(MetricFormat.of(rate, MetricId.OPERATIONS) + " operations a second");
         return facts;
     }
 
@@ -90,23 +137,48 @@ public record SweepFindings(Results results) {
     static List<String> describeProblems(VariantResults point) {
         Map<String, List<Long>> seedsByProblem = new LinkedHashMap<>();
         for (SeedResult run : point.runs())
-            for (String problem : problemsOf(run.verdict())) seedsByProblem.computeIfAbsent(problem, unused -> new ArrayList<>()).add(run.seed());
+            for (String problem : problemsOf(run.verdict()))
+                seedsByProblem
+                        .computeIfAbsent(problem, unused -> new ArrayList<>())
+                        .add(run.seed());
         List<String> sentences = new ArrayList<>();
-        seedsByProblem.forEach((problem, seeds) -> sentences.add("%s of %s runs %s, as with seed %s.".formatted(seeds.size(), point.runs().size(), problem, seeds.getFirst())));
+        seedsByProblem.forEach((problem, seeds) ->
+                sentences.add(
+                        "%s of %s runs %s, as with seed %s."
+                                .formatted(
+                                        seeds.size(),
+                                        point.runs().size(),
+                                        problem,
+                                        seeds.getFirst())));
         if (!point.verdict().gaps().isEmpty()) sentences.add(point.verdict().gaps().getLast());
         for (OperationResult operation : point.verdict().operations())
-            if (!operation.state().equals(OperationState.COMPLETED)) sentences.add("in %s of %s runs %s".formatted(Math.min(operation.count(), point.runs().size()), point.runs().size(), operation.describe()));
-        point.runs().stream().flatMap(run -> run.runSummary().stream()).flatMap(summary -> summary.cause().stream()).findFirst().ifPresent(sentences::add);
+            if (!operation.state().equals(OperationState.COMPLETED))
+                sentences.add(
+                        "in %s of %s runs %s"
+                                .formatted(
+                                        Math.min(operation.count(), point.runs().size()),
+                                        point.runs().size(),
+                                        operation.describe()));
+        point.runs().stream()
+                .flatMap(run -> run.runSummary().stream())
+                .flatMap(summary -> summary.cause().stream())
+                .findFirst()
+                .ifPresent(sentences::add);
         return sentences;
     }
 
     private static List<String> problemsOf(Verdict run) {
         List<String> problems = new ArrayList<>();
-        for (String name : run.violated()) problems.add(name.equals(Invariants.STEPS.name()) ? "failed a step" : "violated the invariant " + name);
-        if (problems.isEmpty() && run.outcome() != Outcome.PASSED) problems.add("were " + run.outcome().label());
+        for (String name : run.violated())
+            problems.add(
+                    name.equals(Invariants.STEPS.name())
+                            ? "failed a step"
+                            : "violated the invariant " + name);
+        if (problems.isEmpty() && run.outcome() != Outcome.PASSED)
+            problems.add("were " + run.outcome().label());
         if (run.endsInOutage()) problems.add("ended in an outage");
-        else if (run.hasAllowedFailure()) problems.add("went wrong in a way that the invariants allow");
+        else if (run.hasAllowedFailure())
+            problems.add("went wrong in a way that the invariants allow");
         return problems;
     }
-
 }

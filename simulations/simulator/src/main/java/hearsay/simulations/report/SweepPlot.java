@@ -1,36 +1,54 @@
 package hearsay.simulations.report;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.stream.DoubleStream;
-import hearsay.simulations.console.JsonObject;
-import java.util.List;
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.fault.Quantities;
-import java.util.function.ToDoubleFunction;
 import hearsay.simulations.runner.Variant;
 import hearsay.simulations.runner.VariantResults;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 
 /// The data from which a page plots every run of a sweep against its last setting.
 final class SweepPlot {
 
     private SweepPlot() {}
 
-    /// Gives each point its tick, its position, and the series of the other settings. Positions are in proportion if all values are numbers, times or sizes.
+    /// Gives each point its tick, its position, and the series of the other settings. Positions are
+    /// in proportion if all values are numbers, times or sizes.
     static JsonObject axisOf(List<VariantResults> points) {
         Variant first = points.getFirst().variant();
-        String name = List.copyOf((first.choice().isEmpty() ? first.settings() : first.choice()).keySet()).getLast();
-        List<String> ticks = points.stream().map(point -> point.variant().settings().getOrDefault(name, "")).toList();
-        List<String> series = points.stream().map(point -> seriesOf(point.variant(), name)).toList();
-        return new JsonObject().put("name", name).put("ticks", ticks).put("positions", positionsOf(ticks)).put("series", series);
+        String name =
+                List.copyOf((first.choice().isEmpty() ? first.settings() : first.choice()).keySet())
+                        .getLast();
+        List<String> ticks =
+                points.stream()
+                        .map(point -> point.variant().settings().getOrDefault(name, ""))
+                        .toList();
+        List<String> series =
+                points.stream().map(point -> seriesOf(point.variant(), name)).toList();
+        return new JsonObject()
+                .put("name", name)
+                .put("ticks", ticks)
+                .put("positions", positionsOf(ticks))
+                .put("series", series);
     }
 
     private static String seriesOf(Variant variant, String axis) {
-        return variant.settings().entrySet().stream().filter(entry -> !entry.getKey().equals(axis)).map(Object::toString).collect(Collectors.joining(" "));
+        return variant.settings().entrySet().stream()
+                .filter(entry -> !entry.getKey().equals(axis))
+                .map(Object::toString)
+                .collect(Collectors.joining(" "));
     }
 
     private static List<Double> positionsOf(List<String> ticks) {
-        List<ToDoubleFunction<String>> parsers = List.of(text -> Quantities.parseNumber(text.replaceFirst("%$", "")), text -> Quantities.parseDuration(text).toNanos(), Quantities::parseBytes);
+        List<ToDoubleFunction<String>> parsers =
+                List.of(
+                        text -> Quantities.parseNumber(text.replaceFirst("%$", "")),
+                        text -> Quantities.parseDuration(text).toNanos(),
+                        Quantities::parseBytes);
         for (var parser : parsers)
             try {
                 return ticks.stream().map(parser::applyAsDouble).toList();
@@ -42,9 +60,21 @@ final class SweepPlot {
     }
 
     static JsonObject toJson(MetricId metric, List<VariantResults> points) {
-        var limits = points.stream().flatMap(point -> point.scenario().criteria().limits().stream()).filter(limit -> limit.metric().equals(metric) && limit.appliesToEachRun()).distinct();
-        return new JsonObject().put("name", metric.name()).put("unit", metric.unit())
-                .put("limits", limits.map(limit -> new JsonObject().put("text", limit.text()).put("bound", limit.bound().limit())).toList())
+        var limits =
+                points.stream()
+                        .flatMap(point -> point.scenario().criteria().limits().stream())
+                        .filter(limit -> limit.metric().equals(metric) && limit.appliesToEachRun())
+                        .distinct();
+        return new JsonObject()
+                .put("name", metric.name())
+                .put("unit", metric.unit())
+                .put(
+                        "limits",
+                        limits.map(limit ->
+                                        new JsonObject()
+                                                .put("text", limit.text())
+                                                .put("bound", limit.bound().limit()))
+                                .toList())
                 .put("points", points.stream().map(point -> toJson(metric, point)).toList());
     }
 
@@ -54,8 +84,13 @@ final class SweepPlot {
         addCount(remarks, DoubleStream.of(values).filter(Double::isInfinite).count(), "never");
         addCount(remarks, DoubleStream.of(values).filter(Double::isNaN).count(), "not measured");
         addCount(remarks, point.runs().size() - values.length, "not needed");
-        point.verdict().incompleteOperation().ifPresent(operation -> addCount(remarks, operation.count(), operation.state().status().label()));
-        return new JsonObject().put("values", DoubleStream.of(values).filter(Double::isFinite).boxed().toList()).put("remarks", remarks);
+        point.verdict()
+                .incompleteOperation()
+                .ifPresent(operation ->
+                        addCount(remarks, operation.count(), operation.state().status().label()));
+        return new JsonObject()
+                .put("values", DoubleStream.of(values).filter(Double::isFinite).boxed().toList())
+                .put("remarks", remarks);
     }
 
     private static void addCount(List<String> remarks, long count, String word) {

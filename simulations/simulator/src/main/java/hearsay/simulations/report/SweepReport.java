@@ -1,34 +1,39 @@
 package hearsay.simulations.report;
 
-import java.util.LinkedHashSet;
-import java.util.Set;
-import java.util.ArrayList;
-import java.util.function.BiFunction;
-import hearsay.simulations.check.Invariants;
-import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.limit.Limit;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
+import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.MetricId;
-import hearsay.simulations.answer.Outcome;
-import hearsay.simulations.page.PageData;
-import hearsay.simulations.runner.Results;
-import hearsay.simulations.page.RunData;
-import hearsay.simulations.runner.SeedResult;
-import java.util.stream.Stream;
+import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.Table;
+import hearsay.simulations.limit.Limit;
+import hearsay.simulations.page.PageData;
+import hearsay.simulations.page.RunData;
+import hearsay.simulations.runner.Results;
 import hearsay.simulations.runner.Variant;
 import hearsay.simulations.runner.VariantResults;
-import hearsay.simulations.answer.Verdict;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /// The answer of a sweep, as text, JSON and a page.
 ///
 /// @param commandOf returns the command that shows the run of a variant with a seed
 /// @param command repeats the sweep
-public record SweepReport(Results results, BiFunction<Variant, Long, String> commandOf, String command) implements PageData {
+public record SweepReport(
+        Results results, BiFunction<Variant, Long, String> commandOf, String command)
+        implements PageData {
 
-    private static final List<MetricId> MAIN_METRICS = List.of(MetricId.OUTAGE, MetricId.FAILOVER, MetricId.NEEDLESS_FAILOVERS, MetricId.LOST_WRITES, MetricId.REFUSED_OPERATIONS, MetricId.AVAILABILITY, MetricId.P99_LATENCY);
+    private static final List<MetricId> MAIN_METRICS =
+            List.of(
+                    MetricId.OUTAGE,
+                    MetricId.FAILOVER,
+                    MetricId.NEEDLESS_FAILOVERS,
+                    MetricId.LOST_WRITES,
+                    MetricId.REFUSED_OPERATIONS,
+                    MetricId.AVAILABILITY,
+                    MetricId.P99_LATENCY);
 
     @Override
     public String title() {
@@ -47,14 +52,20 @@ public record SweepReport(Results results, BiFunction<Variant, Long, String> com
             }
         }
         Decision.Row first = decision().rows().getFirst();
-        return decision().format() + "\n" + table + "\nSee a run: " + commandOf.apply(first.worstCase().variant(), first.worstSeed()) + "\n";
+        return decision().format()
+                + "\n"
+                + table
+                + "\nSee a run: "
+                + commandOf.apply(first.worstCase().variant(), first.worstSeed())
+                + "\n";
     }
 
     public JsonObject toJson() {
         Verdict verdict = results.verdict();
         return new JsonObject()
                 .put("story", title())
-                .put("answer", answer()).put("decision", decision().toJson())
+                .put("answer", answer())
+                .put("decision", decision().toJson())
                 .put("outcome", verdict.outcome().label())
                 .put("result", verdict.toJson())
                 .put("points", points().stream().map(SweepReport::toJson).toList())
@@ -63,10 +74,17 @@ public record SweepReport(Results results, BiFunction<Variant, Long, String> com
 
     @Override
     public String json() {
-        return PageData.header("sweep", title(), results.first().scenario().description(), command).putAll(toJson()).put("plots", metrics().stream().map(metric -> SweepPlot.toJson(metric, points())).toList()).put("axis", SweepPlot.axisOf(points())).put("runs", worstRuns()).toString();
+        return PageData.header("sweep", title(), results.first().scenario().description(), command)
+                .putAll(toJson())
+                .put(
+                        "plots",
+                        metrics().stream()
+                                .map(metric -> SweepPlot.toJson(metric, points()))
+                                .toList())
+                .put("axis", SweepPlot.axisOf(points()))
+                .put("runs", worstRuns())
+                .toString();
     }
-
-
 
     private Decision decision() {
         return new Decision(results, commandOf);
@@ -80,54 +98,78 @@ public record SweepReport(Results results, BiFunction<Variant, Long, String> com
         List<String> sentences = new ArrayList<>(List.of(decision().headline()));
         sentences.addAll(new SweepFindings(results).warnings());
         for (VariantResults point : points())
-            for (String sentence : point.verdict().addLimitsTo(SweepFindings.describeProblems(point))) sentences.add(point.label() + ": " + sentence);
+            for (String sentence :
+                    point.verdict().addLimitsTo(SweepFindings.describeProblems(point)))
+                sentences.add(point.label() + ": " + sentence);
         return sentences;
     }
 
-
-
-
-
-
-
     /// Returns the metrics of the limits, and the main ones that are not zero in all runs.
     private List<MetricId> metrics() {
-        var limited = points().stream().flatMap(point -> point.scenario().criteria().limits().stream()).map(Limit::metric);
-        return Stream.concat(limited, MAIN_METRICS.stream().filter(this::isWorthShowing)).distinct().toList();
+        var limited =
+                points().stream()
+                        .flatMap(point -> point.scenario().criteria().limits().stream())
+                        .map(Limit::metric);
+        return Stream.concat(limited, MAIN_METRICS.stream().filter(this::isWorthShowing))
+                .distinct()
+                .toList();
     }
 
     private boolean isWorthShowing(MetricId metric) {
         // The availabilities of runs with different lengths cannot be compared.
-        if (metric.equals(MetricId.AVAILABILITY) && results.first().scenario().schedule().healthyTime().isPresent()) return false;
-        return points().stream().flatMap(point -> point.rows().stream()).anyMatch(row -> row.values().getOrDefault(metric.name(), 0.0) != 0);
+        if (metric.equals(MetricId.AVAILABILITY)
+                && results.first().scenario().schedule().healthyTime().isPresent()) return false;
+        return points().stream()
+                .flatMap(point -> point.rows().stream())
+                .anyMatch(row -> row.values().getOrDefault(metric.name(), 0.0) != 0);
     }
 
     private static JsonObject toJson(VariantResults point) {
-        return new JsonObject().put("settings", point.variant().settings()).put("outcome", point.verdict().outcome().label()).put("limits", point.verdict().limitsJson()).put("runs", point.runs().size()).put("result", point.verdict().toJson());
+        return new JsonObject()
+                .put("settings", point.variant().settings())
+                .put("outcome", point.verdict().outcome().label())
+                .put("limits", point.verdict().limitsJson())
+                .put("runs", point.runs().size())
+                .put("result", point.verdict().toJson());
     }
 
     private JsonObject toJson(MetricId metric) {
-        List<JsonObject> estimates = PointEstimate.of(metric, points()).stream().map(each -> each.toJson().put("worstRun", worstRunCommand(each.point(), metric))).toList();
-        return new JsonObject().put("name", metric.name()).put("heading", PointEstimate.headingOf(metric)).put("estimates", estimates);
+        List<JsonObject> estimates =
+                PointEstimate.of(metric, points()).stream()
+                        .map(each ->
+                                each.toJson()
+                                        .put("worstRun", worstRunCommand(each.point(), metric)))
+                        .toList();
+        return new JsonObject()
+                .put("name", metric.name())
+                .put("heading", PointEstimate.headingOf(metric))
+                .put("estimates", estimates);
     }
 
     private String worstRunCommand(VariantResults point, MetricId metric) {
         return commandOf.apply(point.variant(), point.worstSeed(metric));
     }
 
-    /// Returns the worst run of each setting, and then of each point and metric, as far as they fit into a page.
+    /// Returns the worst run of each setting, and then of each point and metric, as far as they fit
+    /// into a page.
     private List<JsonObject.Raw> worstRuns() {
         record Run(VariantResults point, long seed) {}
         Set<Run> wanted = new LinkedHashSet<>();
         decision().rows().forEach(row -> wanted.add(new Run(row.worstCase(), row.worstSeed())));
-        for (MetricId metric : metrics()) points().forEach(point -> wanted.add(new Run(point, point.worstSeed(metric))));
+        for (MetricId metric : metrics())
+            points().forEach(point -> wanted.add(new Run(point, point.worstSeed(metric))));
         List<JsonObject.Raw> runs = new ArrayList<>();
         int budget = SeedsPage.SIZE_BUDGET;
         for (Run run : wanted) {
             Variant variant = run.point.variant();
-            boolean hasFinished = run.point.runs().stream().anyMatch(each -> each.seed() == run.seed && each.runSummary().isPresent());
+            boolean hasFinished =
+                    run.point.runs().stream()
+                            .anyMatch(each ->
+                                    each.seed() == run.seed && each.runSummary().isPresent());
             if (budget <= 0 || !hasFinished || !variant.isInVirtualTime()) continue;
-            String json = new RunData(variant.replay(run.seed), commandOf.apply(variant, run.seed)).json();
+            String json =
+                    new RunData(variant.replay(run.seed), commandOf.apply(variant, run.seed))
+                            .json();
             budget -= json.length();
             runs.add(new JsonObject.Raw(json));
         }

@@ -1,8 +1,8 @@
 package hearsay.simulations.report;
 
-import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.console.Table;
+import hearsay.simulations.runner.SeedResult;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

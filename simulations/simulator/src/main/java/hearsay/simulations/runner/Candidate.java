@@ -1,11 +1,12 @@
 package hearsay.simulations.runner;
 
-import java.util.stream.Collectors;
+import hearsay.simulations.answer.Verdict;
 import java.util.List;
 import java.util.Map;
-import hearsay.simulations.answer.Verdict;
+import java.util.stream.Collectors;
 
-/// One combination of settings that the user could choose. It meets a limit only if it does so in all its cases.
+/// One combination of settings that the user could choose. It meets a limit only if it does so in
+/// all its cases.
 ///
 /// @param cases the results for each zone, machine or master, or else just one
 public record Candidate(List<VariantResults> cases) {
@@ -15,7 +16,11 @@ public record Candidate(List<VariantResults> cases) {
     }
 
     public String label() {
-        return settings().isEmpty() ? "the scenario" : settings().entrySet().stream().map(Object::toString).collect(Collectors.joining(" "));
+        return settings().isEmpty()
+                ? "the scenario"
+                : settings().entrySet().stream()
+                        .map(Object::toString)
+                        .collect(Collectors.joining(" "));
     }
 
     public Verdict verdict() {

@@ -1,10 +1,10 @@
 package hearsay.simulations.runner;
 
+import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.limit.Criteria;
+import hearsay.simulations.limit.Share;
 import hearsay.simulations.museum.BugSymptom;
 import java.util.List;
-import hearsay.simulations.answer.Outcome;
-import hearsay.simulations.limit.Share;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -20,27 +20,36 @@ public record ExhibitResults(BugSymptom symptom, VariantResults withBug, Variant
     public SortedSet<Long> seedsWithSymptom(VariantResults variant) {
         SortedSet<Long> seeds = new TreeSet<>();
         for (SeedResult run : variant.runs())
-            if (run.runSummary().filter(summary -> symptom.appearsIn(run.metrics(), summary)).isPresent()) seeds.add(run.seed());
+            if (run.runSummary()
+                    .filter(summary -> symptom.appearsIn(run.metrics(), summary))
+                    .isPresent()) seeds.add(run.seed());
         return seeds;
     }
 
-    /// Returns whether the fix cures more seeds than chance explains, by the sign test on those that differ.
+    /// Returns whether the fix cures more seeds than chance explains, by the sign test on those
+    /// that differ.
     public boolean isSignificant() {
         SortedSet<Long> before = seedsWithSymptom(withBug);
         SortedSet<Long> after = seedsWithSymptom(withFix);
         int cured = (int) before.stream().filter(seed -> !after.contains(seed)).count();
         int harmed = (int) after.stream().filter(seed -> !before.contains(seed)).count();
-        return cured > 0 && new Share(cured, cured + harmed).isShownAbove(0.5, criteria().confidence().orElse(CONFIDENCE));
+        return cured > 0
+                && new Share(cured, cured + harmed)
+                        .isShownAbove(0.5, criteria().confidence().orElse(CONFIDENCE));
     }
 
-    /// The exhibit passes if the fix removes the symptom from all seeds, or significantly from at least half of them.
+    /// The exhibit passes if the fix removes the symptom from all seeds, or significantly from at
+    /// least half of them.
     public Outcome outcome() {
         if (!isComplete(withBug) || !isComplete(withFix)) return Outcome.UNDECIDED;
         int before = seedsWithSymptom(withBug).size();
         int after = seedsWithSymptom(withFix).size();
         boolean isShown = before > 0 && (after == 0 || (2 * after <= before && isSignificant()));
         if (!isShown || !withFix.verdict().violated().isEmpty()) return Outcome.VIOLATED;
-        boolean needsProof = criteria().confidence().isPresent() || criteria().isStrict() || Variant.isStrictMode();
+        boolean needsProof =
+                criteria().confidence().isPresent()
+                        || criteria().isStrict()
+                        || Variant.isStrictMode();
         return needsProof && !isSignificant() ? Outcome.UNDECIDED : Outcome.PASSED;
     }
 
@@ -49,14 +58,20 @@ public record ExhibitResults(BugSymptom symptom, VariantResults withBug, Variant
     }
 
     public String conclusion() {
-        if (!isComplete(withBug) || !isComplete(withFix)) return "Undecided: some runs did not reach their end.";
+        if (!isComplete(withBug) || !isComplete(withFix))
+            return "Undecided: some runs did not reach their end.";
         List<String> violated = withFix.verdict().violated();
-        if (!violated.isEmpty()) return "Violated with the fix: " + String.join(", ", violated) + ".";
+        if (!violated.isEmpty())
+            return "Violated with the fix: " + String.join(", ", violated) + ".";
         if (outcome() == Outcome.VIOLATED) return "These seeds do not show that the fix helps.";
-        return isSignificant() ? "The fix helps in more seeds than chance explains." : (outcome() == Outcome.PASSED ? "Warning" : "Undecided") + ": the difference could be chance. Use more seeds.";
+        return isSignificant()
+                ? "The fix helps in more seeds than chance explains."
+                : (outcome() == Outcome.PASSED ? "Warning" : "Undecided")
+                        + ": the difference could be chance. Use more seeds.";
     }
 
     private static boolean isComplete(VariantResults results) {
-        return results.runs().stream().filter(run -> run.runSummary().isPresent()).count() == results.variant().seeds().count();
+        return results.runs().stream().filter(run -> run.runSummary().isPresent()).count()
+                == results.variant().seeds().count();
     }
 }

@@ -1,23 +1,25 @@
 package hearsay.simulations.runner;
 
+import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.ScenarioRun;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.io.IOException;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
-import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioRun;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
 
-/// Runs the seeds of some variants, once. A campaign has one variant, an exhibit has two, and a sweep has a grid.
+/// Runs the seeds of some variants, once. A campaign has one variant, an exhibit has two, and a
+/// sweep has a grid.
 ///
-/// The results depend neither on the number of threads nor on interruptions. Simulated variants share the cores, and the others then run one after the other.
+/// The results depend neither on the number of threads nor on interruptions. Simulated variants
+/// share the cores, and the others then run one after the other.
 public final class Experiment {
 
     /// Follows the progress. It is called by one thread at a time.
@@ -53,17 +55,21 @@ public final class Experiment {
         variants.forEach(variant -> runs.add(new TreeMap<>()));
     }
 
-    /// Runs one seed of each scenario, and returns all that was recorded. [Verdict#of(RunResult)] judges such a run.
-    public static List<RunResult> record(List<Scenario> scenarios, long seed) throws IOException, InterruptedException {
+    /// Runs one seed of each scenario, and returns all that was recorded. [Verdict#of(RunResult)]
+    /// judges such a run.
+    public static List<RunResult> record(List<Scenario> scenarios, long seed)
+            throws IOException, InterruptedException {
         SortedMap<Integer, RunResult> recorded = new ConcurrentSkipListMap<>();
         List<Variant> variants = new ArrayList<>();
         for (Scenario scenario : scenarios) {
             int index = variants.size();
-            variants.add(Variant.of(scenario, SeedRange.of(seed, 1)).simulatedBy(unused -> {
-                RunResult run = ScenarioRun.runRecorded(scenario, seed);
-                recorded.put(index, run);
-                return SeedResult.of(run);
-            }));
+            variants.add(
+                    Variant.of(scenario, SeedRange.of(seed, 1))
+                            .simulatedBy(unused -> {
+                                RunResult run = ScenarioRun.runRecorded(scenario, seed);
+                                recorded.put(index, run);
+                                return SeedResult.of(run);
+                            }));
         }
         // The user's classes may keep state in static fields.
         boolean hasUserCode = !scenarios.getFirst().programs().isEmpty();
@@ -105,14 +111,14 @@ public final class Experiment {
     }
 
     public Results run() throws IOException, InterruptedException {
-        if (journal.isPresent()) journal.get().open(variants, this::add).forEach(listener::onMessage);
+        if (journal.isPresent())
+            journal.get().open(variants, this::add).forEach(listener::onMessage);
         runLocalVariants();
         for (int index = 0; index < variants.size(); index++)
-            if (variants.get(index).executor() instanceof Variant.External external) runExternal(index, external.runner());
+            if (variants.get(index).executor() instanceof Variant.External external)
+                runExternal(index, external.runner());
         return results();
     }
-
-
 
     /// Ends the experiment from another thread, and returns the runs so far.
     public synchronized Results interrupt() {
@@ -122,7 +128,8 @@ public final class Experiment {
 
     private synchronized Results results() {
         List<VariantResults> all = new ArrayList<>(finished);
-        for (int i = all.size(); i < variants.size(); i++) all.add(new VariantResults(variants.get(i), runs.get(i).values()));
+        for (int i = all.size(); i < variants.size(); i++)
+            all.add(new VariantResults(variants.get(i), runs.get(i).values()));
         return new Results(all, isChoice);
     }
 
@@ -139,10 +146,13 @@ public final class Experiment {
             threads = WorldPool.maxParallelism(variant.scenario(), threads);
         }
         try (var pool = new WorldPool(threads)) {
-            pool.forEachSeed(0, runCount, number -> {
-                var entry = Objects.requireNonNull(variantByFirstRun.floorEntry(number));
-                runLocal(entry.getValue(), number - entry.getKey());
-            });
+            pool.forEachSeed(
+                    0,
+                    runCount,
+                    number -> {
+                        var entry = Objects.requireNonNull(variantByFirstRun.floorEntry(number));
+                        runLocal(entry.getValue(), number - entry.getKey());
+                    });
         }
     }
 
@@ -150,11 +160,13 @@ public final class Experiment {
         Variant variant = variants.get(index);
         long seed = variant.seeds().from() + offset;
         start(index);
-        if (isMissing(index, seed)) complete(index, ((Variant.Local) variant.executor()).simulation().apply(seed));
+        if (isMissing(index, seed))
+            complete(index, ((Variant.Local) variant.executor()).simulation().apply(seed));
     }
 
     /// Hands each stretch of missing seeds to the runner.
-    private void runExternal(int index, SeedRunner runner) throws IOException, InterruptedException {
+    private void runExternal(int index, SeedRunner runner)
+            throws IOException, InterruptedException {
         start(index);
         SeedRange seeds = variants.get(index).seeds();
         int stretch = 0;
@@ -162,7 +174,9 @@ public final class Experiment {
             if (offset < seeds.count() && isMissing(index, seeds.from() + offset)) {
                 stretch++;
             } else if (stretch > 0) {
-                runner.run(SeedRange.of(seeds.from() + offset - stretch, stretch), run -> complete(index, run));
+                runner.run(
+                        SeedRange.of(seeds.from() + offset - stretch, stretch),
+                        run -> complete(index, run));
                 stretch = 0;
             }
         }
@@ -179,7 +193,9 @@ public final class Experiment {
     }
 
     private int missingCount(int index) {
-        return index < finished.size() ? 0 : variants.get(index).seeds().count() - runs.get(index).size();
+        return index < finished.size()
+                ? 0
+                : variants.get(index).seeds().count() - runs.get(index).size();
     }
 
     private synchronized void complete(int index, SeedResult run) {
@@ -192,7 +208,9 @@ public final class Experiment {
         runs.get(index).put(run.seed(), run);
         if (isLast.test(run)) lastSeed = Math.min(lastSeed, run.seed());
         listener.onRun(run);
-        for (int next = finished.size(); next < variants.size() && missingCount(next) == 0; next++) {
+        for (int next = finished.size();
+                next < variants.size() && missingCount(next) == 0;
+                next++) {
             var results = new VariantResults(variants.get(next), runs.get(next).values());
             runs.get(next).clear();
             finished.add(keepsRuns ? results : results.withoutRuns());

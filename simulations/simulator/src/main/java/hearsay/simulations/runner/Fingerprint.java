@@ -1,23 +1,23 @@
 package hearsay.simulations.runner;
 
-import java.util.zip.CRC32;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.JarURLConnection;
+import java.net.URISyntaxException;
 import java.net.URL;
-import java.util.UUID;
-import java.util.ArrayList;
-import java.util.zip.CheckedInputStream;
-import java.util.Collections;
-import java.util.stream.Collectors;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemNotFoundException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
-import java.io.IOException;
-import java.net.JarURLConnection;
-import java.util.List;
-import java.io.OutputStream;
 import java.nio.file.Path;
-import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.net.URISyntaxException;
-import java.nio.file.FileSystemNotFoundException;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
 import java.util.zip.ZipFile;
 
 /// Identifies programs by their content, whatever their paths and the times of their files.
@@ -32,15 +32,21 @@ public final class Fingerprint {
     /// Covers every jar and directory with classes of Hearsay, and the release of Java.
     static String ofHearsay() throws IOException {
         List<Path> roots = new ArrayList<>();
-        for (URL url : Collections.list(Fingerprint.class.getClassLoader().getResources("hearsay/"))) {
-            URL root = url.openConnection() instanceof JarURLConnection entry ? entry.getJarFileURL() : url;
+        for (URL url :
+                Collections.list(Fingerprint.class.getClassLoader().getResources("hearsay/"))) {
+            URL root =
+                    url.openConnection() instanceof JarURLConnection entry
+                            ? entry.getJarFileURL()
+                            : url;
             try {
                 roots.add(Path.of(root.toURI()));
             } catch (URISyntaxException | FileSystemNotFoundException e) {
                 throw new IOException("cannot identify the build of Hearsay in " + root, e);
             }
         }
-        if (roots.isEmpty()) throw new IOException("cannot identify the build of Hearsay, because its jar lists no directories");
+        if (roots.isEmpty())
+            throw new IOException(
+                    "cannot identify the build of Hearsay, because its jar lists no directories");
         return ofText(Runtime.version().feature() + ofFiles(roots));
     }
 
@@ -52,23 +58,32 @@ public final class Fingerprint {
                 for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
                     // With `--class-path .`, an experiment's own output is below the directory.
                     if (!file.equals(path) && isOutput(file)) continue;
-                    listing.append(path.relativize(file)).append(' ').append(checksumsOf(file)).append('\n');
+                    listing.append(path.relativize(file))
+                            .append(' ')
+                            .append(checksumsOf(file))
+                            .append('\n');
                 }
             }
         return ofText(listing.toString());
     }
 
     private static boolean isOutput(Path file) {
-        return !file.toString().endsWith(".class") && Stream.of("sweep.journal", ".hearsay-files").anyMatch(mark -> Files.exists(file.resolveSibling(mark)));
+        return !file.toString().endsWith(".class")
+                && Stream.of("sweep.journal", ".hearsay-files")
+                        .anyMatch(mark -> Files.exists(file.resolveSibling(mark)));
     }
 
     private static String checksumsOf(Path file) throws IOException {
         if (file.toString().endsWith(".jar"))
             try (var jar = new ZipFile(file.toFile())) {
-                return jar.stream().map(entry -> entry.getName() + " " + entry.getCrc()).collect(Collectors.joining("\n"));
+                return jar.stream()
+                        .map(entry -> entry.getName() + " " + entry.getCrc())
+                        .collect(Collectors.joining("\n"));
             }
         try (var in = new CheckedInputStream(Files.newInputStream(file), new CRC32())) {
-            return in.transferTo(OutputStream.nullOutputStream()) + " " + in.getChecksum().getValue();
+            return in.transferTo(OutputStream.nullOutputStream())
+                    + " "
+                    + in.getChecksum().getValue();
         }
     }
 }

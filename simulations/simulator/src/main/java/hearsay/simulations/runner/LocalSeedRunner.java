@@ -6,7 +6,6 @@ import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.scenario.RunResult;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
 /// Runs seeds in this JVM, so that a failure of the simulator affects only its own seed.
@@ -16,8 +15,6 @@ public record LocalSeedRunner(LongFunction<RunResult> run) {
 
     static final Invariant RUNS_TO_COMPLETION =
             new Invariant("runs-to-its-end", "The simulator itself does not fail.");
-
-
 
     /// Runs one seed. If the simulator fails, the verdict is unknown and the other seeds continue.
     public SeedResult runSeed(long seed) {

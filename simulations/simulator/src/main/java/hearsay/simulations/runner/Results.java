@@ -1,10 +1,10 @@
 package hearsay.simulations.runner;
 
-import java.util.stream.Collectors;
-import java.util.LinkedHashMap;
-import java.util.Collection;
-import java.util.List;
 import hearsay.simulations.answer.Verdict;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /// The results of an [Experiment], with its variants in their given order.
 ///
@@ -17,12 +17,19 @@ public record Results(List<VariantResults> variants, boolean isChoice) {
     }
 
     public Verdict verdict() {
-        if (isChoice) return Verdict.ofChoice(candidates().stream().map(Candidate::verdict).toList());
+        if (isChoice)
+            return Verdict.ofChoice(candidates().stream().map(Candidate::verdict).toList());
         return Verdict.ofEach(variants.stream().map(VariantResults::verdict).toList());
     }
 
     public List<Candidate> candidates() {
-        var byChoice = variants.stream().collect(Collectors.groupingBy(each -> each.variant().choice(), LinkedHashMap::new, Collectors.toList()));
+        var byChoice =
+                variants.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        each -> each.variant().choice(),
+                                        LinkedHashMap::new,
+                                        Collectors.toList()));
         return byChoice.values().stream().map(Candidate::new).toList();
     }
 

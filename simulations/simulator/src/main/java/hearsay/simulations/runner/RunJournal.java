@@ -1,31 +1,33 @@
 package hearsay.simulations.runner;
 
-import java.util.ArrayList;
-import java.util.function.BiConsumer;
-import java.io.BufferedReader;
-import java.nio.file.Files;
-import java.util.HashMap;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.util.List;
-import java.util.Map;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.util.Optional;
-import java.nio.file.Path;
-import hearsay.simulations.scenario.ScenarioFormatter;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.binary.ServerProgram;
-import java.util.SortedMap;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.StandardOpenOption;
-import java.util.TreeMap;
+import hearsay.simulations.scenario.ScenarioFormatter;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /// The finished runs of the experiments in one directory, so that an interrupted one resumes.
 ///
-/// Each line has a checksum of its rest, the key of the scenario, the key of the programs, and the run as JSON, separated by tabs. A line with `{}` as its run discards the earlier ones with its keys. Lines are only appended, and a run that cannot be read is made again.
+/// Each line has a checksum of its rest, the key of the scenario, the key of the programs, and the
+/// run as JSON, separated by tabs. A line with `{}` as its run discards the earlier ones with its
+/// keys. Lines are only appended, and a run that cannot be read is made again.
 public final class RunJournal {
 
     public static final String FILE = "sweep.journal";
@@ -35,7 +37,8 @@ public final class RunJournal {
 
     private static final String DISCARD = "{}";
 
-    private static final ObjectMapper JSON = JsonMapper.builder().addModules(new Jdk8Module(), new SealedTypesModule()).build();
+    private static final ObjectMapper JSON =
+            JsonMapper.builder().addModules(new Jdk8Module(), new SealedTypesModule()).build();
 
     /// @param scenario covers the resolved scenario without its limits, and the runtime
     /// @param programs covers the content of Hearsay, the servers and the user's classes
@@ -50,7 +53,8 @@ public final class RunJournal {
     private int damagedCount;
     private int otherBuildCount;
 
-    /// @param otherPrograms those that the scenarios do not name: the user's class path, or the servers of real processes
+    /// @param otherPrograms those that the scenarios do not name: the user's class path, or the
+    ///   servers of real processes
     /// @param resumes false to make all runs again
     public RunJournal(Path directory, List<Path> otherPrograms, boolean resumes) {
         this.directory = directory;
@@ -59,7 +63,8 @@ public final class RunJournal {
     }
 
     /// Passes on each saved run with the index of its variant, and returns messages for the user.
-    List<String> open(List<Variant> newVariants, BiConsumer<Integer, SeedResult> onSaved) throws IOException {
+    List<String> open(List<Variant> newVariants, BiConsumer<Integer, SeedResult> onSaved)
+            throws IOException {
         variants = newVariants;
         Files.createDirectories(directory);
         computeKeys();
@@ -69,7 +74,10 @@ public final class RunJournal {
             return List.of();
         }
         Map<Key, SortedMap<Long, SeedResult>> saved = new HashMap<>(); // never iterated
-        try (var reader = new BufferedReader(new InputStreamReader(Files.newInputStream(file()), StandardCharsets.UTF_8))) {
+        try (var reader =
+                new BufferedReader(
+                        new InputStreamReader(
+                                Files.newInputStream(file()), StandardCharsets.UTF_8))) {
             reader.lines().filter(line -> !line.isBlank()).forEach(line -> read(line, saved));
         }
         int reusedCount = 0;
@@ -88,16 +96,22 @@ public final class RunJournal {
         for (Variant variant : variants) {
             ServerPlan servers = variant.scenario().world().servers();
             List<Path> paths = servers.programs().stream().map(ServerProgram::path).toList();
-            if (!contentByPaths.containsKey(paths)) contentByPaths.put(paths, Fingerprint.ofFiles(paths));
+            if (!contentByPaths.containsKey(paths))
+                contentByPaths.put(paths, Fingerprint.ofFiles(paths));
             List<Boolean> areReal = servers.initial().stream().map(Optional::isPresent).toList();
-            String scenario = ScenarioFormatter.of(variant.scenario().withoutCriteria()) + variant.runtime();
-            keys.add(new Key(Fingerprint.ofText(scenario), Fingerprint.ofText(shared + areReal + contentByPaths.get(paths))));
+            String scenario =
+                    ScenarioFormatter.of(variant.scenario().withoutCriteria()) + variant.runtime();
+            keys.add(
+                    new Key(
+                            Fingerprint.ofText(scenario),
+                            Fingerprint.ofText(shared + areReal + contentByPaths.get(paths))));
         }
     }
 
     private void read(String line, Map<Key, SortedMap<Long, SeedResult>> saved) {
         String[] fields = line.split("\t", 4);
-        if (fields.length < 4 || !fields[0].equals(Fingerprint.ofText(line.substring(fields[0].length() + 1)))) {
+        if (fields.length < 4
+                || !fields[0].equals(Fingerprint.ofText(line.substring(fields[0].length() + 1)))) {
             if (line.endsWith(OLD_END)) oldCount++;
             else damagedCount++;
             return;
@@ -119,17 +133,33 @@ public final class RunJournal {
 
     private List<String> describe(int reusedCount) {
         List<String> messages = new ArrayList<>();
-        if (reusedCount > 0) messages.add("Reusing %s from %s.".formatted(reusedCount == 1 ? "1 run" : reusedCount + " runs", file()));
-        if (reusedCount == variants.stream().mapToLong(variant -> variant.seeds().count()).sum()) return messages;
+        if (reusedCount > 0)
+            messages.add(
+                    "Reusing %s from %s."
+                            .formatted(reusedCount == 1 ? "1 run" : reusedCount + " runs", file()));
+        if (reusedCount == variants.stream().mapToLong(variant -> variant.seeds().count()).sum())
+            return messages;
         String unused = "%s saved runs are not reused, because %s.";
-        if (oldCount > 0) messages.add(unused.formatted(oldCount, "an earlier release made them, and did not record its build"));
-        if (otherBuildCount > 0) messages.add(unused.formatted(otherBuildCount, "they were made with another build of Hearsay, Java, the server or your classes"));
-        if (damagedCount > 0) messages.add(unused.formatted(damagedCount, "their lines are damaged"));
-        if (messages.isEmpty()) messages.add("The saved runs are not reused, because they have another scenario or other seeds.");
+        if (oldCount > 0)
+            messages.add(
+                    unused.formatted(
+                            oldCount,
+                            "an earlier release made them, and did not record its build"));
+        if (otherBuildCount > 0)
+            messages.add(
+                    unused.formatted(
+                            otherBuildCount,
+                            "they were made with another build of Hearsay, Java, the server or your classes"));
+        if (damagedCount > 0)
+            messages.add(unused.formatted(damagedCount, "their lines are damaged"));
+        if (messages.isEmpty())
+            messages.add(
+                    "The saved runs are not reused, because they have another scenario or other seeds.");
         return messages;
     }
 
-    /// A run that the simulator could not finish is not saved. Neither is the failure of a simulated real server, which Ctrl-C may have caused.
+    /// A run that the simulator could not finish is not saved. Neither is the failure of a
+    /// simulated real server, which Ctrl-C may have caused.
     void append(int variant, SeedResult run) {
         boolean hasServers = variants.get(variant).scenario().world().servers().hasRealServers();
         if (run.runSummary().isEmpty() || (hasServers && !run.failedVerdicts().isEmpty())) return;
@@ -143,7 +173,8 @@ public final class RunJournal {
     private void append(Key key, String json) {
         String rest = String.join("\t", key.scenario, key.programs, json);
         // The line break comes first, so that an incomplete line does not damage the next.
-        byte[] line = ("\n" + Fingerprint.ofText(rest) + "\t" + rest).getBytes(StandardCharsets.UTF_8);
+        byte[] line =
+                ("\n" + Fingerprint.ofText(rest) + "\t" + rest).getBytes(StandardCharsets.UTF_8);
         try {
             Files.write(file(), line, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         } catch (IOException e) {

@@ -1,15 +1,14 @@
 package hearsay.simulations.runner;
 
-import hearsay.simulations.answer.Uncertainty;
-import java.util.Map;
 import hearsay.simulations.answer.RunRow;
-import hearsay.simulations.answer.OutcomeReport;
 import hearsay.simulations.answer.RunSummary;
+import hearsay.simulations.answer.Uncertainty;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.scenario.RunResult;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// The compact result of one seed in a campaign.
@@ -69,8 +68,14 @@ public record SeedResult(
     }
 
     public RunRow toRow() {
-        return runSummary.map(summary -> summary.toRow(metrics)).orElseGet(() -> new RunRow(seed, verdict().outcome(), Map.of(), Uncertainty.UNKNOWN, Optional.empty()));
+        return runSummary
+                .map(summary -> summary.toRow(metrics))
+                .orElseGet(() ->
+                        new RunRow(
+                                seed,
+                                verdict().outcome(),
+                                Map.of(),
+                                Uncertainty.UNKNOWN,
+                                Optional.empty()));
     }
-
-
 }

@@ -1,21 +1,22 @@
 package hearsay.simulations.runner;
 
-import java.util.Collections;
-import java.util.LinkedHashMap;
-import hearsay.simulations.scenario.Schedule;
-import java.util.stream.Collectors;
 import hearsay.simulations.limit.Criteria;
-import java.util.function.LongFunction;
-import java.util.Map;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.simulations.scenario.Schedule;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// One scenario of an [Experiment], with its seeds and the place where they run.
 ///
 /// @param settings distinguish it from the other variants; empty if there are none
-public record Variant(Map<String, String> settings, Scenario scenario, SeedRange seeds, Executor executor) {
+public record Variant(
+        Map<String, String> settings, Scenario scenario, SeedRange seeds, Executor executor) {
 
     public sealed interface Executor {}
 
@@ -28,14 +29,20 @@ public record Variant(Map<String, String> settings, Scenario scenario, SeedRange
     public static Variant of(Scenario scenario, SeedRange seeds) {
         scenario.schedule().requireOneCase();
         boolean isStrict = !scenario.criteria().limits().isEmpty() && isStrictMode();
-        Scenario judged = isStrict ? scenario.withCriteria(scenario.criteria().with(Criteria.STRICT)) : scenario;
+        Scenario judged =
+                isStrict
+                        ? scenario.withCriteria(scenario.criteria().with(Criteria.STRICT))
+                        : scenario;
         var runner = new LocalSeedRunner(seed -> ScenarioRun.of(scenario, seed));
         return new Variant(Map.of(), judged, seeds, new Local(runner::runSeed));
     }
 
-    /// As in the test kit, an unknown value switches the mode on, so that a typo cannot switch a check off.
+    /// As in the test kit, an unknown value switches the mode on, so that a typo cannot switch a
+    /// check off.
     static boolean isStrictMode() {
-        return Stream.of(System.getProperty("hearsay.strict", ""), System.getenv().getOrDefault("HEARSAY_STRICT", ""))
+        return Stream.of(
+                        System.getProperty("hearsay.strict", ""),
+                        System.getenv().getOrDefault("HEARSAY_STRICT", ""))
                 .anyMatch(value -> !value.strip().matches("(?i)|0|false|no|off"));
     }
 
@@ -43,7 +50,8 @@ public record Variant(Map<String, String> settings, Scenario scenario, SeedRange
         return new Variant(newSettings, scenario, seeds, executor);
     }
 
-    /// For callers that need more of a run than its summary. Several threads call the function at once.
+    /// For callers that need more of a run than its summary. Several threads call the function at
+    /// once.
     public Variant simulatedBy(LongFunction<SeedResult> simulation) {
         return new Variant(settings, scenario, seeds, new Local(simulation));
     }
@@ -67,7 +75,9 @@ public record Variant(Map<String, String> settings, Scenario scenario, SeedRange
 
     /// Returns the case of an `each` target that it tries; "" if the scenario has none.
     public String eachCase() {
-        return scenario.parameters().containsKey(Schedule.EACH) ? "" : settings.getOrDefault(Schedule.EACH, "");
+        return scenario.parameters().containsKey(Schedule.EACH)
+                ? ""
+                : settings.getOrDefault(Schedule.EACH, "");
     }
 
     /// Returns the settings that the user can choose, which are all but the [#eachCase].

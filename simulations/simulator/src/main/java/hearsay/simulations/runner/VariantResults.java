@@ -1,20 +1,20 @@
 package hearsay.simulations.runner;
 
+import hearsay.simulations.answer.OutcomeReport;
+import hearsay.simulations.answer.RunRow;
+import hearsay.simulations.answer.RunSummary;
+import hearsay.simulations.answer.Verdict;
+import hearsay.simulations.check.Metric;
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.limit.Estimate;
+import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.stream.DoubleStream;
-import hearsay.simulations.limit.Estimate;
 import java.util.List;
-import hearsay.simulations.check.Metric;
-import hearsay.simulations.check.MetricId;
 import java.util.Optional;
-import hearsay.simulations.answer.OutcomeReport;
-import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.answer.RunRow;
-import hearsay.simulations.answer.RunSummary;
-import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.answer.Verdict;
+import java.util.stream.DoubleStream;
 
 /// The runs of one variant in the order of their seeds, and the verdict on them.
 public final class VariantResults {
@@ -28,7 +28,12 @@ public final class VariantResults {
         this.variant = variant;
         this.runs = List.copyOf(runs);
         rows = runs.stream().map(SeedResult::toRow).toList();
-        verdict = Verdict.ofRuns(runs.stream().map(SeedResult::verdict).toList(), rows, variant.seeds().count(), variant.scenario().criteria());
+        verdict =
+                Verdict.ofRuns(
+                        runs.stream().map(SeedResult::verdict).toList(),
+                        rows,
+                        variant.seeds().count(),
+                        variant.scenario().criteria());
     }
 
     private VariantResults(Variant variant, Verdict verdict) {
@@ -45,7 +50,9 @@ public final class VariantResults {
     /// Judges finished runs of one scenario with consecutive seeds.
     public static VariantResults of(List<RunResult> runs) {
         RunResult first = runs.getFirst();
-        return new VariantResults(Variant.of(first.scenario(), SeedRange.of(first.seed(), runs.size())), runs.stream().map(SeedResult::of).toList());
+        return new VariantResults(
+                Variant.of(first.scenario(), SeedRange.of(first.seed(), runs.size())),
+                runs.stream().map(SeedResult::of).toList());
     }
 
     public Variant variant() {
@@ -78,9 +85,13 @@ public final class VariantResults {
 
     /// Returns the sentences that summarize the runs and their limits.
     public List<String> answer() {
-        List<RunSummary> summaries = runs.stream().flatMap(run -> run.runSummary().stream()).toList();
+        List<RunSummary> summaries =
+                runs.stream().flatMap(run -> run.runSummary().stream()).toList();
         List<String> sentences = new ArrayList<>();
-        if (summaries.size() < runs.size()) sentences.add("%s of %s runs did not reach their end.".formatted(runs.size() - summaries.size(), runs.size()));
+        if (summaries.size() < runs.size())
+            sentences.add(
+                    "%s of %s runs did not reach their end."
+                            .formatted(runs.size() - summaries.size(), runs.size()));
         if (!summaries.isEmpty()) sentences.addAll(OutcomeReport.of(summaries));
         return verdict.addLimitsTo(sentences);
     }
@@ -92,18 +103,29 @@ public final class VariantResults {
 
     /// Leaves out the runs that needed no failover, if the metric is the time of one.
     public double[] neededValuesOf(MetricId metric) {
-        return rows.stream().filter(row -> row.needs(metric)).mapToDouble(row -> row.valueOf(metric)).toArray();
+        return rows.stream()
+                .filter(row -> row.needs(metric))
+                .mapToDouble(row -> row.valueOf(metric))
+                .toArray();
     }
 
-    /// Is empty unless every run has measured the metric, because those that have not may be the worst.
+    /// Is empty unless every run has measured the metric, because those that have not may be the
+    /// worst.
     public Optional<Estimate> estimate(MetricId metric) {
         double[] values = neededValuesOf(metric);
-        boolean isComplete = values.length > 0 && rows.size() == variant.seeds().count() && DoubleStream.of(values).noneMatch(Double::isNaN);
+        boolean isComplete =
+                values.length > 0
+                        && rows.size() == variant.seeds().count()
+                        && DoubleStream.of(values).noneMatch(Double::isNaN);
         return isComplete ? Optional.of(Estimate.of(metric, values)) : Optional.empty();
     }
 
     public long worstSeed(MetricId metric) {
         int sign = metric.isLowWorse() ? -1 : 1;
-        return rows.stream().filter(row -> row.needs(metric)).max(Comparator.comparingDouble(row -> sign * row.valueOf(metric))).map(RunRow::seed).orElse(variant.seeds().from());
+        return rows.stream()
+                .filter(row -> row.needs(metric))
+                .max(Comparator.comparingDouble(row -> sign * row.valueOf(metric)))
+                .map(RunRow::seed)
+                .orElse(variant.seeds().from());
     }
 }

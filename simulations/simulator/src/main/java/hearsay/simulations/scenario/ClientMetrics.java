@@ -9,8 +9,6 @@ import hearsay.simulations.check.OperationOutcome;
 import hearsay.simulations.statistics.Sample;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /// Client-side metrics: operation counts by outcome, latencies, and the time for which a shard
 /// served no operation.

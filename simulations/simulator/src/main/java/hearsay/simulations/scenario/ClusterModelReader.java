@@ -1,21 +1,21 @@
 package hearsay.simulations.scenario;
 
 import hearsay.node.config.Directives;
-import java.time.Duration;
-import java.util.Map;
-import hearsay.simulations.world.Original;
 import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.syntax.ScenarioSection;
+import hearsay.simulations.world.ObservedNode;
+import hearsay.simulations.world.Original;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import hearsay.simulations.syntax.ScenarioSection;
-import hearsay.simulations.world.ObservedNode;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 
 /// Parses the keys `like` and `places` of a scenario's world, which copy the topology of a real
 /// cluster.
@@ -33,8 +33,7 @@ final class ClusterModelReader {
     private ClusterModelReader() {}
 
     /// @param scenario the scenario file, against which other paths are resolved
-    /// @return a model without nodes if `like`
-    ///   is absent
+    /// @return a model without nodes if `like` is absent
     static ClusterReader.Model read(
             ScenarioSection world, String scenario, ClusterReader clusterReader, int firstPort) {
         var locationsFile =
@@ -51,7 +50,16 @@ final class ClusterModelReader {
             return ClusterReader.Model.NONE;
         }
 
-        var model = world.read("like", ClusterReader.Model.NONE, name -> validate(clusterReader.read(resolveSibling(scenario, name), locationsFile, firstPort)));
+        var model =
+                world.read(
+                        "like",
+                        ClusterReader.Model.NONE,
+                        name ->
+                                validate(
+                                        clusterReader.read(
+                                                resolveSibling(scenario, name),
+                                                locationsFile,
+                                                firstPort)));
         if (model.group().isPresent()) return model;
         for (String key : world.presentKeys(CONFLICTING_KEYS))
             world.errors()
@@ -69,7 +77,7 @@ final class ClusterModelReader {
     }
 
     private static ClusterReader.Model validate(ClusterReader.Model model) {
-List<ObservedNode> nodes = model.nodes();
+        List<ObservedNode> nodes = model.nodes();
         if (nodes.isEmpty())
             throw new IllegalArgumentException("that cluster has no nodes; expected at least one");
         long zonedCount = nodes.stream().filter(node -> !node.overrides().zone().isEmpty()).count();
@@ -95,7 +103,8 @@ List<ObservedNode> nodes = model.nodes();
                 .toList();
     }
 
-    /// Returns the copied directives without those that the scenario sets itself, under any of their names.
+    /// Returns the copied directives without those that the scenario sets itself, under any of
+    /// their names.
     static SortedMap<String, String> override(Map<String, String> copied, Set<String> stated) {
         SortedMap<String, String> rest = new TreeMap<>(copied);
         for (String name : stated) {
@@ -105,19 +114,39 @@ List<ObservedNode> nodes = model.nodes();
         return rest;
     }
 
-    /// Adds the notes of a saved scenario, and notes on the settings that are not the deployment's own.
-    static Original originalOf(ClusterReader.Model model, ScenarioSection world, Duration nodeTimeout, Map<String, String> stated) {
+    /// Adds the notes of a saved scenario, and notes on the settings that are not the deployment's
+    /// own.
+    static Original originalOf(
+            ClusterReader.Model model,
+            ScenarioSection world,
+            Duration nodeTimeout,
+            Map<String, String> stated) {
         List<String> notes = new ArrayList<>(world.lines("notes"));
         notes.addAll(model.original().notes());
-        if (model.group().isEmpty() && !model.nodes().isEmpty() && model.nodeTimeout().isEmpty() && !world.has("node-timeout"))
-            notes.add("The input does not show cluster-node-timeout, so the copy has %s. Redis' default is 15s.".formatted(Quantities.of(nodeTimeout)));
+        if (model.group().isEmpty()
+                && !model.nodes().isEmpty()
+                && model.nodeTimeout().isEmpty()
+                && !world.has("node-timeout"))
+            notes.add(
+                    "The input does not show cluster-node-timeout, so the copy has %s. Redis' default is 15s."
+                            .formatted(Quantities.of(nodeTimeout)));
         SortedSet<String> replaced = new TreeSet<>(model.directives().keySet());
         model.nodes().forEach(node -> replaced.addAll(node.overrides().directives().keySet()));
         replaced.retainAll(stated.keySet());
-        if (model.nodeTimeout().isPresent() && world.has("node-timeout")) replaced.add("cluster-node-timeout");
+        if (model.nodeTimeout().isPresent() && world.has("node-timeout"))
+            replaced.add("cluster-node-timeout");
         if (model.version().isPresent() && world.has("version")) replaced.add("version");
-        if (model.group().isPresent()) replaced.addAll(world.section("sentinels").presentKeys(List.of("quorum", "down-after", "failover-timeout", "priorities")));
-        if (!replaced.isEmpty()) notes.add("The scenario replaces your " + String.join(", ", replaced) + ".");
+        if (model.group().isPresent())
+            replaced.addAll(
+                    world.section("sentinels")
+                            .presentKeys(
+                                    List.of(
+                                            "quorum",
+                                            "down-after",
+                                            "failover-timeout",
+                                            "priorities")));
+        if (!replaced.isEmpty())
+            notes.add("The scenario replaces your " + String.join(", ", replaced) + ".");
         return new Original(model.original().targets(), model.original().refusals(), notes);
     }
 }

@@ -1,15 +1,15 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.world.Original;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.world.ObservedNode;
+import hearsay.simulations.world.Original;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /// Reads the topology of a real cluster, for a scenario that models it.
 ///
@@ -19,13 +19,27 @@ public interface ClusterReader {
 
     /// A real deployment, in a form that a scenario can copy.
     ///
-    /// @param nodes the servers in the order of their ports in the copy, each with its own directives
+    /// @param nodes the servers in the order of their ports in the copy, each with its own
+    ///   directives
     /// @param version the server version to emulate; empty if unknown
     /// @param directives those that all servers share
     /// @param group present if it has Sentinels
-    record Model(List<ObservedNode> nodes, Optional<ServerVersion> version, Optional<Duration> nodeTimeout, SortedMap<String, String> directives, Optional<SentinelGroup> group, Original original) {
+    record Model(
+            List<ObservedNode> nodes,
+            Optional<ServerVersion> version,
+            Optional<Duration> nodeTimeout,
+            SortedMap<String, String> directives,
+            Optional<SentinelGroup> group,
+            Original original) {
 
-        static final Model NONE = new Model(List.of(), Optional.empty(), Optional.empty(), new TreeMap<>(), Optional.empty(), Original.NONE);
+        static final Model NONE =
+                new Model(
+                        List.of(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        new TreeMap<>(),
+                        Optional.empty(),
+                        Original.NONE);
     }
 
     /// @param priorities the priority of each replica
@@ -34,7 +48,8 @@ public interface ClusterReader {
             int quorum,
             List<Integer> priorities,
             Duration downAfter,
-            Duration failoverTimeout, List<String> options) {}
+            Duration failoverTimeout,
+            List<String> options) {}
 
     /// @param file the description of the cluster
     /// @param locationsFile the file that maps each address to a machine and a zone

@@ -1,9 +1,8 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.fault.When;
-import hearsay.simulations.limit.Limit;
+import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.protocol.ProtocolEvents;
 import hearsay.simulations.status.Observation;
 import hearsay.simulations.status.Observer;
@@ -45,7 +44,8 @@ public record Expectations(List<Step> steps, Criteria criteria) {
         return new Expectations(
                 steps.stream()
                         .map(step -> step.shiftPorts(offset, world.allPorts()::contains))
-                        .toList(), criteria);
+                        .toList(),
+                criteria);
     }
 
     /// Names what the steps need and an observer cannot see, as in `the message ping in line 7`.

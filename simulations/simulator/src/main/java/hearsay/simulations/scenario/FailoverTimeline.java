@@ -1,11 +1,11 @@
 package hearsay.simulations.scenario;
 
-import java.util.Comparator;
-import hearsay.simulations.shard.ShardHistory;
 import hearsay.gossip.model.NodeId;
 import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventNames;
+import hearsay.simulations.shard.ShardHistory;
+import java.util.Comparator;
 import java.util.Optional;
 
 /// A breakdown of the longest failover of a run into phases.
@@ -35,11 +35,14 @@ public record FailoverTimeline(
     /// Returns the longest failover, or empty if there was none or the event log does not explain
     /// it, as with manual and Sentinel failovers.
     public static Optional<FailoverTimeline> findLongest(EventLog eventLog, ShardHistory shards) {
-        var longest = shards.failovers().stream().filter(each -> each.failedNanos().isPresent()).max(Comparator.comparingLong(each -> each.durationNanos().orElseThrow()));
+        var longest =
+                shards.failovers().stream()
+                        .filter(each -> each.failedNanos().isPresent())
+                        .max(Comparator.comparingLong(each -> each.durationNanos().orElseThrow()));
         if (longest.isEmpty()) return Optional.empty();
         var failover = longest.get();
         long failedNanos = failover.failedNanos().orElseThrow();
-long detected = -1;
+        long detected = -1;
         long firstVoteRequest = -1;
         long lastVoteRequest = -1;
         for (EventLogEntry entry : eventLog.entries()) {

@@ -52,8 +52,12 @@ final class FaultReader {
 
     /// @param scenarioDuration the duration of the scenario
     /// @param events the event names that can trigger a fault
-    FaultReader(WorldPlan world, Duration scenarioDuration, Collection<String> events, EachTarget each) {
-this.each = each;
+    FaultReader(
+            WorldPlan world,
+            Duration scenarioDuration,
+            Collection<String> events,
+            EachTarget each) {
+        this.each = each;
         this.world = world;
         this.scenarioDuration = scenarioDuration;
         this.events = events;
@@ -169,7 +173,9 @@ this.each = each;
     }
 
     private Fault resolveNames(Fault fault) {
-        return fault instanceof Fault.Order(String command) ? new Fault.Order(world.platform().original().resolveInCommand(command)) : fault;
+        return fault instanceof Fault.Order(String command)
+                ? new Fault.Order(world.platform().original().resolveInCommand(command))
+                : fault;
     }
 
     private void checkPods(Fault.OnPods request) {

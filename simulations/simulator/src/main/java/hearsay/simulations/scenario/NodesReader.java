@@ -1,7 +1,5 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.world.Original;
-import java.util.Set;
 import hearsay.gossip.model.NodeId;
 import hearsay.gossip.model.SlotRange;
 import hearsay.gossip.model.SlotSet;
@@ -11,11 +9,13 @@ import hearsay.simulations.fault.Fault;
 import hearsay.simulations.syntax.ScenarioSection;
 import hearsay.simulations.world.NodeOverrides;
 import hearsay.simulations.world.ObservedNode;
+import hearsay.simulations.world.Original;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.random.RandomGeneratorFactory;
@@ -60,7 +60,8 @@ final class NodesReader {
     private NodesReader(ClusterReader.Model copy, Set<String> stated, int firstPort) {
         List<ObservedNode> model = copy.nodes();
         original = copy.original();
-        ObservedNode firstMaster = model.stream().filter(ObservedNode::isMaster).findFirst().orElse(model.getFirst());
+        ObservedNode firstMaster =
+                model.stream().filter(ObservedNode::isMaster).findFirst().orElse(model.getFirst());
         this.firstPort = firstPort;
         Map<NodeId, Integer> ports = new HashMap<>();
         SlotSet unassignedSlots = SlotSet.ALL;
@@ -70,11 +71,16 @@ final class NodesReader {
         }
         for (ObservedNode node : model) {
             var builder = new NodeBuilder();
-            builder.overrides = new NodeOverrides(node.overrides().machine(), node.overrides().zone(), ClusterModelReader.override(node.overrides().directives(), stated));
+            builder.overrides =
+                    new NodeOverrides(
+                            node.overrides().machine(),
+                            node.overrides().zone(),
+                            ClusterModelReader.override(node.overrides().directives(), stated));
             builder.master = Optional.ofNullable(node.master()).map(ports::get);
             builder.slots =
                     Optional.of(
-                            node.equals(firstMaster) ? node.slots().union(unassignedSlots)
+                            node.equals(firstMaster)
+                                    ? node.slots().union(unassignedSlots)
                                     : node.slots());
             builders.put(firstPort + builders.size(), builder);
         }
@@ -83,7 +89,9 @@ final class NodesReader {
     /// Returns the nodes of a real cluster, with the section's overrides applied.
     ///
     /// @return the nodes in port order
-    static List<ObservedNode> readFromModel(ClusterReader.Model model, Set<String> stated,
+    static List<ObservedNode> readFromModel(
+            ClusterReader.Model model,
+            Set<String> stated,
             ScenarioSection world,
             ScenarioSection nodes,
             int firstPort,
@@ -139,7 +147,7 @@ final class NodesReader {
     private void node(ScenarioSection nodes, String key, Optional<ServerVersion> version) {
         int next = firstPort + builders.size();
         String number = original.resolve(key);
-int port = number.matches("[0-9]{1,5}") ? Integer.parseInt(number) : 0;
+        int port = number.matches("[0-9]{1,5}") ? Integer.parseInt(number) : 0;
         if (port < firstPort || port > next) {
             nodes.errors()
                     .add(
@@ -160,14 +168,19 @@ int port = number.matches("[0-9]{1,5}") ? Integer.parseInt(number) : 0;
         }
         var own = DirectiveReader.readRedisConf(node.section("redis-conf"), version);
         own.putAll(ClusterModelReader.override(builder.overrides.directives(), own.keySet()));
-        builder.overrides = new NodeOverrides(node.text("machine", builder.overrides.machine()),
-                        node.text("zone", builder.overrides.zone()), own);
+        builder.overrides =
+                new NodeOverrides(
+                        node.text("machine", builder.overrides.machine()),
+                        node.text("zone", builder.overrides.zone()),
+                        own);
         node.close();
     }
 
     private int readMaster(ScenarioSection node) {
         String number = node.read("replica-of", "", original::resolve);
-        return number.matches("[0-9]{1,5}") ? Integer.parseInt(number) : node.integer("replica-of", firstPort);
+        return number.matches("[0-9]{1,5}")
+                ? Integer.parseInt(number)
+                : node.integer("replica-of", firstPort);
     }
 
     private List<ObservedNode> buildNodes() {

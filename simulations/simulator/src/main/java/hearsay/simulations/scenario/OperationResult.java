@@ -1,15 +1,15 @@
 package hearsay.simulations.scenario;
 
-import java.util.ArrayList;
-import hearsay.simulations.syntax.FaultFormatter;
-import hearsay.simulations.nemesis.FaultScheduler;
 import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.fault.Fault;
+import hearsay.simulations.fault.ScheduledFault;
+import hearsay.simulations.nemesis.FaultScheduler;
+import hearsay.simulations.syntax.FaultFormatter;
+import hearsay.simulations.testbed.OperationState;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import hearsay.simulations.testbed.OperationState;
-import hearsay.simulations.fault.ScheduledFault;
-import hearsay.simulations.fault.Fault;
 
 /// The result of a rolling restart, an upgrade, a rolling update, a drain or a reshard.
 ///
@@ -21,24 +21,43 @@ public record OperationResult(String kind, String fault, OperationState state, i
     /// Leaves out the operations that random faults begin, which may come at any time.
     public static List<OperationResult> of(FaultScheduler scheduler) {
         List<OperationResult> results = new ArrayList<>();
-        scheduler.operations().forEach((attempt, state) -> {
-            ScheduledFault scheduled = attempt.scheduled();
-            if (!(scheduled.fault() instanceof Fault.Random))
-                results.add(new OperationResult(kindOf(scheduled.fault()), FaultFormatter.summary(scheduled), state, 1));
-        });
+        scheduler
+                .operations()
+                .forEach((attempt, state) -> {
+                    ScheduledFault scheduled = attempt.scheduled();
+                    if (!(scheduled.fault() instanceof Fault.Random))
+                        results.add(
+                                new OperationResult(
+                                        kindOf(scheduled.fault()),
+                                        FaultFormatter.summary(scheduled),
+                                        state,
+                                        1));
+                });
         return merge(results);
     }
 
     private static String kindOf(Fault fault) {
-        if (fault instanceof Fault.RollingRestart restart && restart.version().isPresent()) return "upgrade";
-        return fault instanceof Fault.Reshard ? "reshard" : FaultFormatter.keyword(fault).replace('-', ' ');
+        if (fault instanceof Fault.RollingRestart restart && restart.version().isPresent())
+            return "upgrade";
+        return fault instanceof Fault.Reshard
+                ? "reshard"
+                : FaultFormatter.keyword(fault).replace('-', ' ');
     }
 
-    /// Counts the results of one operation with one status together, and keeps the detail of the first.
+    /// Counts the results of one operation with one status together, and keeps the detail of the
+    /// first.
     public static List<OperationResult> merge(List<OperationResult> results) {
         Map<List<?>, OperationResult> merged = new LinkedHashMap<>();
         for (OperationResult result : results)
-            merged.merge(List.of(result.fault, result.state.status()), result, (first, next) -> new OperationResult(first.kind, first.fault, first.state, first.count + next.count));
+            merged.merge(
+                    List.of(result.fault, result.state.status()),
+                    result,
+                    (first, next) ->
+                            new OperationResult(
+                                    first.kind,
+                                    first.fault,
+                                    first.state,
+                                    first.count + next.count));
         return List.copyOf(merged.values());
     }
 
@@ -52,11 +71,24 @@ public record OperationResult(String kind, String fault, OperationState state, i
     }
 
     public String describe() {
-        String advice = state.status() == OperationState.Status.UNFINISHED ? " To run until it is over, raise lasts and set ends-when-healthy." : "";
-        return summary() + (state.detail().isEmpty() ? "" : (isCompleted() ? ", but " : ": ") + state.detail()) + "." + advice;
+        String advice =
+                state.status() == OperationState.Status.UNFINISHED
+                        ? " To run until it is over, raise lasts and set ends-when-healthy."
+                        : "";
+        return summary()
+                + (state.detail().isEmpty()
+                        ? ""
+                        : (isCompleted() ? ", but " : ": ") + state.detail())
+                + "."
+                + advice;
     }
 
     public JsonObject toJson() {
-        return new JsonObject().put("kind", kind).put("fault", fault).put("status", state.status().label()).put("detail", state.detail()).put("count", count);
+        return new JsonObject()
+                .put("kind", kind)
+                .put("fault", fault)
+                .put("status", state.status().label())
+                .put("detail", state.detail())
+                .put("count", count);
     }
 }

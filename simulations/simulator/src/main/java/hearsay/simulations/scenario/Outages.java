@@ -29,7 +29,13 @@ public final class Outages {
     /// @param servedNanos the last success before it; -1 if none is known
     /// @param idleNanos the time before its last requests, in which no request tested the shard
     /// @param hasFailures whether a request failed in it
-    public record Outage(long fromNanos, long untilNanos, boolean isOngoing, long servedNanos, long idleNanos, boolean hasFailures) {
+    public record Outage(
+            long fromNanos,
+            long untilNanos,
+            boolean isOngoing,
+            long servedNanos,
+            long idleNanos,
+            boolean hasFailures) {
 
         Outage(long fromNanos, long untilNanos, boolean isOngoing) {
             this(fromNanos, untilNanos, isOngoing, -1, 0, false);
@@ -52,10 +58,20 @@ public final class Outages {
         Outage describe(long served, long from, long until, boolean isOngoing) {
             int next = invoked.countBelow(until);
             if (!isOngoing) next--;
-            while (next > 0 && next < invoked.size && ended.values[next - 1] > invoked.values[next]) next--;
+            while (next > 0 && next < invoked.size && ended.values[next - 1] > invoked.values[next])
+                next--;
             long lastEnd = next <= 0 ? -1 : ended.values[next - 1];
-            long idle = lastEnd < from ? 0 : (next < invoked.size ? invoked.values[next] : until) - lastEnd;
-            return new Outage(from, until, isOngoing, served, idle, ended.countBelow(until) > ended.countBelow(served + 1));
+            long idle =
+                    lastEnd < from
+                            ? 0
+                            : (next < invoked.size ? invoked.values[next] : until) - lastEnd;
+            return new Outage(
+                    from,
+                    until,
+                    isOngoing,
+                    served,
+                    idle,
+                    ended.countBelow(until) > ended.countBelow(served + 1));
         }
     }
 
@@ -106,7 +122,10 @@ public final class Outages {
                     forEachOutage(
                             times,
                             end,
-                            (served, from, until, isOngoing) -> { if (until - from >= minNanos) shardOutages.add(times.describe(served, from, until, isOngoing));
+                            (served, from, until, isOngoing) -> {
+                                if (until - from >= minNanos)
+                                    shardOutages.add(
+                                            times.describe(served, from, until, isOngoing));
                             });
                     outages.put(shard, shardOutages);
                 });

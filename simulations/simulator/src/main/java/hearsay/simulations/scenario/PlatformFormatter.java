@@ -24,7 +24,8 @@ final class PlatformFormatter {
         List<String> lines = new ArrayList<>();
         platform.data().ifPresent(data -> lines.add(format(data)));
         List<String> notes = platform.original().notes();
-        if (!notes.isEmpty()) lines.add("notes = " + notes.stream().map(ConfigUtil::quoteString).toList());
+        if (!notes.isEmpty())
+            lines.add("notes = " + notes.stream().map(ConfigUtil::quoteString).toList());
         var dns = platform.dns();
         if (!dns.equals(DnsPlan.DEFAULT))
             lines.add(

@@ -1,8 +1,8 @@
 package hearsay.simulations.scenario;
 
-import java.net.JarURLConnection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.JarURLConnection;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;
@@ -11,7 +11,6 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Lists the files in a resource directory, inside a jar or on the file system.
@@ -33,7 +32,8 @@ public final class ResourceDirectory {
             if (!uri.getScheme().equals("jar")) return names(Path.of(uri), suffix);
             // Opening a jar by its URI would fail while another thread has it open.
             var entry = (JarURLConnection) directory.openConnection();
-            try (FileSystem jar = FileSystems.newFileSystem(Path.of(entry.getJarFileURL().toURI()))) {
+            try (FileSystem jar =
+                    FileSystems.newFileSystem(Path.of(entry.getJarFileURL().toURI()))) {
                 return names(jar.getPath("/" + entry.getEntryName()), suffix);
             }
         } catch (IOException e) {

@@ -1,6 +1,5 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.shard.ShardHistory;
 import hearsay.simulations.belief.BeliefLog;
 import hearsay.simulations.check.CheckResults;
 import hearsay.simulations.check.History;
@@ -11,6 +10,7 @@ import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.RecordedMessage;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.nemesis.FaultScheduler;
+import hearsay.simulations.shard.ShardHistory;
 import hearsay.simulations.simulated.SimulatedTestbed;
 import hearsay.simulations.step.StepReport;
 import hearsay.simulations.world.World;
@@ -49,7 +49,9 @@ public record RunResult(
         List<String> coverageGaps,
         Optional<String> unobservedFault,
         List<String> caveats,
-        StepReport steps, ShardHistory shards, List<OperationResult> operations) {
+        StepReport steps,
+        ShardHistory shards,
+        List<OperationResult> operations) {
 
     public RunResult {
         verdicts = List.copyOf(verdicts);
@@ -72,10 +74,12 @@ public record RunResult(
             List<RecordedMessage> messages,
             BeliefLog beliefs,
             StepReport steps) {
-        ShardHistory shards = ScenarioMetrics.shardsOf(world.eventLog().entries(), scenario.world(), nemesis);
+        ShardHistory shards =
+                ScenarioMetrics.shardsOf(world.eventLog().entries(), scenario.world(), nemesis);
         List<Metric> metrics =
                 new ArrayList<>(
-                        ScenarioMetrics.of(world.eventLog().entries(), shards, history, scenario.world()));
+                        ScenarioMetrics.of(
+                                world.eventLog().entries(), shards, history, scenario.world()));
         metrics.addAll(PlatformMetrics.of(world));
         metrics.addAll(findings.metrics());
         var hits = testbed.clientFaultHits().values();
@@ -110,7 +114,10 @@ public record RunResult(
                 faults.results(),
                 gaps,
                 coverage.findUnobservedFault(),
-                caveats, steps, shards, OperationResult.of(nemesis));
+                caveats,
+                steps,
+                shards,
+                OperationResult.of(nemesis));
     }
 
     /// Combines the hashes of the event log, the client history and all network deliveries.
@@ -125,4 +132,3 @@ public record RunResult(
         return "%016x".formatted(hash);
     }
 }
-

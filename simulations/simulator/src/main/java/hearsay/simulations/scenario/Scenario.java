@@ -1,10 +1,10 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.fault.ArgumentChecks;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.ScheduledFault;
+import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.status.Observer;
 import hearsay.simulations.story.BadStory;
 import hearsay.simulations.syntax.SpellingSuggester;
@@ -284,7 +284,23 @@ public record Scenario(
 
     /// Returns a copy that has the same runs and the same fix, and is judged in another way.
     public Scenario withCriteria(Criteria criteria) {
-        return new Scenario(name, description, parameters, world, workloads, programs, faults, invariants, duration, settleTime, seed, commandLog, requiredInvariants, new Expectations(expectations.steps(), criteria), schedule, fix);
+        return new Scenario(
+                name,
+                description,
+                parameters,
+                world,
+                workloads,
+                programs,
+                faults,
+                invariants,
+                duration,
+                settleTime,
+                seed,
+                commandLog,
+                requiredInvariants,
+                new Expectations(expectations.steps(), criteria),
+                schedule,
+                fix);
     }
 
     /// Returns the scenario of one run among several. Limits apply only to them all.

@@ -1,7 +1,5 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.limit.Criteria;
-import java.util.OptionalDouble;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
@@ -17,6 +15,7 @@ import com.typesafe.config.ConfigValueType;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.fault.ScheduledFault;
+import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.limit.Limit;
 import hearsay.simulations.step.Step;
 import hearsay.simulations.story.BadStory;
@@ -31,6 +30,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -125,7 +125,7 @@ public final class ScenarioFile {
 
         WorldPlan world = WorldReader.read(root.section("world"), file, clusterReader);
         var each = new EachTarget(world, root.text(Schedule.EACH, "").strip());
-List<Step> steps = StepReader.read(root, world, each);
+        List<Step> steps = StepReader.read(root, world, each);
         Duration stepsTime =
                 steps.stream().map(Step::timeLimit).reduce(Duration.ZERO, Duration::plus);
         Duration duration = root.duration("lasts", Duration.ofSeconds(60).plus(stepsTime));
@@ -201,7 +201,14 @@ List<Step> steps = StepReader.read(root, world, each);
                 errors.add(root.originOf("limits"), "limits: " + e.getMessage());
             }
         }
-        return new Criteria(limits, root.read("confidence", OptionalDouble.empty(), Criteria::parseConfidence), root.flag("strict", false), root.read("conclusive", Optional.empty(), text -> Optional.of(Criteria.Conclusive.parse(text))));
+        return new Criteria(
+                limits,
+                root.read("confidence", OptionalDouble.empty(), Criteria::parseConfidence),
+                root.flag("strict", false),
+                root.read(
+                        "conclusive",
+                        Optional.empty(),
+                        text -> Optional.of(Criteria.Conclusive.parse(text))));
     }
 
     private static Duration defaultSettleTime(WorldPlan world) {
@@ -266,7 +273,10 @@ List<Step> steps = StepReader.read(root, world, each);
         Optional<ScheduledFault> parsed =
                 new FaultReader(scenario.world(), remaining, EventNames.triggers(), each)
                         .read(section, scenario.faults().isEmpty());
-if (!each.openCases().isEmpty()) errors.add(section.origin(), "each works only in a scenario file; expected one zone, machine or master");
+        if (!each.openCases().isEmpty())
+            errors.add(
+                    section.origin(),
+                    "each works only in a scenario file; expected one zone, machine or master");
         errors.throwIfAny();
         ScheduledFault scheduled = parsed.orElseThrow();
         return new ScheduledFault(
@@ -416,4 +426,3 @@ if (!each.openCases().isEmpty()) errors.add(section.origin(), "each works only i
                 : fileOrigin;
     }
 }
-

@@ -46,7 +46,9 @@ public final class ScenarioFormatter {
             text.appendList(
                     "limits",
                     scenario.criteria().limits().stream().map(limit -> quote(limit.text())));
-        scenario.criteria().options().forEach((name, value) -> text.appendLine(name + " = " + value));
+        scenario.criteria()
+                .options()
+                .forEach((name, value) -> text.appendLine(name + " = " + value));
         if (scenario.commandLog().isOn())
             text.appendLine(CommandLogReader.formatCapacity(scenario.commandLog()));
         text.appendInvariants(scenario);

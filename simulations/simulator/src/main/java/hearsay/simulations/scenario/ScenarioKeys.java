@@ -1,13 +1,13 @@
 package hearsay.simulations.scenario;
 
-import java.util.stream.Collectors;
-import java.util.Map;
-import java.util.stream.Stream;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Lists the keys of the scenario language that a scenario uses, so that a runtime can refuse those
 /// that it does not apply.
@@ -32,7 +32,10 @@ public final class ScenarioKeys {
     public static SortedSet<String> difference(Scenario first, Scenario second) {
         var before = toConfig(first).entrySet();
         var after = toConfig(second).entrySet();
-        return Stream.concat(before.stream(), after.stream()).filter(entry -> !before.contains(entry) || !after.contains(entry)).map(Map.Entry::getKey).collect(Collectors.toCollection(TreeSet::new));
+        return Stream.concat(before.stream(), after.stream())
+                .filter(entry -> !before.contains(entry) || !after.contains(entry))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /// Returns whether a key is the given one, or lies within its section.

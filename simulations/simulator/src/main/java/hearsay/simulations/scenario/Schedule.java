@@ -1,10 +1,10 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.story.BadStory;
 import hearsay.simulations.fault.ArgumentChecks;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.nemesis.FaultScheduler;
+import hearsay.simulations.story.BadStory;
 import hearsay.simulations.syntax.ScenarioSection;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,7 +27,8 @@ public record Schedule(Optional<Duration> healthyTime, boolean pairsFaults, List
     static Schedule read(ScenarioSection root, EachTarget each) {
         return new Schedule(
                 root.read(ENDS_WHEN_HEALTHY, Optional.empty(), Schedule::parseHealthyTime),
-                root.flag(PAIRED_FAULTS, false), root.build(each::openCases).orElse(List.of()));
+                root.flag(PAIRED_FAULTS, false),
+                root.build(each::openCases).orElse(List.of()));
     }
 
     private static Optional<Duration> parseHealthyTime(String text) {
@@ -47,8 +48,12 @@ public record Schedule(Optional<Duration> healthyTime, boolean pairsFaults, List
     /// @throws BadStory if the scenario stands for several cases
     public void requireOneCase() {
         if (cases.isEmpty()) return;
-        String text = "this runs one scenario, but the target has %s cases. Choose one, as with --set \"each=%s\", or try all with sim, run or Experiment.of";
-        throw new BadStory(List.of(new BadStory.Mistake(EACH, 0, text.formatted(cases.size(), cases.getFirst()))));
+        String text =
+                "this runs one scenario, but the target has %s cases. Choose one, as with --set \"each=%s\", or try all with sim, run or Experiment.of";
+        throw new BadStory(
+                List.of(
+                        new BadStory.Mistake(
+                                EACH, 0, text.formatted(cases.size(), cases.getFirst()))));
     }
 
     /// Schedules the faults of a run.

@@ -121,7 +121,15 @@ final class StepReader {
             case "wait" ->
                     new Step.Wait(section.read(keyword, DEFAULT_WITHIN, StepReader::parseTime));
             case "send" -> {
-                var command = new Fault.Order(section.required("command", "PING", text -> world.platform().original().resolveInCommand(text.strip())));
+                var command =
+                        new Fault.Order(
+                                section.required(
+                                        "command",
+                                        "PING",
+                                        text ->
+                                                world.platform()
+                                                        .original()
+                                                        .resolveInCommand(text.strip())));
                 if (ConfigTokenizer.split(command.command()) == null)
                     throw new IllegalArgumentException("command: expected balanced quotes");
                 yield new Step.Send(
@@ -244,7 +252,10 @@ final class StepReader {
     }
 
     private FieldCondition parseCondition(String field, String written) {
-String text = FieldType.of(field) == FieldType.NODES ? world.platform().original().resolve(written) : written;
+        String text =
+                FieldType.of(field) == FieldType.NODES
+                        ? world.platform().original().resolve(written)
+                        : written;
         List<String> words =
                 FieldType.wordsOf(field).stream()
                         .filter(word ->
@@ -328,4 +339,3 @@ String text = FieldType.of(field) == FieldType.NODES ? world.platform().original
         };
     }
 }
-

@@ -1,7 +1,5 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.world.NodeOverrides;
-import java.util.stream.Stream;
 import hearsay.node.proxy.OldConnections;
 import hearsay.simulations.fault.Latency;
 import hearsay.simulations.fault.Quantities;
@@ -11,6 +9,7 @@ import hearsay.simulations.syntax.VersionParser;
 import hearsay.simulations.world.HeartbeatMode;
 import hearsay.simulations.world.Layout;
 import hearsay.simulations.world.ManagedPlan;
+import hearsay.simulations.world.NodeOverrides;
 import hearsay.simulations.world.ObservedNode;
 import hearsay.simulations.world.SentinelPlan;
 import hearsay.simulations.world.WorldPlan;
@@ -18,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Parses the `world` section of a scenario file.
 ///
@@ -61,7 +61,8 @@ final class WorldReader {
         boolean nat = world.flag("nat", defaults.nat());
         int machines = world.integer("machines", defaults.layout().machines());
         var model = ClusterModelReader.read(world, scenario, clusterReader, firstPort);
-var nodeTimeout = world.duration("node-timeout", model.nodeTimeout().orElse(defaults.nodeTimeout()));
+        var nodeTimeout =
+                world.duration("node-timeout", model.nodeTimeout().orElse(defaults.nodeTimeout()));
         List<ObservedNode> modelNodes = model.nodes();
         Optional<SentinelGroup> group = model.group();
         int masters = group.isPresent() ? 1 : statedMasters;
@@ -71,10 +72,16 @@ var nodeTimeout = world.duration("node-timeout", model.nodeTimeout().orElse(defa
         var version = world.read("version", model.version(), VersionParser::parse);
         ScenarioSection nodes = world.section("nodes");
         var statedDirectives = DirectiveReader.readRedisConf(world.section("redis-conf"), version);
-        boolean isPlainGroup = group.isPresent() && nodes.keys().isEmpty() && modelNodes.stream().allMatch(node -> node.overrides().equals(NodeOverrides.NONE));
-        var observedNodes = modelNodes.isEmpty() || isPlainGroup
+        boolean isPlainGroup =
+                group.isPresent()
+                        && nodes.keys().isEmpty()
+                        && modelNodes.stream()
+                                .allMatch(node -> node.overrides().equals(NodeOverrides.NONE));
+        var observedNodes =
+                modelNodes.isEmpty() || isPlainGroup
                         ? NodesReader.read(nodes, masters, replicas, firstPort, version)
-                        : NodesReader.readFromModel(model, statedDirectives.keySet(), world, nodes, firstPort, version);
+                        : NodesReader.readFromModel(
+                                model, statedDirectives.keySet(), world, nodes, firstPort, version);
         var directives = ClusterModelReader.override(model.directives(), statedDirectives.keySet());
         directives.putAll(statedDirectives);
         version.ifPresent(serverVersion -> directives.put(VERSION_DIRECTIVE, serverVersion.id()));
@@ -133,7 +140,11 @@ var nodeTimeout = world.duration("node-timeout", model.nodeTimeout().orElse(defa
                         group.map(SentinelGroup::priorities).orElse(sentinelDefaults.priorities()),
                         WorldReader::parsePriorities);
         int sentinelsPerClient = sentinels.integer("clients-know", Math.max(1, sentinelCount));
-        var sentinelOptions = Stream.concat(group.stream().flatMap(real -> real.options().stream()), DirectiveReader.readSentinelConf(sentinels).stream()).toList();
+        var sentinelOptions =
+                Stream.concat(
+                                group.stream().flatMap(real -> real.options().stream()),
+                                DirectiveReader.readSentinelConf(sentinels).stream())
+                        .toList();
         sentinels.close();
         var sentinelPlan =
                 world.build(() ->
@@ -151,14 +162,19 @@ var nodeTimeout = world.duration("node-timeout", model.nodeTimeout().orElse(defa
         var layout =
                 world.build(() -> new Layout(machines, zones, betweenZones)).orElse(Layout.NONE);
         if (sentinelCount > 0) {
-            if (modelNodes.isEmpty() || group.isPresent()) NodesReader.checkUnderSentinels(nodes, firstPort, masters * (1L + replicas));
+            if (modelNodes.isEmpty() || group.isPresent())
+                NodesReader.checkUnderSentinels(nodes, firstPort, masters * (1L + replicas));
             else
                 world.errors()
                         .add(
                                 world.originOf("like"),
                                 "like copies a cluster, so it cannot be combined with sentinels; remove one of them");
         }
-        var platform = PlatformReader.read(world, sentinelCount == 0 && !world.has("managed")).copying(ClusterModelReader.originalOf(model, world, nodeTimeout, statedDirectives));
+        var platform =
+                PlatformReader.read(world, sentinelCount == 0 && !world.has("managed"))
+                        .copying(
+                                ClusterModelReader.originalOf(
+                                        model, world, nodeTimeout, statedDirectives));
         world.close();
 
         Optional<WorldPlan> plan =

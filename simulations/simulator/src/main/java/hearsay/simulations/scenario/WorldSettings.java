@@ -16,7 +16,8 @@ public final class WorldSettings {
         if (name.matches("world(\\.[\\w-]+)+")) return Optional.of(name);
         return switch (name) {
             case "version", "like", "places", "node-timeout" -> Optional.of("world." + name);
-            case "lasts", Schedule.EACH, Schedule.ENDS_WHEN_HEALTHY, Schedule.PAIRED_FAULTS -> Optional.of(name);
+            case "lasts", Schedule.EACH, Schedule.ENDS_WHEN_HEALTHY, Schedule.PAIRED_FAULTS ->
+                    Optional.of(name);
             case "cluster-node-timeout" -> Optional.of("world.node-timeout");
             // Many scenarios have a parameter of this name, which is not the directive.
             case "timeout" -> Optional.empty();

@@ -17,10 +17,13 @@ final class NodeTimeline {
 
     /// @param key distinguishes intervals that are open at once
     /// @param stopsServing whether clients certainly cannot write to the node meanwhile
-    record Interval(String key, LossCause cause, boolean stopsServing, long fromNanos, long untilNanos) {
+    record Interval(
+            String key, LossCause cause, boolean stopsServing, long fromNanos, long untilNanos) {
 
         private boolean isFailure() {
-            return cause == LossCause.DOWN || cause == LossCause.PAUSED || cause == LossCause.CUT_OFF;
+            return cause == LossCause.DOWN
+                    || cause == LossCause.PAUSED
+                    || cause == LossCause.CUT_OFF;
         }
     }
 
@@ -36,39 +39,76 @@ final class NodeTimeline {
 
     void end(String key, long nanos) {
         Interval interval = open.remove(key);
-        if (interval != null) closed.add(new Interval(key, interval.cause, interval.stopsServing, interval.fromNanos, nanos));
+        if (interval != null)
+            closed.add(
+                    new Interval(
+                            key, interval.cause, interval.stopsServing, interval.fromNanos, nanos));
     }
 
     /// Returns the intervals that reach beyond a time, in the order of their starts.
     List<Interval> since(long nanos) {
-        return Stream.concat(closed.stream(), open.values().stream()).filter(each -> each.untilNanos > nanos).sorted(Comparator.comparingLong(Interval::fromNanos)).toList();
+        return Stream.concat(closed.stream(), open.values().stream())
+                .filter(each -> each.untilNanos > nanos)
+                .sorted(Comparator.comparingLong(Interval::fromNanos))
+                .toList();
     }
 
-    /// Finds out why this master is being replaced. A failure that has ended can still be the cause, because an election goes on when the master returns.
+    /// Finds out why this master is being replaced. A failure that has ended can still be the
+    /// cause, because an election goes on when the master returns.
     ///
     /// @param order present if an operator has asked for the failover
     Onset explain(long masterSinceNanos, long nowNanos, long timeoutNanos, Optional<Onset> order) {
         List<Interval> all = since(masterSinceNanos);
         List<Interval> failures = all.stream().filter(Interval::isFailure).toList();
-        Optional<Interval> current = failures.stream().filter(each -> each.untilNanos == ShardHistory.OPEN).findFirst();
-        Optional<Interval> ended = failures.stream().filter(each -> each.untilNanos - each.fromNanos >= timeoutNanos / 4).max(Comparator.comparingLong(Interval::untilNanos));
+        Optional<Interval> current =
+                failures.stream().filter(each -> each.untilNanos == ShardHistory.OPEN).findFirst();
+        Optional<Interval> ended =
+                failures.stream()
+                        .filter(each -> each.untilNanos - each.fromNanos >= timeoutNanos / 4)
+                        .max(Comparator.comparingLong(Interval::untilNanos));
         if (current.isEmpty() && order.isPresent()) return order.get();
-        Optional<Interval> impairment = all.stream().filter(each -> each.cause == LossCause.IMPAIRED).max(Comparator.comparingLong(Interval::untilNanos).thenComparingLong(Interval::fromNanos));
+        Optional<Interval> impairment =
+                all.stream()
+                        .filter(each -> each.cause == LossCause.IMPAIRED)
+                        .max(
+                                Comparator.comparingLong(Interval::untilNanos)
+                                        .thenComparingLong(Interval::fromNanos));
         // A failure that has only just begun cannot have been detected.
-        Optional<Interval> detected = current.filter(each -> order.isPresent() || nowNanos - startOfChain(each, failures) >= timeoutNanos / 4);
+        Optional<Interval> detected =
+                current.filter(each ->
+                        order.isPresent()
+                                || nowNanos - startOfChain(each, failures) >= timeoutNanos / 4);
         long recentNanos = nowNanos - ShardTracker.failoverNanos(timeoutNanos);
-        Optional<Interval> recent = failures.stream().filter(each -> each.untilNanos >= recentNanos && Math.min(each.untilNanos, nowNanos) - each.fromNanos >= timeoutNanos / 4).findFirst();
+        Optional<Interval> recent =
+                failures.stream()
+                        .filter(each ->
+                                each.untilNanos >= recentNanos
+                                        && Math.min(each.untilNanos, nowNanos) - each.fromNanos
+                                                >= timeoutNanos / 4)
+                        .findFirst();
         Optional<Interval> chosen = detected.or(() -> recent).or(() -> impairment).or(() -> ended);
         if (chosen.isEmpty()) return new Onset(LossCause.UNKNOWN, OptionalLong.empty());
-        long from = Math.max(masterSinceNanos, chosen.get().isFailure() ? startOfChain(chosen.get(), failures) : chosen.get().fromNanos);
-        boolean wasDown = failures.stream().anyMatch(each -> each.cause == LossCause.DOWN && each.untilNanos > from);
-        return new Onset(wasDown ? LossCause.DOWN : order.isPresent() ? LossCause.ORDERED : chosen.get().cause, OptionalLong.of(from));
+        long from =
+                Math.max(
+                        masterSinceNanos,
+                        chosen.get().isFailure()
+                                ? startOfChain(chosen.get(), failures)
+                                : chosen.get().fromNanos);
+        boolean wasDown =
+                failures.stream()
+                        .anyMatch(each -> each.cause == LossCause.DOWN && each.untilNanos > from);
+        return new Onset(
+                wasDown
+                        ? LossCause.DOWN
+                        : order.isPresent() ? LossCause.ORDERED : chosen.get().cause,
+                OptionalLong.of(from));
     }
 
     private static long startOfChain(Interval last, List<Interval> failures) {
         long from = last.fromNanos;
         for (Interval earlier : failures.reversed())
-            if (earlier.untilNanos >= from - CONTIGUOUS_NANOS) from = Math.min(from, earlier.fromNanos);
+            if (earlier.untilNanos >= from - CONTIGUOUS_NANOS)
+                from = Math.min(from, earlier.fromNanos);
         return from;
     }
 }

@@ -1,7 +1,7 @@
 package hearsay.simulations.shard;
 
-import java.util.Comparator;
 import hearsay.simulations.console.JsonObject;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -12,21 +12,38 @@ import java.util.OptionalLong;
 ///
 /// @param failovers in the order of time
 /// @param endNanos when the faults ended
-public record ShardHistory(List<Tenure> tenures, List<Failover> failovers, List<Vacancy> vacancies, long endNanos) {
+public record ShardHistory(
+        List<Tenure> tenures, List<Failover> failovers, List<Vacancy> vacancies, long endNanos) {
 
     /// The end of something that has not ended.
     public static final long OPEN = Long.MAX_VALUE;
 
     /// The time for which one node was the master of a shard.
-    public record Tenure(int shard, String master, long fromNanos, long untilNanos, Optional<LossCause> endedBy) {
+    public record Tenure(
+            int shard,
+            String master,
+            long fromNanos,
+            long untilNanos,
+            Optional<LossCause> endedBy) {
 
         JsonObject toJson() {
-            return new JsonObject().put("shard", shard).put("master", master).put("fromNanos", fromNanos).put("untilNanos", untilNanos == OPEN ? null : untilNanos).put("endedBy", endedBy.map(LossCause::label).orElse(null));
+            return new JsonObject()
+                    .put("shard", shard)
+                    .put("master", master)
+                    .put("fromNanos", fromNanos)
+                    .put("untilNanos", untilNanos == OPEN ? null : untilNanos)
+                    .put("endedBy", endedBy.map(LossCause::label).orElse(null));
         }
     }
 
     /// @param failedNanos when its cause began; empty if the event log does not show that
-    public record Failover(int shard, String master, String successor, LossCause cause, OptionalLong failedNanos, long electedNanos) {
+    public record Failover(
+            int shard,
+            String master,
+            String successor,
+            LossCause cause,
+            OptionalLong failedNanos,
+            long electedNanos) {
 
         public OptionalLong durationNanos() {
             return failedNanos.stream().map(nanos -> electedNanos - nanos).findFirst();
@@ -37,19 +54,35 @@ public record ShardHistory(List<Tenure> tenures, List<Failover> failovers, List<
         }
 
         JsonObject toJson() {
-            return new JsonObject().put("shard", shard).put("master", master).put("successor", successor).put("cause", cause.label()).put("failedNanos", failedNanos.isPresent() ? failedNanos.getAsLong() : null).put("electedNanos", electedNanos);
+            return new JsonObject()
+                    .put("shard", shard)
+                    .put("master", master)
+                    .put("successor", successor)
+                    .put("cause", cause.label())
+                    .put("failedNanos", failedNanos.isPresent() ? failedNanos.getAsLong() : null)
+                    .put("electedNanos", electedNanos);
         }
     }
 
     /// A time in which a shard's master could not serve, for one reason. Several may overlap.
     ///
     /// @param isReplaced whether it ended in a failover, or led to one
-    public record Vacancy(int shard, String master, LossCause cause, long fromNanos, long untilNanos, boolean isReplaced) {}
+    public record Vacancy(
+            int shard,
+            String master,
+            LossCause cause,
+            long fromNanos,
+            long untilNanos,
+            boolean isReplaced) {}
 
     /// Returns the longest time for which a master was lost and not replaced.
     public Optional<Vacancy> longestWithoutFailover() {
         return vacancies.stream()
-                .filter(each -> each.cause != LossCause.CLUSTER_DOWN && each.cause != LossCause.ORDERED && each.fromNanos < endNanos && !each.isReplaced)
+                .filter(each ->
+                        each.cause != LossCause.CLUSTER_DOWN
+                                && each.cause != LossCause.ORDERED
+                                && each.fromNanos < endNanos
+                                && !each.isReplaced)
                 .max(Comparator.comparingLong(this::nanosOf));
     }
 
@@ -59,6 +92,8 @@ public record ShardHistory(List<Tenure> tenures, List<Failover> failovers, List<
     }
 
     public JsonObject toJson() {
-        return new JsonObject().put("masters", tenures.stream().map(Tenure::toJson).toList()).put("failovers", failovers.stream().map(Failover::toJson).toList());
+        return new JsonObject()
+                .put("masters", tenures.stream().map(Tenure::toJson).toList())
+                .put("failovers", failovers.stream().map(Failover::toJson).toList());
     }
 }

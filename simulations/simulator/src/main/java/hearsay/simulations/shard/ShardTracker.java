@@ -1,29 +1,29 @@
 package hearsay.simulations.shard;
 
-import java.util.ArrayList;
+import hearsay.gossip.model.SlotSet;
 import hearsay.gossip.topology.ClusterPlan;
+import hearsay.sentinel.model.Milestone;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventNames;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import hearsay.sentinel.model.Milestone;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.OptionalLong;
+import hearsay.simulations.eventlog.LogLine;
 import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.eventlog.SentinelMilestoneEvent;
-import hearsay.simulations.serverlog.ServerEvent;
-import hearsay.gossip.model.SlotSet;
-import java.util.TreeMap;
 import hearsay.simulations.eventlog.WorldEvent;
-import hearsay.simulations.world.WorldPlan;
+import hearsay.simulations.serverlog.ServerEvent;
+import hearsay.simulations.shard.NodeTimeline.Onset;
 import hearsay.simulations.shard.ShardHistory.Failover;
 import hearsay.simulations.shard.ShardHistory.Tenure;
 import hearsay.simulations.shard.ShardHistory.Vacancy;
-import hearsay.simulations.shard.NodeTimeline.Onset;
 import hearsay.simulations.testbed.Fact;
-import hearsay.simulations.eventlog.LogLine;
+import hearsay.simulations.world.WorldPlan;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
 
 /// Derives the [ShardHistory] from an event log, in any runtime.
 public final class ShardTracker {
@@ -96,10 +96,12 @@ public final class ShardTracker {
 
     /// @param cutsClients whether clients cannot reach the nodes that a partition isolates
     /// @param endNanos when the faults ended
-    public static ShardHistory of(List<EventLogEntry> entries, WorldPlan world, boolean cutsClients, long endNanos) {
+    public static ShardHistory of(
+            List<EventLogEntry> entries, WorldPlan world, boolean cutsClients, long endNanos) {
         var tracker = new ShardTracker(world, cutsClients);
         entries.forEach(tracker::onEntry);
-        for (Shard shard : tracker.shards.values()) tracker.endTenure(shard, ShardHistory.OPEN, Optional.empty());
+        for (Shard shard : tracker.shards.values())
+            tracker.endTenure(shard, ShardHistory.OPEN, Optional.empty());
         return new ShardHistory(tracker.tenures, tracker.failovers, tracker.vacancies, endNanos);
     }
 
@@ -117,8 +119,10 @@ public final class ShardTracker {
 
     private void onEntry(EventLogEntry entry) {
         Node node = nodes.get(entry.source());
-        if (entry.content() instanceof SentinelMilestoneEvent(Milestone milestone)) onMilestone(milestone, entry.nanos());
-        else if (entry.is(WorldEvent.SERVICE)) shards.values().forEach(shard -> order(shard, OptionalLong.empty(), entry.nanos()));
+        if (entry.content() instanceof SentinelMilestoneEvent(Milestone milestone))
+            onMilestone(milestone, entry.nanos());
+        else if (entry.is(WorldEvent.SERVICE))
+            shards.values().forEach(shard -> order(shard, OptionalLong.empty(), entry.nanos()));
         else if (entry.isFrom(EventLogEntry.WORLD)) onNetworkEvent(entry);
         else if (node != null && shards.containsKey(node.shard)) {
             onProcessEvent(node.timeline, entry);
@@ -129,23 +133,30 @@ public final class ShardTracker {
     private void onProcessEvent(NodeTimeline timeline, EventLogEntry entry) {
         long nanos = entry.nanos();
         switch (entry.type()) {
-            case WorldEvent.CRASH, WorldEvent.POWER_CUT, WorldEvent.EXITED, WorldEvent.FATAL_ERROR -> {
-                for (String key : List.of(PAUSED, LOADING, HANDOVER, CLUSTER_DOWN)) timeline.end(key, nanos);
+            case WorldEvent.CRASH,
+                    WorldEvent.POWER_CUT,
+                    WorldEvent.EXITED,
+                    WorldEvent.FATAL_ERROR -> {
+                for (String key : List.of(PAUSED, LOADING, HANDOVER, CLUSTER_DOWN))
+                    timeline.end(key, nanos);
                 timeline.begin(DOWN, LossCause.DOWN, true, nanos);
             }
             case WorldEvent.START, WorldEvent.RESTART -> {
                 timeline.end(DOWN, nanos);
                 // A restarted master waits, because it may have been replaced.
-                if (world.isCluster()) timeline.begin(CLUSTER_DOWN, LossCause.CLUSTER_DOWN, true, nanos);
+                if (world.isCluster())
+                    timeline.begin(CLUSTER_DOWN, LossCause.CLUSTER_DOWN, true, nanos);
             }
             case WorldEvent.PAUSE -> {
-                boolean isSaving = PlatformEvents.has(entry, PlatformEvents.CAUSE, PlatformEvents.Cause.SAVE);
+                boolean isSaving =
+                        PlatformEvents.has(entry, PlatformEvents.CAUSE, PlatformEvents.Cause.SAVE);
                 timeline.begin(PAUSED, isSaving ? LossCause.DOWN : LossCause.PAUSED, true, nanos);
             }
             case WorldEvent.RESUME -> timeline.end(PAUSED, nanos);
             case PlatformEvents.LOADING -> timeline.begin(LOADING, LossCause.DOWN, true, nanos);
             case PlatformEvents.SERVING, PlatformEvents.SYNCING -> timeline.end(LOADING, nanos);
-            case EventNames.STATE_FAIL -> timeline.begin(CLUSTER_DOWN, LossCause.CLUSTER_DOWN, true, nanos);
+            case EventNames.STATE_FAIL ->
+                    timeline.begin(CLUSTER_DOWN, LossCause.CLUSTER_DOWN, true, nanos);
             case EventNames.STATE_OK -> timeline.end(CLUSTER_DOWN, nanos);
             case EventNames.HANDS_OVER -> timeline.begin(HANDOVER, LossCause.ORDERED, true, nanos);
             case EventNames.GIVES_UP, WorldEvent.BECOMES_REPLICA -> timeline.end(HANDOVER, nanos);
@@ -157,23 +168,30 @@ public final class ShardTracker {
     private void onNetworkEvent(EventLogEntry entry) {
         boolean isPartition = entry.is(WorldEvent.PARTITION) || entry.is(WorldEvent.HEAL);
         if (!isPartition && !entry.is(WorldEvent.FAULT)) return;
-        List<String> targets = PlatformEvents.detail(entry, WorldEvent.NODES, String.class).map(names -> List.of(names.split(" "))).orElse(List.of());
+        List<String> targets =
+                PlatformEvents.detail(entry, WorldEvent.NODES, String.class)
+                        .map(names -> List.of(names.split(" ")))
+                        .orElse(List.of());
         String key = entry.text().replaceFirst("^(cut off|healed|over): ", "");
         boolean isEnd = entry.is(WorldEvent.HEAL) || entry.text().startsWith("over: ");
         for (Node node : nodes.values()) {
             boolean isTarget = targets.contains(node.name);
             if (isEnd) node.timeline.end(key, entry.nanos());
-            else if (isPartition && isTarget) node.timeline.begin(key, LossCause.CUT_OFF, cutsClients, entry.nanos());
-            else if (isPartition || isTarget) node.timeline.begin(key, LossCause.IMPAIRED, false, entry.nanos());
+            else if (isPartition && isTarget)
+                node.timeline.begin(key, LossCause.CUT_OFF, cutsClients, entry.nanos());
+            else if (isPartition || isTarget)
+                node.timeline.begin(key, LossCause.IMPAIRED, false, entry.nanos());
         }
     }
 
     private void onRoleEvent(Node node, EventLogEntry entry) {
         long nanos = entry.nanos();
         Shard shard = shardOf(node);
-        if (entry.fact() instanceof Fact.SlotsMoving(int first, int last)) moveSlots(SlotSet.range(first, last), shard, nanos);
+        if (entry.fact() instanceof Fact.SlotsMoving(int first, int last))
+            moveSlots(SlotSet.range(first, last), shard, nanos);
         switch (entry.type()) {
-            case EventNames.HANDS_OVER, "forced-failover" -> order(shard, OptionalLong.of(nanos), nanos);
+            case EventNames.HANDS_OVER, "forced-failover" ->
+                    order(shard, OptionalLong.of(nanos), nanos);
             case EventNames.TAKEOVER -> {
                 order(shard, OptionalLong.of(nanos), nanos);
                 onElected(node, nanos);
@@ -189,9 +207,15 @@ public final class ShardTracker {
             case WorldEvent.BECOMES_REPLICA -> {
                 node.isMaster = false;
                 if (shard.master == node)
-                    nodes.values().stream().filter(other -> other.shard == node.shard && other.isMaster).findFirst().ifPresent(other -> replace(shard, other, nanos));
+                    nodes.values().stream()
+                            .filter(other -> other.shard == node.shard && other.isMaster)
+                            .findFirst()
+                            .ifPresent(other -> replace(shard, other, nanos));
             }
-            case LogLine.TYPE -> ServerEvent.masterOf(entry.text()).map(master -> nodes.get(Integer.toString(master.port()))).ifPresent(master -> follow(node, master, nanos));
+            case LogLine.TYPE ->
+                    ServerEvent.masterOf(entry.text())
+                            .map(master -> nodes.get(Integer.toString(master.port())))
+                            .ifPresent(master -> follow(node, master, nanos));
             default -> {}
         }
     }
@@ -199,26 +223,34 @@ public final class ShardTracker {
     private void onMilestone(Milestone milestone, long nanos) {
         if (milestone instanceof Milestone.Elected elected && elected.forced())
             shards.forEach((index, shard) -> {
-                if (shards.size() == 1 || world.masterName(index).equals(elected.master())) order(shard, OptionalLong.of(nanos), nanos);
+                if (shards.size() == 1 || world.masterName(index).equals(elected.master()))
+                    order(shard, OptionalLong.of(nanos), nanos);
             });
         if (milestone instanceof Milestone.Promoted promoted)
-            Optional.ofNullable(nodes.get(Integer.toString(promoted.replica().port()))).ifPresent(node -> onElected(node, nanos));
+            Optional.ofNullable(nodes.get(Integer.toString(promoted.replica().port())))
+                    .ifPresent(node -> onElected(node, nanos));
     }
 
     /// A master of a cluster follows another shard when it has lost all its slots.
     private void follow(Node node, Node master, long nanos) {
         if (!world.isCluster() || node.shard == master.shard) return;
         Shard left = shardOf(node);
-        if (left.master == node && shards.containsKey(master.shard)) moveSlots(left.slots, shardOf(master), nanos);
+        if (left.master == node && shards.containsKey(master.shard))
+            moveSlots(left.slots, shardOf(master), nanos);
         node.shard = master.shard;
     }
 
-    /// Slots count for their destination from the start of their migration. Until it is over, only clients can show an outage of an emptied source.
+    /// Slots count for their destination from the start of their migration. Until it is over, only
+    /// clients can show an outage of an emptied source.
     private void moveSlots(SlotSet slots, Shard destination, long nanos) {
         for (Shard shard : shards.values()) {
-            shard.slots = shard == destination ? shard.slots.union(slots) : shard.slots.minus(slots);
+            shard.slots =
+                    shard == destination ? shard.slots.union(slots) : shard.slots.minus(slots);
             if (shard.slots.isEmpty()) addVacancies(shard, nanos, ShardHistory.OPEN);
-            shard.servesSinceNanos = shard.slots.isEmpty() ? ShardHistory.OPEN : Math.min(shard.servesSinceNanos, nanos);
+            shard.servesSinceNanos =
+                    shard.slots.isEmpty()
+                            ? ShardHistory.OPEN
+                            : Math.min(shard.servesSinceNanos, nanos);
         }
     }
 
@@ -230,31 +262,72 @@ public final class ShardTracker {
     private void onElected(Node node, long nanos) {
         Shard shard = shardOf(node);
         replace(shard, node, nanos);
-        shard.unconfirmed.ifPresent(change -> failovers.add(new Failover(change.shard(), change.master(), change.successor(), change.cause(), change.failedNanos(), nanos)));
+        shard.unconfirmed.ifPresent(change ->
+                failovers.add(
+                        new Failover(
+                                change.shard(),
+                                change.master(),
+                                change.successor(),
+                                change.cause(),
+                                change.failedNanos(),
+                                nanos)));
         // Sentinels name the new master to clients only when they have seen its promotion.
-        shard.unconfirmed.filter(change -> change.electedNanos() < nanos && wasVacantAt(change.master(), change.electedNanos()))
-                .ifPresent(change -> vacancies.add(new Vacancy(change.shard(), node.name, change.cause(), change.electedNanos(), nanos, true)));
+        shard.unconfirmed
+                .filter(change ->
+                        change.electedNanos() < nanos
+                                && wasVacantAt(change.master(), change.electedNanos()))
+                .ifPresent(change ->
+                        vacancies.add(
+                                new Vacancy(
+                                        change.shard(),
+                                        node.name,
+                                        change.cause(),
+                                        change.electedNanos(),
+                                        nanos,
+                                        true)));
         shard.unconfirmed = Optional.empty();
     }
 
     private boolean wasVacantAt(String master, long nanos) {
-        return vacancies.stream().anyMatch(vacancy -> vacancy.master().equals(master) && vacancy.untilNanos() == nanos);
+        return vacancies.stream()
+                .anyMatch(vacancy ->
+                        vacancy.master().equals(master) && vacancy.untilNanos() == nanos);
     }
 
     private void replace(Shard shard, Node successor, long nanos) {
         if (shard.master == successor) return;
-        var order = shard.order.filter(unused -> nanos - shard.orderedNanos <= ORDER_VALIDITY_NANOS);
-        Onset onset = shard.master.timeline.explain(shard.sinceNanos, nanos, world.detectionTimeout().toNanos(), order);
+        var order =
+                shard.order.filter(unused -> nanos - shard.orderedNanos <= ORDER_VALIDITY_NANOS);
+        Onset onset =
+                shard.master.timeline.explain(
+                        shard.sinceNanos, nanos, world.detectionTimeout().toNanos(), order);
         if (nanos > 0) endTenure(shard, nanos, Optional.of(onset));
-        shard.unconfirmed = Optional.of(new Failover(shard.firstSlot, shard.master.name, successor.name, onset.cause(), onset.nanos(), nanos));
+        shard.unconfirmed =
+                Optional.of(
+                        new Failover(
+                                shard.firstSlot,
+                                shard.master.name,
+                                successor.name,
+                                onset.cause(),
+                                onset.nanos(),
+                                nanos));
         shard.master = successor;
         shard.sinceNanos = nanos;
         shard.order = Optional.empty();
     }
 
     private void endTenure(Shard shard, long nanos, Optional<Onset> onset) {
-        tenures.add(new Tenure(shard.firstSlot, shard.master.name, shard.sinceNanos, nanos, onset.map(Onset::cause)));
-        addVacancies(shard, nanos, onset.map(known -> known.nanos().orElse(nanos)).orElse(ShardHistory.OPEN));
+        tenures.add(
+                new Tenure(
+                        shard.firstSlot,
+                        shard.master.name,
+                        shard.sinceNanos,
+                        nanos,
+                        onset.map(Onset::cause)));
+        addVacancies(
+                shard,
+                nanos,
+                onset.map(known -> known.nanos().orElse(nanos)).orElse(ShardHistory.OPEN));
     }
 
     /// @param onsetNanos when the cause of the master's replacement began
@@ -262,7 +335,14 @@ public final class ShardTracker {
         long since = Math.max(shard.sinceNanos, shard.servesSinceNanos);
         for (var interval : shard.master.timeline.since(since))
             if (interval.stopsServing())
-                vacancies.add(new Vacancy(shard.firstSlot, shard.master.name, interval.cause(), Math.max(since, interval.fromNanos()), Math.min(untilNanos, interval.untilNanos()), interval.untilNanos() > onsetNanos));
+                vacancies.add(
+                        new Vacancy(
+                                shard.firstSlot,
+                                shard.master.name,
+                                interval.cause(),
+                                Math.max(since, interval.fromNanos()),
+                                Math.min(untilNanos, interval.untilNanos()),
+                                interval.untilNanos() > onsetNanos));
     }
 
     private Shard shardOf(Node node) {

@@ -1,20 +1,20 @@
 package hearsay.simulations.sim;
 
-import java.util.function.Consumer;
-import java.io.IOException;
-import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
 import hearsay.simulations.report.OutputDirectory;
-import java.nio.file.Path;
-import java.io.PrintWriter;
 import hearsay.simulations.report.ResultFormatter;
 import hearsay.simulations.runner.RunJournal;
-import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.runner.Variant;
 import hearsay.simulations.runner.VariantResults;
+import hearsay.simulations.scenario.Scenario;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /// Runs many seeds of one scenario for `sim` or `run`, and prints and writes their report.
 ///
@@ -23,23 +23,40 @@ import hearsay.simulations.runner.VariantResults;
 public record CampaignRun(Variant variant, boolean showAll, boolean isBrief, PrintWriter out) {
 
     /// Runs one of several campaigns that a command compares.
-    public static VariantResults ofComparison(Scenario scenario, SeedRange seeds, Optional<Path> directory, PrintWriter out, PrintWriter errors) throws IOException, InterruptedException {
+    public static VariantResults ofComparison(
+            Scenario scenario,
+            SeedRange seeds,
+            Optional<Path> directory,
+            PrintWriter out,
+            PrintWriter errors)
+            throws IOException, InterruptedException {
         var journal = directory.map(path -> new RunJournal(path, List.of(), /* resumes= */ true));
-        return new CampaignRun(Variant.of(scenario, seeds), /* showAll= */ false, /* isBrief= */ false, out).run(TerminalRunner.local(journal, errors), directory, results -> {});
+        return new CampaignRun(
+                        Variant.of(scenario, seeds),
+                        /* showAll= */ false,
+                        /* isBrief= */ false,
+                        out)
+                .run(TerminalRunner.local(journal, errors), directory, results -> {});
     }
 
     /// @param onResults also receives those of an interrupted campaign
-    public VariantResults run(TerminalRunner runner, Optional<Path> directory, Consumer<VariantResults> onResults) throws IOException, InterruptedException {
+    public VariantResults run(
+            TerminalRunner runner, Optional<Path> directory, Consumer<VariantResults> onResults)
+            throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
-        TerminalRunner.Reporter reporter = results -> {
-            onResults.accept(results.first());
-            printHeading(results.first().runs(), (System.nanoTime() - startNanos) / 1e9);
-            out.print(ResultFormatter.of(results.first(), showAll, isBrief));
-            out.flush();
-            if (directory.isEmpty()) return;
-            new OutputDirectory(directory.get()).write(results.first(), /* hasPlots= */ isComplete(results.first().runs()));
-            out.printf("%nwritten to %s%n", directory.get()).flush();
-        };
+        TerminalRunner.Reporter reporter =
+                results -> {
+                    onResults.accept(results.first());
+                    printHeading(results.first().runs(), (System.nanoTime() - startNanos) / 1e9);
+                    out.print(ResultFormatter.of(results.first(), showAll, isBrief));
+                    out.flush();
+                    if (directory.isEmpty()) return;
+                    new OutputDirectory(directory.get())
+                            .write(
+                                    results.first(),
+                                    /* hasPlots= */ isComplete(results.first().runs()));
+                    out.printf("%nwritten to %s%n", directory.get()).flush();
+                };
         return runner.run(List.of(variant), /* isChoice= */ false, reporter).first();
     }
 
@@ -49,7 +66,15 @@ public record CampaignRun(Variant variant, boolean showAll, boolean isBrief, Pri
 
     private void printHeading(List<SeedResult> runs, double seconds) {
         double virtualSeconds = runs.stream().mapToDouble(run -> run.durationNanos() / 1e9).sum();
-        out.printf(Locale.ROOT, "%s, seeds %s: %s runs in %.1f s, %.1f per second, %.0f virtual seconds per second, on %s%n%n",
-                variant.scenario().name(), variant.seeds(), isComplete(runs) ? runs.size() : "interrupted after " + runs.size(), seconds, runs.size() / seconds, virtualSeconds / seconds, variant.scenario().world().describeServers());
+        out.printf(
+                Locale.ROOT,
+                "%s, seeds %s: %s runs in %.1f s, %.1f per second, %.0f virtual seconds per second, on %s%n%n",
+                variant.scenario().name(),
+                variant.seeds(),
+                isComplete(runs) ? runs.size() : "interrupted after " + runs.size(),
+                seconds,
+                runs.size() / seconds,
+                virtualSeconds / seconds,
+                variant.scenario().world().describeServers());
     }
 }

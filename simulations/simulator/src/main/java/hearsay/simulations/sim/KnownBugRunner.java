@@ -1,17 +1,5 @@
 package hearsay.simulations.sim;
 
-import java.util.Optional;
-import hearsay.simulations.runner.ExhibitResults;
-import hearsay.simulations.runner.Experiment;
-import hearsay.simulations.runner.Results;
-import hearsay.simulations.runner.Variant;
-import hearsay.simulations.report.CommandLineBuilder;
-import hearsay.simulations.report.OutputDirectory;
-import hearsay.simulations.report.ResultFormatter;
-import hearsay.simulations.report.ResultJson;
-import hearsay.simulations.runner.SeedRange;
-import hearsay.simulations.runner.SeedResult;
-import hearsay.simulations.runner.WorldPool;
 import static java.time.temporal.ChronoUnit.MILLIS;
 import static java.time.temporal.ChronoUnit.SECONDS;
 
@@ -25,17 +13,25 @@ import hearsay.simulations.museum.KnownBugComparison;
 import hearsay.simulations.page.RuleComparisonData;
 import hearsay.simulations.page.RuleComparisonData.RuleRun;
 import hearsay.simulations.page.RunData;
+import hearsay.simulations.report.CommandLineBuilder;
+import hearsay.simulations.report.OutputDirectory;
+import hearsay.simulations.report.ResultFormatter;
+import hearsay.simulations.report.ResultJson;
+import hearsay.simulations.runner.ExhibitResults;
+import hearsay.simulations.runner.Experiment;
+import hearsay.simulations.runner.Results;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.Variant;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.text.Durations;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.SortedSet;
-import java.util.concurrent.ConcurrentSkipListSet;
 import org.jspecify.annotations.Nullable;
 
 /// `hearsay sim museum/NAME`: runs the scenario of a known Redis bug twice, with the old protocol
@@ -154,9 +150,13 @@ final class KnownBugRunner {
     }
 
     /// Compares the two rules over many seeds.
-    int runSeeds(SeedRange range, TerminalRunner runner, Optional<Path> directory) throws IOException, InterruptedException {
-        List<Variant> variants = scenarios().stream().map(scenario -> Variant.of(scenario, range)).toList();
-        Results results = runner.run(variants, /* isChoice= */ false, finished -> report(finished, directory));
+    int runSeeds(SeedRange range, TerminalRunner runner, Optional<Path> directory)
+            throws IOException, InterruptedException {
+        List<Variant> variants =
+                scenarios().stream().map(scenario -> Variant.of(scenario, range)).toList();
+        Results results =
+                runner.run(
+                        variants, /* isChoice= */ false, finished -> report(finished, directory));
         return new ExhibitResults(knownBug.symptom(), results).outcome().exitCode();
     }
 
@@ -165,13 +165,23 @@ final class KnownBugRunner {
         SortedSet<Long> withBug = exhibit.seedsWithSymptom(exhibit.withBug());
         SortedSet<Long> withFix = exhibit.seedsWithSymptom(exhibit.withFix());
         out.printf("%s%n%s%n%n", knownBug.description(), knownBug.url());
-        out.printf("%s: reproduced with %s.%n", knownBug.affectedVersions(), seeds(withBug, exhibit.withBug().runs().size()));
-        out.printf("%s: reproduced with %s.%n", knownBug.fixedVersion(), seeds(withFix, exhibit.withFix().runs().size()));
+        out.printf(
+                "%s: reproduced with %s.%n",
+                knownBug.affectedVersions(), seeds(withBug, exhibit.withBug().runs().size()));
+        out.printf(
+                "%s: reproduced with %s.%n",
+                knownBug.fixedVersion(), seeds(withFix, exhibit.withFix().runs().size()));
         out.println(exhibit.conclusion());
         out.flush();
-        var json = new JsonObject().put("story", knownBug.name()).put("seedsReproducedWithOldRule", withBug).put("seedsReproducedWithFixedRule", withFix).put("result", new JsonObject().put("outcome", exhibit.outcome().label()));
+        var json =
+                new JsonObject()
+                        .put("story", knownBug.name())
+                        .put("seedsReproducedWithOldRule", withBug)
+                        .put("seedsReproducedWithFixedRule", withFix)
+                        .put("result", new JsonObject().put("outcome", exhibit.outcome().label()));
         JsonReport.putAll(out, json.members());
-        if (directory.isPresent()) new OutputDirectory(directory.get()).writeSummary(results.variants(), json);
+        if (directory.isPresent())
+            new OutputDirectory(directory.get()).writeSummary(results.variants(), json);
     }
 
     private static String seeds(SortedSet<Long> reproduced, int runCount) {
@@ -184,7 +194,6 @@ final class KnownBugRunner {
                         .toList();
         String ellipsis = reproduced.size() > listedSeeds.size() ? ", …" : "";
         return "%s of %s seeds: %s%s"
-                .formatted(
-                        reproduced.size(), runCount, String.join(", ", listedSeeds), ellipsis);
+                .formatted(reproduced.size(), runCount, String.join(", ", listedSeeds), ellipsis);
     }
 }

@@ -1,17 +1,14 @@
 package hearsay.simulations.sim;
 
-import hearsay.simulations.runner.VariantResults;
-import hearsay.simulations.report.CommandLineBuilder;
-import hearsay.simulations.runner.SeedResult;
-import hearsay.simulations.report.SeedsPage;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.page.ManyRunsData;
 import hearsay.simulations.page.ReportOption;
 import hearsay.simulations.page.RunData;
-import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.report.CommandLineBuilder;
+import hearsay.simulations.report.SeedsPage;
+import hearsay.simulations.runner.VariantResults;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Mixin;
@@ -52,10 +49,7 @@ final class PageOptions {
     }
 
     /// Writes or serves the page for many seeds.
-    void show(
-            VariantResults results,
-            CommandLineBuilder command,
-            PrintWriter out)
+    void show(VariantResults results, CommandLineBuilder command, PrintWriter out)
             throws IOException {
         if (!report.isRequested() && !watch) return;
         var seeds = new SeedsPage(results, command);

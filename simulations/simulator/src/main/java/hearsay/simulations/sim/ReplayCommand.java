@@ -1,10 +1,5 @@
 package hearsay.simulations.sim;
 
-import hearsay.simulations.runner.Experiment;
-import hearsay.simulations.report.OutputDirectory;
-import hearsay.simulations.report.ResultJson;
-import hearsay.simulations.runner.SeedRange;
-import hearsay.simulations.report.ViolationFormatter;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
@@ -20,6 +15,11 @@ import hearsay.simulations.eventlog.Excerpt;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.page.ReportOption;
 import hearsay.simulations.page.RunData;
+import hearsay.simulations.report.OutputDirectory;
+import hearsay.simulations.report.ResultJson;
+import hearsay.simulations.report.ViolationFormatter;
+import hearsay.simulations.runner.Experiment;
+import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioRun;
@@ -178,15 +178,17 @@ public final class ReplayCommand implements Callable<Integer> {
         return replay(scenario, file, scenario.seed().getAsLong(), hash);
     }
 
-    private int replay(Scenario scenario, String file, long seed, @Nullable String recordedHash) throws IOException, InterruptedException {
+    private int replay(Scenario scenario, String file, long seed, @Nullable String recordedHash)
+            throws IOException, InterruptedException {
         RunResult result = Experiment.record(List.of(scenario), seed).getFirst();
-Verdict verdict = Verdict.of(result);
+        Verdict verdict = Verdict.of(result);
         print(result);
         writer().print(
                         ViolationFormatter.formatAll(
                                 result, options.commandLineBuilder(file).replayCommand(seed)));
         List<String> reasons = verdict.addLimitsTo(verdict.gaps());
-        if (!reasons.isEmpty()) writer().printf("%n%s%n%s.%n", String.join("\n", reasons), verdict.conclusion());
+        if (!reasons.isEmpty())
+            writer().printf("%n%s%n%s.%n", String.join("\n", reasons), verdict.conclusion());
         boolean isSame = verifyHash(scenario, seed, result, recordedHash);
         earlierMetrics.ifPresent(metrics -> compareMetrics(metrics, result));
         report.write(

@@ -1,22 +1,22 @@
 package hearsay.simulations.sim;
 
-import java.io.File;
-import java.util.Optional;
-import java.nio.file.Path;
-import java.util.stream.Stream;
-import hearsay.simulations.report.CommandLineBuilder;
-import hearsay.simulations.usercode.UserClasses;
 import hearsay.simulations.check.Invariants;
+import hearsay.simulations.report.CommandLineBuilder;
 import hearsay.simulations.scenario.Fix;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.story.BadStory;
+import hearsay.simulations.usercode.UserClasses;
+import java.io.File;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -67,7 +67,8 @@ final class ScenarioOptions {
 
     private Scenario applyOverrides(Scenario original) {
         Scenario scenario =
-                criteria.applyTo(servers.applyTo(original.withWorld(heartbeats.applyTo(original.world()))));
+                criteria.applyTo(
+                        servers.applyTo(original.withWorld(heartbeats.applyTo(original.world()))));
         scenario.requireObservableMessages();
         return invariantOverrides.isEmpty()
                 ? scenario
@@ -84,7 +85,9 @@ final class ScenarioOptions {
     }
 
     List<Path> classPathEntries() {
-        return hasUserClasses() ? Stream.of(classPath.split(File.pathSeparator)).map(Path::of).toList() : List.of();
+        return hasUserClasses()
+                ? Stream.of(classPath.split(File.pathSeparator)).map(Path::of).toList()
+                : List.of();
     }
 
     boolean hasUserClasses() {
@@ -100,7 +103,7 @@ final class ScenarioOptions {
         copy.classPath = classPath;
         copy.heartbeats = heartbeats;
         copy.servers = servers;
-copy.criteria = criteria;
+        copy.criteria = criteria;
         return copy;
     }
 
@@ -113,7 +116,13 @@ copy.criteria = criteria;
         new TreeMap<>(invariantOverrides)
                 .forEach((invariant, state) -> overrides.add(invariant + "=" + state));
         return new CommandLineBuilder(
-                nameOrFile, settings(), overrides, classPath, heartbeats.mode(), servers.names(), criteria.criteria());
+                nameOrFile,
+                settings(),
+                overrides,
+                classPath,
+                heartbeats.mode(),
+                servers.names(),
+                criteria.criteria());
     }
 
     private List<String> enabledInvariants(Scenario scenario) {

@@ -1,6 +1,5 @@
 package hearsay.simulations.sim;
 
-import hearsay.simulations.report.CommandLineBuilder;
 import hearsay.simulations.branch.Branch;
 import hearsay.simulations.branch.FaultChoice;
 import hearsay.simulations.branch.FaultMenu;
@@ -8,6 +7,7 @@ import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.page.BranchData;
 import hearsay.simulations.page.Page;
 import hearsay.simulations.page.RunData;
+import hearsay.simulations.report.CommandLineBuilder;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.story.BadStory;

@@ -1,7 +1,7 @@
 package hearsay.simulations.sim;
 
-import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.check.InvariantResult;
+import hearsay.simulations.runner.SeedResult;
 import java.io.PrintWriter;
 import java.util.concurrent.atomic.AtomicInteger;
 import me.tongfei.progressbar.ProgressBar;

@@ -1,9 +1,9 @@
 package hearsay.simulations.sim;
 
-import hearsay.simulations.report.CommandLineBuilder;
 import hearsay.simulations.page.ManyRunsData;
 import hearsay.simulations.page.Page;
 import hearsay.simulations.page.RunData;
+import hearsay.simulations.report.CommandLineBuilder;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.web.FormData;

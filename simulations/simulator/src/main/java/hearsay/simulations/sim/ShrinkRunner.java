@@ -1,10 +1,10 @@
 package hearsay.simulations.sim;
 
-import hearsay.simulations.report.OutputDirectory;
-import hearsay.simulations.runner.Shrinker;
 import hearsay.simulations.check.Invariant;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.console.ProgramName;
+import hearsay.simulations.report.OutputDirectory;
+import hearsay.simulations.runner.Shrinker;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFormatter;

@@ -1,24 +1,7 @@
 package hearsay.simulations.sim;
 
-import hearsay.simulations.runner.Experiment;
-import hearsay.simulations.scenario.Fix;
-import hearsay.simulations.runner.RunJournal;
-import java.util.stream.Stream;
-import hearsay.simulations.runner.Sweep;
-import hearsay.simulations.runner.Variant;
-import hearsay.simulations.runner.VariantResults;
-import hearsay.simulations.answer.Verdict;
-import hearsay.simulations.report.BranchFormatter;
-import hearsay.simulations.report.CommandLineBuilder;
-import hearsay.simulations.report.OutputDirectory;
-import hearsay.simulations.report.ResultFormatter;
-import hearsay.simulations.report.ResultJson;
-import hearsay.simulations.report.SecondRun;
-import hearsay.simulations.runner.SeedRange;
-import hearsay.simulations.runner.SeedResult;
-import hearsay.simulations.report.ViolationFormatter;
-import hearsay.simulations.runner.WorldPool;
 import hearsay.simulations.answer.Outcome;
+import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.branch.Branch;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.console.CommandOptions;
@@ -32,6 +15,22 @@ import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.museum.KnownBug;
 import hearsay.simulations.page.BranchData;
 import hearsay.simulations.page.RunData;
+import hearsay.simulations.report.BranchFormatter;
+import hearsay.simulations.report.CommandLineBuilder;
+import hearsay.simulations.report.OutputDirectory;
+import hearsay.simulations.report.ResultFormatter;
+import hearsay.simulations.report.ResultJson;
+import hearsay.simulations.report.SecondRun;
+import hearsay.simulations.report.ViolationFormatter;
+import hearsay.simulations.runner.Experiment;
+import hearsay.simulations.runner.RunJournal;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.runner.Sweep;
+import hearsay.simulations.runner.Variant;
+import hearsay.simulations.runner.VariantResults;
+import hearsay.simulations.runner.WorldPool;
+import hearsay.simulations.scenario.Fix;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
@@ -47,12 +46,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -182,7 +181,10 @@ public final class SimCommand implements Callable<Integer> {
                             + " ${ROOT-COMMAND-NAME} host --help.")
     private Optional<String> runOn = Optional.empty();
 
-    @Option(names = "--resume", description = "Resumes an interrupted run of --seeds --on hosts. With --out, any experiment resumes by itself.")
+    @Option(
+            names = "--resume",
+            description =
+                    "Resumes an interrupted run of --seeds --on hosts. With --out, any experiment resumes by itself.")
     private boolean resume;
 
     @Override
@@ -219,23 +221,46 @@ public final class SimCommand implements Callable<Integer> {
     }
 
     private int runSweep() throws IOException, InterruptedException {
-        CommandOptions.refuse(spec, sweep.isSweep() ? "--sweep" : "a scenario with several cases, of which --set each=CASE chooses one", "--seed", "--at", "--save", "--shrink", "--watch", "--all");
+        CommandOptions.refuse(
+                spec,
+                sweep.isSweep()
+                        ? "--sweep"
+                        : "a scenario with several cases, of which --set each=CASE chooses one",
+                "--seed",
+                "--at",
+                "--save",
+                "--shrink",
+                "--watch",
+                "--all");
         Sweep grid = sweep.toSweep(options.settings());
-        SeedRange range = seeds == null ? SeedRange.of(1, Sweep.DEFAULT_SEED_COUNT) : parseRange(seeds);
-        List<Variant> variants = grid.variants(settings -> options.loadScenario(scenarioName, settings), range, options.hasRealServers());
+        SeedRange range =
+                seeds == null ? SeedRange.of(1, Sweep.DEFAULT_SEED_COUNT) : parseRange(seeds);
+        List<Variant> variants =
+                grid.variants(
+                        settings -> options.loadScenario(scenarioName, settings),
+                        range,
+                        options.hasRealServers());
         CommandLineBuilder command = options.commandLineBuilder(scenarioName);
-        return new SweepRun(variants, (variant, runSeed) -> command.withSettings(grid.settingsOf(variant)).watchCommandPrefix() + runSeed, spec)
+        return new SweepRun(
+                        variants,
+                        (variant, runSeed) ->
+                                command.withSettings(grid.settingsOf(variant)).watchCommandPrefix()
+                                        + runSeed,
+                        spec)
                 .run(runner(), Optional.ofNullable(outputDirectory), pageOptions.report());
     }
 
     private TerminalRunner runner() {
         Optional<Path> directory = Optional.ofNullable(outputDirectory);
         // The journal in --out has all that the agents' database has.
-        boolean hasJournal = directory.filter(path -> Files.exists(path.resolve(RunJournal.FILE))).isPresent();
+        boolean hasJournal =
+                directory.filter(path -> Files.exists(path.resolve(RunJournal.FILE))).isPresent();
         return new TerminalRunner(
                 threadCount.orElse(runOn.isPresent() ? Integer.MAX_VALUE : WorldPool.CORES),
-                runOn.map(hosts -> new RemoteCampaignOptions(loadMachines(), resume && !hasJournal)),
-                directory.map(path -> new RunJournal(path, options.classPathEntries(), /* resumes= */ true)),
+                runOn.map(
+                        hosts -> new RemoteCampaignOptions(loadMachines(), resume && !hasJournal)),
+                directory.map(path ->
+                        new RunJournal(path, options.classPathEntries(), /* resumes= */ true)),
                 errors());
     }
 
@@ -260,11 +285,17 @@ public final class SimCommand implements Callable<Integer> {
     private int runKnownBug(KnownBugRunner run) throws Exception {
         CommandOptions.refuse(spec, "a museum scenario", "--limit");
         if (seeds != null) {
-            CommandOptions.ignore(spec, "a museum scenario with --seeds", "--report", "--watch", "--all");
+            CommandOptions.ignore(
+                    spec, "a museum scenario with --seeds", "--report", "--watch", "--all");
             return run.runSeeds(parseRange(seeds), runner(), Optional.ofNullable(outputDirectory));
         }
-        CommandOptions.refuse(spec, "a museum scenario without --seeds", "--confidence", "--strict");
-        return run.runSeed(seed == null ? run.defaultSeed() : parseSeed(seed), showAll, outputDirectory, pageOptions);
+        CommandOptions.refuse(
+                spec, "a museum scenario without --seeds", "--confidence", "--strict");
+        return run.runSeed(
+                seed == null ? run.defaultSeed() : parseSeed(seed),
+                showAll,
+                outputDirectory,
+                pageOptions);
     }
 
     private void checkBranch() {
@@ -306,12 +337,16 @@ public final class SimCommand implements Callable<Integer> {
     }
 
     private void checkRunOn() {
-        if (resume && outputDirectory == null && (runOn.isEmpty() || sweep.isSweep())) throw usageError(sweep.isSweep() ? "A sweep resumes from its --out directory; name that." : "--resume requires --on hosts or --out.");
+        if (resume && outputDirectory == null && (runOn.isEmpty() || sweep.isSweep()))
+            throw usageError(
+                    sweep.isSweep()
+                            ? "A sweep resumes from its --out directory; name that."
+                            : "--resume requires --on hosts or --out.");
         if (runOn.isEmpty()) return;
         if (!runOn.get().equals("hosts"))
             throw usageError("--on: '" + runOn.get() + "' is unknown; expected hosts");
-        if (seeds == null && !sweep.isSweep()) throw usageError("--on hosts requires --seeds, as in --seeds 1..1000");
-        
+        if (seeds == null && !sweep.isSweep())
+            throw usageError("--on hosts requires --seeds, as in --seeds 1..1000");
 
         if (options.hasUserClasses())
             throw usageError("Classes from --class-path run only on this machine; remove --on.");
@@ -357,9 +392,12 @@ public final class SimCommand implements Callable<Integer> {
         return Outcome.PASSED.exitCode();
     }
 
-    private int runSeed(Scenario scenario, long seedValue) throws IOException, InterruptedException {
+    private int runSeed(Scenario scenario, long seedValue)
+            throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
-        List<Scenario> scenarios = Stream.concat(Stream.of(scenario), scenario.fix().map(Fix::scenario).stream()).toList();
+        List<Scenario> scenarios =
+                Stream.concat(Stream.of(scenario), scenario.fix().map(Fix::scenario).stream())
+                        .toList();
         List<RunResult> runs = Experiment.record(scenarios, seedValue);
         RunResult result = runs.getFirst();
         double seconds = (System.nanoTime() - startNanos) / 1e9;
@@ -368,11 +406,14 @@ public final class SimCommand implements Callable<Integer> {
                         "%s, seed %s: %.1f s of virtual time in %.2f s, on %s%n%n",
                         scenario.name(),
                         seedValue,
-                        result.nanos() / 1e9, seconds, scenario.world().describeServers());
+                        result.nanos() / 1e9,
+                        seconds,
+                        scenario.world().describeServers());
         writer().print(ResultFormatter.of(result, showAll));
         writer().println();
         writer().flush();
-        Optional<SecondRun> second = scenario.fix().map(fix -> new SecondRun(fix, result, runs.getLast()));
+        Optional<SecondRun> second =
+                scenario.fix().map(fix -> new SecondRun(fix, result, runs.getLast()));
         if (second.isPresent()) {
             writer().println(second.get().format(showAll));
             JsonReport.put(writer(), "secondRun", ResultJson.of(second.get().result()));
@@ -463,7 +504,9 @@ public final class SimCommand implements Callable<Integer> {
     }
 
     private int runSeeds(Scenario scenario, SeedRange range) throws Exception {
-        VariantResults results = new CampaignRun(Variant.of(scenario, range), showAll, !showAll, writer()).run(runner(), Optional.ofNullable(outputDirectory), this::putJson);
+        VariantResults results =
+                new CampaignRun(Variant.of(scenario, range), showAll, !showAll, writer())
+                        .run(runner(), Optional.ofNullable(outputDirectory), this::putJson);
         showViolations(scenario.withoutCriteria(), results.runs());
         pageOptions.show(results, options.commandLineBuilder(scenarioName), writer());
         return results.verdict().exitCode();

@@ -1,15 +1,21 @@
 package hearsay.simulations.sim;
 
+import hearsay.simulations.runner.Sweep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import hearsay.simulations.runner.Sweep;
 import picocli.CommandLine.Option;
 
 /// The picocli mixin for `--sweep`.
 public final class SweepOptions {
 
-    @Option(names = "--sweep", paramLabel = "NAME=A,B,C", description = "Compares these values of a parameter, a directive or the version, with the same seeds. Several make a grid of up to " + Sweep.MAX_POINTS + " points.")
+    @Option(
+            names = "--sweep",
+            paramLabel = "NAME=A,B,C",
+            description =
+                    "Compares these values of a parameter, a directive or the version, with the same seeds. Several make a grid of up to "
+                            + Sweep.MAX_POINTS
+                            + " points.")
     private List<String> sweeps = new ArrayList<>();
 
     public boolean isSweep() {

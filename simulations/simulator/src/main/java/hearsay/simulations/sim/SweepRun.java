@@ -1,36 +1,40 @@
 package hearsay.simulations.sim;
 
-import hearsay.simulations.story.BadStory;
-import java.util.function.BiFunction;
-import java.util.stream.Collectors;
 import hearsay.simulations.console.CommandFailedException;
-import java.io.IOException;
 import hearsay.simulations.console.JsonReport;
+import hearsay.simulations.console.ProgramName;
+import hearsay.simulations.console.ShellQuoting;
+import hearsay.simulations.page.ReportOption;
+import hearsay.simulations.report.OutputDirectory;
+import hearsay.simulations.report.SweepReport;
+import hearsay.simulations.runner.Results;
+import hearsay.simulations.runner.Variant;
+import hearsay.simulations.story.BadStory;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import hearsay.simulations.report.OutputDirectory;
-import java.nio.file.Path;
-import java.io.PrintWriter;
-import hearsay.simulations.console.ProgramName;
-import hearsay.simulations.page.ReportOption;
-import hearsay.simulations.runner.Results;
-import hearsay.simulations.console.ShellQuoting;
-import hearsay.simulations.report.SweepReport;
-import hearsay.simulations.runner.Variant;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
 
 /// Runs a sweep for `sim` or `run`, and prints and writes its report.
 ///
 /// @param commandOf returns the command that shows the run of a variant with a seed
-public record SweepRun(List<Variant> variants, BiFunction<Variant, Long, String> commandOf, CommandSpec spec) {
+public record SweepRun(
+        List<Variant> variants, BiFunction<Variant, Long, String> commandOf, CommandSpec spec) {
 
     /// Returns the exit code.
-    public int run(TerminalRunner runner, Optional<Path> directory, ReportOption page) throws IOException, InterruptedException {
+    public int run(TerminalRunner runner, Optional<Path> directory, ReportOption page)
+            throws IOException, InterruptedException {
         if (directory.isPresent()) {
             Optional<String> conflict = OutputDirectory.findSummaryConflict(directory.get());
-            if (conflict.isPresent()) throw new CommandFailedException(BadStory.EXIT_CODE, conflict.get());
+            if (conflict.isPresent())
+                throw new CommandFailedException(BadStory.EXIT_CODE, conflict.get());
         }
-        Results results = runner.run(variants, /* isChoice= */ true, finished -> report(finished, directory));
+        Results results =
+                runner.run(variants, /* isChoice= */ true, finished -> report(finished, directory));
         page.write(new SweepReport(results, commandOf, command()), spec.commandLine().getOut());
         return results.verdict().exitCode();
     }
@@ -38,8 +42,19 @@ public record SweepRun(List<Variant> variants, BiFunction<Variant, Long, String>
     private void report(Results results, Optional<Path> directory) throws IOException {
         var report = new SweepReport(results, commandOf, command());
         PrintWriter out = spec.commandLine().getOut();
-        String servers = variants.stream().filter(Variant::isInVirtualTime).map(variant -> variant.scenario().world().describeServers()).distinct().collect(Collectors.joining(" and "));
-        out.printf("%s, seeds %s at each of %s%s%n%n%s", report.title(), variants.getFirst().seeds(), describeSize(results), servers.isEmpty() ? "" : ", on " + servers, report.summary());
+        String servers =
+                variants.stream()
+                        .filter(Variant::isInVirtualTime)
+                        .map(variant -> variant.scenario().world().describeServers())
+                        .distinct()
+                        .collect(Collectors.joining(" and "));
+        out.printf(
+                "%s, seeds %s at each of %s%s%n%n%s",
+                report.title(),
+                variants.getFirst().seeds(),
+                describeSize(results),
+                servers.isEmpty() ? "" : ", on " + servers,
+                report.summary());
         JsonReport.putAll(out, report.toJson().members());
         if (directory.isPresent()) {
             new OutputDirectory(directory.get()).write(report);
@@ -49,11 +64,14 @@ public record SweepRun(List<Variant> variants, BiFunction<Variant, Long, String>
     }
 
     private String describeSize(Results results) {
-        return variants.size() + (results.first().variant().eachCase().isEmpty() ? " settings" : " cases");
+        return variants.size()
+                + (results.first().variant().eachCase().isEmpty() ? " settings" : " cases");
     }
 
     private String command() {
         String program = spec.parent() == null ? spec.name() : ProgramName.NAME;
-        return spec.root().commandLine().getParseResult().originalArgs().stream().map(ShellQuoting::quote).collect(Collectors.joining(" ", program + " ", ""));
+        return spec.root().commandLine().getParseResult().originalArgs().stream()
+                .map(ShellQuoting::quote)
+                .collect(Collectors.joining(" ", program + " ", ""));
     }
 }

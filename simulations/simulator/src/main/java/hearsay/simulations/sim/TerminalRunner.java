@@ -1,23 +1,28 @@
 package hearsay.simulations.sim;
 
-import java.util.ArrayList;
-import hearsay.simulations.runner.Experiment;
-import java.io.IOException;
 import hearsay.simulations.console.InterruptHook;
-import java.util.List;
-import java.util.Optional;
-import java.io.PrintWriter;
+import hearsay.simulations.runner.Experiment;
 import hearsay.simulations.runner.Results;
 import hearsay.simulations.runner.RunJournal;
 import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.runner.Variant;
 import hearsay.simulations.runner.WorldPool;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
-/// Runs experiments for a command. It shows their progress, and reports the finished runs after Ctrl-C.
+/// Runs experiments for a command. It shows their progress, and reports the finished runs after
+/// Ctrl-C.
 ///
 /// @param threadCount the most concurrent runs on each machine
 /// @param remote present to simulate on the agents' cluster
-public record TerminalRunner(int threadCount, Optional<RemoteCampaignOptions> remote, Optional<RunJournal> journal, PrintWriter errors) {
+public record TerminalRunner(
+        int threadCount,
+        Optional<RemoteCampaignOptions> remote,
+        Optional<RunJournal> journal,
+        PrintWriter errors) {
 
     /// Prints and saves results.
     public interface Reporter {
@@ -31,16 +36,25 @@ public record TerminalRunner(int threadCount, Optional<RemoteCampaignOptions> re
 
     /// @param isChoice whether it is enough that one variant meets the limits
     /// @param report receives the results, also those of an interrupted experiment
-    public Results run(List<Variant> variants, boolean isChoice, Reporter report) throws IOException, InterruptedException {
+    public Results run(List<Variant> variants, boolean isChoice, Reporter report)
+            throws IOException, InterruptedException {
         Variant first = variants.getFirst();
         int runCount = variants.stream().mapToInt(variant -> variant.seeds().count()).sum();
         // Real processes show the progress of each run themselves.
         boolean hasBar = isChoice || first.isInVirtualTime();
         Results results;
-        try (var bar = hasBar ? new SeedProgressBar(first.scenario().name(), runCount, errors) : new SeedProgressBar(errors)) {
-            var experiment = new Experiment(place(variants, bar)).threads(threadCount).journal(journal).listener(new Progress(variants, bar));
+        try (var bar =
+                hasBar
+                        ? new SeedProgressBar(first.scenario().name(), runCount, errors)
+                        : new SeedProgressBar(errors)) {
+            var experiment =
+                    new Experiment(place(variants, bar))
+                            .threads(threadCount)
+                            .journal(journal)
+                            .listener(new Progress(variants, bar));
             if (isChoice) experiment.asChoice();
-            try (var hook = InterruptHook.open(() -> reportPartial(experiment.interrupt(), bar, report))) {
+            try (var hook =
+                    InterruptHook.open(() -> reportPartial(experiment.interrupt(), bar, report))) {
                 results = experiment.run();
             }
             InterruptHook.awaitExitIfInterrupted();
@@ -53,7 +67,16 @@ public record TerminalRunner(int threadCount, Optional<RemoteCampaignOptions> re
         if (remote.isEmpty()) return variants;
         List<Variant> placed = new ArrayList<>();
         for (Variant variant : variants)
-            placed.add(variant.runBy("", remote.get().machines().createRunner(variant.scenario().withoutCriteria(), threadCount, remote.get().resume(), bar)));
+            placed.add(
+                    variant.runBy(
+                            "",
+                            remote.get()
+                                    .machines()
+                                    .createRunner(
+                                            variant.scenario().withoutCriteria(),
+                                            threadCount,
+                                            remote.get().resume(),
+                                            bar)));
         return placed;
     }
 
@@ -65,10 +88,12 @@ public record TerminalRunner(int threadCount, Optional<RemoteCampaignOptions> re
         } catch (IOException e) {
             bar.printMessage("Cannot write the results: " + e.getMessage());
         }
-        if (remote.isPresent() || journal.isPresent()) bar.printMessage("\nTo run the remaining seeds, repeat the command with --resume.");
+        if (remote.isPresent() || journal.isPresent())
+            bar.printMessage("\nTo run the remaining seeds, repeat the command with --resume.");
     }
 
-    private record Progress(List<Variant> variants, SeedProgressBar bar) implements Experiment.Listener {
+    private record Progress(List<Variant> variants, SeedProgressBar bar)
+            implements Experiment.Listener {
 
         @Override
         public void onMessage(String text) {
@@ -79,7 +104,14 @@ public record TerminalRunner(int threadCount, Optional<RemoteCampaignOptions> re
         public void onStart(int index, int missingCount) {
             Variant variant = variants.get(index);
             if (variant.settings().isEmpty()) return;
-            bar.printMessage("%s (%s of %s): %s of %s runs to do".formatted(variant.label(), index + 1, variants.size(), missingCount, variant.seeds().count()));
+            bar.printMessage(
+                    "%s (%s of %s): %s of %s runs to do"
+                            .formatted(
+                                    variant.label(),
+                                    index + 1,
+                                    variants.size(),
+                                    missingCount,
+                                    variant.seeds().count()));
         }
 
         @Override

@@ -1,6 +1,5 @@
 package hearsay.simulations.simulated;
 
-import hearsay.simulations.world.DataPlan;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.disk.DiskSpeed;
 import hearsay.simulations.fault.Latency;
@@ -9,6 +8,7 @@ import hearsay.simulations.testbed.Effect;
 import hearsay.simulations.testbed.Machines;
 import hearsay.simulations.testbed.NoHits;
 import hearsay.simulations.testbed.Processes;
+import hearsay.simulations.world.DataPlan;
 import hearsay.simulations.world.Host;
 import hearsay.simulations.world.World;
 import java.time.Duration;
@@ -161,7 +161,8 @@ public record SimulatedHosts(World world) implements Processes, Machines {
     public boolean isHealthy(int port) {
         var host = world.host(port);
         var status = host.status();
-        if (status == null || host.isPaused() || status.isLoading() || !status.isInSync()) return false;
+        if (status == null || host.isPaused() || status.isLoading() || !status.isInSync())
+            return false;
         var cluster = status.cluster();
         return cluster == null || cluster.isOk();
     }
@@ -171,7 +172,11 @@ public record SimulatedHosts(World world) implements Processes, Machines {
         var plan = world.plan();
         if (plan.platform().data().isEmpty()) return Duration.ZERO;
         DataPlan data = plan.platform().data().get();
-        Duration work = data.forkTime().plus(data.snapshotTime()).plus(data.loadTime()).plus(data.fullSyncTime());
+        Duration work =
+                data.forkTime()
+                        .plus(data.snapshotTime())
+                        .plus(data.loadTime())
+                        .plus(data.fullSyncTime());
         return work.plus(plan.detectionTimeout()).multipliedBy(3);
     }
 }

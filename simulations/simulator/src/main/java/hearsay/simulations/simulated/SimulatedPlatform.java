@@ -1,12 +1,12 @@
 package hearsay.simulations.simulated;
 
-import hearsay.simulations.testbed.OperationState;
 import hearsay.gossip.migration.MigrationState;
 import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.testbed.Effect;
 import hearsay.simulations.testbed.Fact;
 import hearsay.simulations.testbed.FaultEvent;
+import hearsay.simulations.testbed.OperationState;
 import hearsay.simulations.testbed.ScenarioTestbed;
 import hearsay.simulations.testbed.Testbed;
 import hearsay.simulations.world.World;
@@ -73,7 +73,11 @@ record SimulatedPlatform(World world, Testbed testbed) implements ScenarioTestbe
         var controlPlane = Objects.requireNonNull(world.controlPlane());
         controlPlane.apply(request, ports.stream().map(world::host).toList());
         if (request instanceof Fault.DeletePod) return Effect.done();
-        return Effect.done().asOperation(() -> controlPlane.isBusyWith(request) ? OperationState.unfinished("not all pods had been replaced") : OperationState.COMPLETED);
+        return Effect.done()
+                .asOperation(() ->
+                        controlPlane.isBusyWith(request)
+                                ? OperationState.unfinished("not all pods had been replaced")
+                                : OperationState.COMPLETED);
     }
 
     @Override

@@ -1,39 +1,30 @@
 package hearsay.simulations.specification;
 
-import hearsay.simulations.sim.CriteriaOptions;
-import hearsay.simulations.runner.Experiment;
-import hearsay.simulations.runner.Results;
-import hearsay.simulations.runner.SeedRange;
-import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.answer.Outcome;
-import hearsay.simulations.binary.ServerException;
-import hearsay.simulations.runner.WorldPool;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.OutputPath;
 import hearsay.simulations.console.ShellQuoting;
 import hearsay.simulations.console.Table;
 import hearsay.simulations.page.ReportOption;
-import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.simulations.runner.Experiment;
+import hearsay.simulations.runner.Results;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.VariantResults;
+import hearsay.simulations.sim.CriteriaOptions;
 import hearsay.simulations.specification.RuleResult.Status;
 import hearsay.simulations.story.BadStory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.concurrent.Future;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -163,29 +154,53 @@ public final class ProtocolCommand implements Callable<Integer> {
         return 0;
     }
 
-    private RuleTable runAll(List<ProtocolTest> tests, List<TestedServer> servers, PrintWriter out) throws IOException, InterruptedException {
+    private RuleTable runAll(List<ProtocolTest> tests, List<TestedServer> servers, PrintWriter out)
+            throws IOException, InterruptedException {
         List<RuleRuns> runs = new ArrayList<>();
         for (ProtocolTest test : tests) {
-            var seeds = SeedRange.of(firstSeed != null ? firstSeed : test.scenario().seed().orElse(1), seedCount);
-            for (TestedServer server : servers) runs.add(new RuleRuns(criteria.applyTo(test.scenario()), server, seeds, report.isRequested()));
+            var seeds =
+                    SeedRange.of(
+                            firstSeed != null ? firstSeed : test.scenario().seed().orElse(1),
+                            seedCount);
+            for (TestedServer server : servers)
+                runs.add(
+                        new RuleRuns(
+                                criteria.applyTo(test.scenario()),
+                                server,
+                                seeds,
+                                report.isRequested()));
         }
         int nameWidth = tests.stream().mapToInt(test -> test.name().length()).max().orElseThrow();
         printRow("", nameWidth, servers.stream().map(TestedServer::label), out);
         List<RuleTable.Row> rows = new ArrayList<>();
         List<RuleTable.Cell> cells = new ArrayList<>();
-        var printer = new Experiment.Listener() {
-            @Override
-            public void onFinish(int variant, VariantResults results) {
-                ProtocolTest test = tests.get(rows.size());
-                cells.add(cellOf(test, servers.get(cells.size()), runs.get(variant), results));
-                if (cells.size() < servers.size()) return;
-                printRow(test.name(), nameWidth, cells.stream().map(RuleTable.Cell::label), out);
-                rows.add(new RuleTable.Row(test, List.copyOf(cells)));
-                JsonReport.add(out, "rules", rows.getLast().toJson(false));
-                cells.clear();
-            }
-        };
-        Results results = new Experiment(runs.stream().map(RuleRuns::variant).toList()).listener(printer).keepingOnlyVerdicts().run();
+        var printer =
+                new Experiment.Listener() {
+                    @Override
+                    public void onFinish(int variant, VariantResults results) {
+                        ProtocolTest test = tests.get(rows.size());
+                        cells.add(
+                                cellOf(
+                                        test,
+                                        servers.get(cells.size()),
+                                        runs.get(variant),
+                                        results));
+                        if (cells.size() < servers.size()) return;
+                        printRow(
+                                test.name(),
+                                nameWidth,
+                                cells.stream().map(RuleTable.Cell::label),
+                                out);
+                        rows.add(new RuleTable.Row(test, List.copyOf(cells)));
+                        JsonReport.add(out, "rules", rows.getLast().toJson(false));
+                        cells.clear();
+                    }
+                };
+        Results results =
+                new Experiment(runs.stream().map(RuleRuns::variant).toList())
+                        .listener(printer)
+                        .keepingOnlyVerdicts()
+                        .run();
         var arguments = new ArrayList<>(names);
         serverNames.forEach(name -> arguments.addAll(List.of("--server", name)));
         if (firstSeed != null) arguments.addAll(List.of("--seed", firstSeed.toString()));
@@ -194,10 +209,19 @@ public final class ProtocolCommand implements Callable<Integer> {
         return new RuleTable(servers, rows, results.verdict(), command(arguments.stream()));
     }
 
-    private RuleTable.Cell cellOf(ProtocolTest test, TestedServer server, RuleRuns runs, VariantResults results) {
+    private RuleTable.Cell cellOf(
+            ProtocolTest test, TestedServer server, RuleRuns runs, VariantResults results) {
         RuleResult result = runs.resultOf(results.verdict());
-        var arguments = Stream.of(test.name(), "--server", server.name(), "--seed", Long.toString(result.seed()), "--report");
-        return new RuleTable.Cell(result, results.scenario().world().describeServers(), command(arguments));
+        var arguments =
+                Stream.of(
+                        test.name(),
+                        "--server",
+                        server.name(),
+                        "--seed",
+                        Long.toString(result.seed()),
+                        "--report");
+        return new RuleTable.Cell(
+                result, results.scenario().world().describeServers(), command(arguments));
     }
 
     private static void printRow(
@@ -209,10 +233,6 @@ public final class ProtocolCommand implements Callable<Integer> {
                         .stripTrailing());
         out.flush();
     }
-
-
-
-
 
     private String command(Stream<String> arguments) {
         return Stream.concat(

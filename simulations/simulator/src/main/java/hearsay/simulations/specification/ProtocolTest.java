@@ -49,7 +49,7 @@ public record ProtocolTest(String name, Scenario scenario) {
                     throw error(
                             name,
                             "tests nothing; expected steps with an expect, a never or a reply");
-                
+
                 tests.add(new ProtocolTest(name, scenario));
             } catch (BadStory e) {
                 errors.addAll(e.mistakes());

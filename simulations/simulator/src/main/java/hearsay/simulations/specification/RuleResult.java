@@ -1,21 +1,21 @@
 package hearsay.simulations.specification;
 
-import java.util.stream.Collectors;
-import java.util.function.Function;
+import hearsay.gossip.version.Release;
+import hearsay.simulations.answer.Outcome;
+import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.step.KnownFailure;
-import java.util.Optional;
-import hearsay.simulations.answer.Outcome;
-import hearsay.gossip.version.Release;
-import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.syntax.ScenarioSection;
-import hearsay.simulations.step.StepReport;
 import hearsay.simulations.page.StepsData;
-import java.util.stream.Stream;
-import hearsay.simulations.answer.Verdict;
+import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.step.KnownFailure;
 import hearsay.simulations.step.Step;
+import hearsay.simulations.step.StepReport;
+import hearsay.simulations.syntax.ScenarioSection;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The result of one test on one server.
 ///
@@ -57,22 +57,47 @@ public record RuleResult(Status status, long seed, String detail, Optional<JsonO
 
     /// Describes one run. A mark excuses only a failure of the step that has it.
     static RuleResult of(RunResult run, Verdict verdict, Release release) {
-        Function<Step, Optional<KnownFailure>> markOf = step -> step.knownFailure().filter(mark -> mark.appliesTo(release));
-        var known = run.steps().failure().filter(failure -> failure.status() == StepReport.Status.FAILED).map(StepReport.Result::step).flatMap(markOf);
+        Function<Step, Optional<KnownFailure>> markOf =
+                step -> step.knownFailure().filter(mark -> mark.appliesTo(release));
+        var known =
+                run.steps()
+                        .failure()
+                        .filter(failure -> failure.status() == StepReport.Status.FAILED)
+                        .map(StepReport.Result::step)
+                        .flatMap(markOf);
         if (known.isPresent() && (known.get().isBug() || verdict.failures().size() == 1))
-            return new RuleResult(known.get().isBug() ? Status.KNOWN_BUG : Status.KNOWN_DIFFERENCE, run.seed(), known.get().reason());
+            return new RuleResult(
+                    known.get().isBug() ? Status.KNOWN_BUG : Status.KNOWN_DIFFERENCE,
+                    run.seed(),
+                    known.get().reason());
         if (verdict.outcome() != Outcome.PASSED) {
-            var failures = verdict.failures().stream().map(RuleResult::describe).map(run.eventLog().names()::replaceIds);
-            return new RuleResult(Status.of(verdict.outcome()), run.seed(), Stream.concat(failures, verdict.gaps().stream()).collect(Collectors.joining("\n")));
+            var failures =
+                    verdict.failures().stream()
+                            .map(RuleResult::describe)
+                            .map(run.eventLog().names()::replaceIds);
+            return new RuleResult(
+                    Status.of(verdict.outcome()),
+                    run.seed(),
+                    Stream.concat(failures, verdict.gaps().stream())
+                            .collect(Collectors.joining("\n")));
         }
-        return run.steps().results().stream().flatMap(each -> markOf.apply(each.step()).stream()).findFirst()
-                .map(mark -> new RuleResult(Status.PASSED_DESPITE_MARK, run.seed(), mark.describe()))
+        return run.steps().results().stream()
+                .flatMap(each -> markOf.apply(each.step()).stream())
+                .findFirst()
+                .map(mark ->
+                        new RuleResult(Status.PASSED_DESPITE_MARK, run.seed(), mark.describe()))
                 .orElseGet(() -> new RuleResult(Status.PASSED, run.seed(), ""));
     }
 
     private static String describe(InvariantResult failure) {
-        String text = failure instanceof InvariantResult.Violated violated ? violated.text() : ((InvariantResult.Unknown) failure).reason();
-        return failure.invariant().equals(Invariants.STEPS) ? text : "The invariant %s is %s: %s".formatted(failure.invariant(), failure.label(), text);
+        String text =
+                failure instanceof InvariantResult.Violated violated
+                        ? violated.text()
+                        : ((InvariantResult.Unknown) failure).reason();
+        return failure.invariant().equals(Invariants.STEPS)
+                ? text
+                : "The invariant %s is %s: %s"
+                        .formatted(failure.invariant(), failure.label(), text);
     }
 
     RuleResult withDiagramOf(RunResult run) {

@@ -1,26 +1,27 @@
 package hearsay.simulations.specification;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.concurrent.ConcurrentSkipListMap;
-import hearsay.simulations.limit.Criteria;
-import java.util.List;
-import hearsay.simulations.runner.LocalSeedRunner;
-import java.util.Optional;
 import hearsay.simulations.answer.Outcome;
+import hearsay.simulations.answer.Verdict;
+import hearsay.simulations.binary.ServerException;
+import hearsay.simulations.limit.Criteria;
+import hearsay.simulations.runner.LocalSeedRunner;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.runner.Variant;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioRun;
-import hearsay.simulations.runner.SeedRange;
-import hearsay.simulations.runner.SeedResult;
-import hearsay.simulations.binary.ServerException;
-import java.util.SortedMap;
-import hearsay.simulations.runner.Variant;
-import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.specification.RuleResult.Status;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 
-/// The runs of one test on one server. A failure that the test marks as known does not count against its verdict.
+/// The runs of one test on one server. A failure that the test marks as known does not count
+/// against its verdict.
 public final class RuleRuns {
 
     private final Scenario scenario;
@@ -46,11 +47,15 @@ public final class RuleRuns {
             RunResult run = ScenarioRun.of(scenario, seed);
             SeedResult summary = SeedResult.of(run);
             RuleResult result = RuleResult.of(run, summary.verdict(), server.releaseIn(scenario));
-            runs.put(seed, needsDiagram && seed == seeds.from() ? result.withDiagramOf(run) : result);
+            runs.put(
+                    seed,
+                    needsDiagram && seed == seeds.from() ? result.withDiagramOf(run) : result);
             if (!result.status().isKnownFailure()) return summary;
-            return new SeedResult(seed, List.of(), List.of(), run.hash(), run.nanos(), Optional.empty());
+            return new SeedResult(
+                    seed, List.of(), List.of(), run.hash(), run.nanos(), Optional.empty());
         } catch (ServerException e) {
-            runs.put(seed, new RuleResult(Status.CANNOT_TELL, seed, String.valueOf(e.getMessage())));
+            runs.put(
+                    seed, new RuleResult(Status.CANNOT_TELL, seed, String.valueOf(e.getMessage())));
             return LocalSeedRunner.failed(seed, e);
         }
     }
@@ -62,7 +67,12 @@ public final class RuleRuns {
         long count = runs.values().stream().filter(run -> run.status() == worst.status()).count();
         if (count < runs.size()) lines.add("Only in %s of %s seeds.".formatted(count, runs.size()));
         if (!worst.detail().isEmpty()) lines.add(worst.detail());
-        var result = new RuleResult(statusOf(verdict), worst.seed(), String.join("\n", verdict.addLimitsTo(lines)), worst.diagram());
+        var result =
+                new RuleResult(
+                        statusOf(verdict),
+                        worst.seed(),
+                        String.join("\n", verdict.addLimitsTo(lines)),
+                        worst.diagram());
         if (!needsDiagram || worst.seed() == seeds.from()) return result;
         try {
             return result.withDiagramOf(ScenarioRun.of(scenario, worst.seed()));
@@ -73,6 +83,10 @@ public final class RuleRuns {
 
     private Status statusOf(Verdict verdict) {
         if (verdict.outcome() != Outcome.PASSED) return Status.of(verdict.outcome());
-        return runs.values().stream().map(RuleResult::status).filter(status -> status != Status.CANNOT_TELL).max(Comparator.naturalOrder()).orElseThrow();
+        return runs.values().stream()
+                .map(RuleResult::status)
+                .filter(status -> status != Status.CANNOT_TELL)
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
     }
 }

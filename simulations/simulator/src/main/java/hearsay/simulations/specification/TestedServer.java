@@ -4,9 +4,9 @@ import hearsay.gossip.version.Release;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.binary.ServerProgram;
-import hearsay.simulations.sim.ServerOption;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.sim.ServerOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +15,8 @@ import java.util.Optional;
 ///
 /// @param name as it was given to `--server`
 /// @param version empty for a real server, and for the version that each test names
-public record TestedServer(String name, Optional<ServerProgram> program, Optional<ServerVersion> version) {
+public record TestedServer(
+        String name, Optional<ServerProgram> program, Optional<ServerVersion> version) {
 
     private static final String VERSION_DIRECTIVE = "hearsay-version";
 

@@ -82,7 +82,9 @@ public final class ControlPlane {
 
     /// Returns whether a drain, or a rolling update, of this kind is going on.
     public boolean isBusyWith(Fault.OnPods request) {
-        return request instanceof Fault.Drain ? !drains.isEmpty() : nodes.isUpdating || sentinels.isUpdating;
+        return request instanceof Fault.Drain
+                ? !drains.isEmpty()
+                : nodes.isUpdating || sentinels.isUpdating;
     }
 
     private void delete(int port, Fault.DeletePod request, Cause cause) {

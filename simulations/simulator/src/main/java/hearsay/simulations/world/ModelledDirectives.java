@@ -1,15 +1,16 @@
 package hearsay.simulations.world;
 
-import java.util.ArrayList;
+import hearsay.node.config.Directive;
 import hearsay.node.config.Directives;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import hearsay.node.config.Directive;
+import java.util.regex.Pattern;
 
-/// The part that each directive plays in the simulator's model. One that is not known to act, or to be harmless, is named in the answer as ignored.
+/// The part that each directive plays in the simulator's model. One that is not known to act, or to
+/// be harmless, is named in the answer as ignored.
 public final class ModelledDirectives {
 
     public enum Role {
@@ -23,35 +24,52 @@ public final class ModelledDirectives {
         IGNORED
     }
 
-    /// Matches the directives that only a node's sockets and threads read, which the simulator replaces.
-    private static final Pattern OF_REAL_PROCESSES = Pattern.compile("tls-.*|hearsay-(tls-library|cluster-bus|cut-off)|tcp-(keepalive|backlog)|bind-source-addr|repl-disable-tcp-nodelay");
+    /// Matches the directives that only a node's sockets and threads read, which the simulator
+    /// replaces.
+    private static final Pattern OF_REAL_PROCESSES =
+            Pattern.compile(
+                    "tls-.*|hearsay-(tls-library|cluster-bus|cut-off)|tcp-(keepalive|backlog)|bind-source-addr|repl-disable-tcp-nodelay");
 
-    private static final Pattern HARMLESS = Pattern.compile(
-            "unixsocket.*|io-threads.*|syslog-.*|.*_cpulist|.*proc-title.*|oom-score-adj.*|supervised|daemonize|pidfile|logfile|always-show-logo|ignore-warnings"
-                    + "|hearsay-log-.*|crash-.*|watchdog-period|use-exit-on-panic|activedefrag|active-defrag-.*|jemalloc-bg-thread|disable-thp|dynamic-hz");
+    private static final Pattern HARMLESS =
+            Pattern.compile(
+                    "unixsocket.*|io-threads.*|syslog-.*|.*_cpulist|.*proc-title.*|oom-score-adj.*|supervised|daemonize|pidfile|logfile|always-show-logo|ignore-warnings"
+                            + "|hearsay-log-.*|crash-.*|watchdog-period|use-exit-on-panic|activedefrag|active-defrag-.*|jemalloc-bg-thread|disable-thp|dynamic-hz");
 
     private ModelledDirectives() {}
 
     public static Role roleOf(Directive<?> directive) {
         if (HARMLESS.matcher(directive.name()).matches()) return Role.CANNOT_MATTER;
-        return directive.feature().isSupported() && !OF_REAL_PROCESSES.matcher(directive.name()).matches() ? Role.ACTS : Role.IGNORED;
+        return directive.feature().isSupported()
+                        && !OF_REAL_PROCESSES.matcher(directive.name()).matches()
+                ? Role.ACTS
+                : Role.IGNORED;
     }
 
-    /// Returns sentences about the directives that the model ignores, and those that the simulator adds.
+    /// Returns sentences about the directives that the model ignores, and those that the simulator
+    /// adds.
     public static List<String> caveats(WorldPlan plan) {
         List<String> caveats = new ArrayList<>();
         SortedSet<String> ignored = new TreeSet<>(plan.directives().keySet());
-        plan.observedNodes().forEach(node -> ignored.addAll(node.overrides().directives().keySet()));
+        plan.observedNodes()
+                .forEach(node -> ignored.addAll(node.overrides().directives().keySet()));
         ignored.removeIf(name -> !isIgnored(name, plan));
-        if (!ignored.isEmpty()) caveats.add("The model ignores %s, so real servers may behave differently.".formatted(String.join(", ", ignored)));
-        if (plan.isCluster() && plan.platform().kubernetes().isPresent() && !plan.directives().containsKey("cluster-announce-ip"))
-            caveats.add("The simulator added cluster-announce-ip with each pod's address, as most charts do.");
+        if (!ignored.isEmpty())
+            caveats.add(
+                    "The model ignores %s, so real servers may behave differently."
+                            .formatted(String.join(", ", ignored)));
+        if (plan.isCluster()
+                && plan.platform().kubernetes().isPresent()
+                && !plan.directives().containsKey("cluster-announce-ip"))
+            caveats.add(
+                    "The simulator added cluster-announce-ip with each pod's address, as most charts do.");
         return caveats;
     }
 
     /// Returns whether some node of a world is modelled, and ignores a directive.
     public static boolean isIgnored(String name, WorldPlan plan) {
         Directive<?> directive = Directives.find(name);
-        return directive != null && roleOf(directive) == Role.IGNORED && plan.servers().initial().contains(Optional.empty());
+        return directive != null
+                && roleOf(directive) == Role.IGNORED
+                && plan.servers().initial().contains(Optional.empty());
     }
 }

@@ -1,22 +1,24 @@
 package hearsay.simulations.world;
 
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// The relation of a world to the deployment that it copies.
 ///
 /// @param targets for each of the user's names, such as a port or an address, the ports in the copy
 /// @param refusals for each name that selects no single node, the reason
 /// @param notes sentences about what the copy has added, renamed or left out
-public record Original(SortedMap<String, String> targets, SortedMap<String, String> refusals, List<String> notes) {
+public record Original(
+        SortedMap<String, String> targets, SortedMap<String, String> refusals, List<String> notes) {
 
     public static final Original NONE = ofNotes(List.of());
 
     /// Matches a word of a target, together with a word before it that changes its meaning.
-    private static final Pattern NAME = Pattern.compile("(?:(?:slot|key|any|zone|machine) +(?!of ))?[^\\s,]+");
+    private static final Pattern NAME =
+            Pattern.compile("(?:(?:slot|key|any|zone|machine) +(?!of ))?[^\\s,]+");
 
     private static final Pattern PLACEHOLDER = Pattern.compile("((?:id|host)-of:)(\\S+)");
 
@@ -28,12 +30,16 @@ public record Original(SortedMap<String, String> targets, SortedMap<String, Stri
     ///
     /// @throws IllegalArgumentException if a name is ambiguous, or its node was left out
     public String resolve(String target) {
-        return NAME.matcher(target).replaceAll(name -> Matcher.quoteReplacement(resolveName(name.group())));
+        return NAME.matcher(target)
+                .replaceAll(name -> Matcher.quoteReplacement(resolveName(name.group())));
     }
 
     /// Replaces the user's names after `id-of:` and `host-of:`.
     public String resolveInCommand(String command) {
-        return PLACEHOLDER.matcher(command).replaceAll(match -> Matcher.quoteReplacement(match.group(1) + resolveName(match.group(2))));
+        return PLACEHOLDER
+                .matcher(command)
+                .replaceAll(match ->
+                        Matcher.quoteReplacement(match.group(1) + resolveName(match.group(2))));
     }
 
     private String resolveName(String name) {

@@ -15,7 +15,8 @@ public record Platform(
         Optional<KubernetesPlan> kubernetes,
         DnsPlan dns,
         Optional<LoopbackPlan> loopback,
-        ServerPlan servers, Original original) {
+        ServerPlan servers,
+        Original original) {
 
     /// Data weighs nothing, and nothing supervises the processes.
     public static final Platform NONE =

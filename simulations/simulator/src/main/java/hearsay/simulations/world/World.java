@@ -491,8 +491,8 @@ public final class World implements AutoCloseable {
         for (var host : hosts.values()) improvements.addAll(host.improvementNotices());
         caveats.addAll(improvements);
         caveats.addAll(Login.caveats(plan));
-caveats.addAll(ModelledDirectives.caveats(plan));
-caveats.addAll(plan.platform().original().notes());
+        caveats.addAll(ModelledDirectives.caveats(plan));
+        caveats.addAll(plan.platform().original().notes());
         return caveats;
     }
 

@@ -1,9 +1,9 @@
 package hearsay.simulations.world;
 
-import hearsay.node.version.ServerVersion;
 import hearsay.gossip.model.Slot;
 import hearsay.gossip.topology.ClusterPlan;
 import hearsay.node.config.ConfigTokenizer;
+import hearsay.node.version.ServerVersion;
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.disk.FileSystemModel;
@@ -204,12 +204,15 @@ public record WorldPlan(
 
     /// Names what the nodes run, such as `the model of redis-7.2` or `Valkey 9.1.0`.
     public String describeServers() {
-        return String.join(" and ", servers().describe()).replace("the model", "the model of " + modelVersion());
+        return String.join(" and ", servers().describe())
+                .replace("the model", "the model of " + modelVersion());
     }
 
     /// Returns the time after which a silent master counts as failed.
     public Duration detectionTimeout() {
-        return isCluster() ? nodeTimeout : managed.map(ManagedPlan::downAfter).orElse(sentinelPlan.downAfter());
+        return isCluster()
+                ? nodeTimeout
+                : managed.map(ManagedPlan::downAfter).orElse(sentinelPlan.downAfter());
     }
 
     public Durability durabilityOf(int port) {
@@ -286,7 +289,9 @@ public record WorldPlan(
                         platform.data(),
                         platform.kubernetes(),
                         platform.dns(),
-                        Optional.of(loopback), platform.servers(), platform.original()));
+                        Optional.of(loopback),
+                        platform.servers(),
+                        platform.original()));
     }
 
     /// Returns a copy in which real servers run.

@@ -1,47 +1,51 @@
 package hearsay.simulations.answer;
 
-import hearsay.simulations.story.BadStory;
-import hearsay.simulations.runner.Candidate;
-import hearsay.tiers.ComputeOnly;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
-import org.junit.jupiter.params.provider.CsvSource;
 import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.runner.Candidate;
 import hearsay.simulations.runner.Experiment;
-import java.util.List;
-import java.util.Map;
-import hearsay.simulations.scenario.OperationResult;
-import org.junit.jupiter.params.ParameterizedTest;
 import hearsay.simulations.runner.Results;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.Sweep;
+import hearsay.simulations.scenario.OperationResult;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
-import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.story.BadStory;
+import hearsay.tiers.ComputeOnly;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import hearsay.simulations.runner.Sweep;
-import org.junit.jupiter.api.Test;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /// Checks that no limit is met without evidence, and none is missed without harm.
 @ComputeOnly
 class DecisionsIT {
 
-    private static final String DEFAULTS = """
+    private static final String DEFAULTS =
+            """
             about = test, lasts = 20s, settles = 5s
             world { node-timeout = 1s, redis-conf.repl-diskless-sync-delay = 0 }
             workloads = [{ kind = counters, rate = 30, clients = 2, arrivals = independent }]
             """;
 
     private static Scenario scenario(String text, SortedMap<String, String> settings) {
-        var merged = ConfigFactory.parseString(text).withFallback(ConfigFactory.parseString(DEFAULTS));
-        return ScenarioFile.read(merged.root().render(ConfigRenderOptions.concise()), "test.conf", settings);
+        var merged =
+                ConfigFactory.parseString(text).withFallback(ConfigFactory.parseString(DEFAULTS));
+        return ScenarioFile.read(
+                merged.root().render(ConfigRenderOptions.concise()), "test.conf", settings);
     }
 
     private static RunResult run(String text) {
@@ -49,43 +53,59 @@ class DecisionsIT {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            UNDECIDED | rolling restart was unfinished | worst outage < 1s | faults = [{ at = 1s, rolling-restart = all, gap = 30s }]
-            UNDECIDED | upgrade was stopped | worst outage < 1s | world { version = redis-7.4, redis-conf.appendonly = yes }, faults = [{ at = 1s, rolling-restart = all, version = valkey-9.1, gap = 1s }]
-            UNDECIDED | reshard was unfinished | worst outage < 1s | faults = [{ at = 19s, reshard = 7001, slots = 0-5000 }]
-            UNDECIDED | drain was unfinished | worst outage < 1s | world.kubernetes.budget.max-unavailable = 0, faults = [{ at = 1s, drain = 7001 }]
-            PASSED    | Limit met | worst outage < 1s | lasts = 1h, ends-when-healthy = 1s, faults = [{ at = 1s, rolling-restart = all, failover-first = yes, gap = 0s }]
-            PASSED    | Limit met | max failovers = 1 | lasts = 1h, ends-when-healthy = 1s, world { masters = 1, replicas = 2, sentinels { count = 3, down-after = 5s } }, faults = [{ at = 1s, rolling-restart = all, failover-first = yes }]
-            PASSED    | Limit met | worst failover < 9s | faults = [{ at = 1s, delay = 7000, latency = 2s, for = 8s }]
-            UNDECIDED | no run needed a failover | worst failover < 9s | faults = [{ at = 1s, crash = 7003 }]
-            VIOLATED  | replicas of 7003 were down | worst failover < 9s | faults = [{ at = 1s, crash = 7000 }, { at = 8s, crash = 7003 }]
-            UNDECIDED | operations failed | worst p99 latency < 1h | faults = [{ at = 1s, crash = all masters, for = 15s }]
-            VIOLATED  | LIMIT EXCEEDED | worst outage < 1500ms | workloads = [{ kind = counters, rate = 0.5, clients = 1 }], faults = [{ at = 3s, crash = 7000 }]
-            VIOLATED  | too old | worst outage < 1h | lasts = 35s, world { node-timeout = 500ms, redis-conf { appendonly = yes, repl-ping-replica-period = 1 } }, faults = [{ at = 1s, crash = 7001, for = 10s }, { at = 1s, crash = 7002 }]
-            """)
-    void limit_has_the_outcome_that_its_evidence_allows(Outcome outcome, String words, String limit, String text) {
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    UNDECIDED | rolling restart was unfinished | worst outage < 1s | faults = [{ at = 1s, rolling-restart = all, gap = 30s }]
+                    UNDECIDED | upgrade was stopped | worst outage < 1s | world { version = redis-7.4, redis-conf.appendonly = yes }, faults = [{ at = 1s, rolling-restart = all, version = valkey-9.1, gap = 1s }]
+                    UNDECIDED | reshard was unfinished | worst outage < 1s | faults = [{ at = 19s, reshard = 7001, slots = 0-5000 }]
+                    UNDECIDED | drain was unfinished | worst outage < 1s | world.kubernetes.budget.max-unavailable = 0, faults = [{ at = 1s, drain = 7001 }]
+                    PASSED    | Limit met | worst outage < 1s | lasts = 1h, ends-when-healthy = 1s, faults = [{ at = 1s, rolling-restart = all, failover-first = yes, gap = 0s }]
+                    PASSED    | Limit met | max failovers = 1 | lasts = 1h, ends-when-healthy = 1s, world { masters = 1, replicas = 2, sentinels { count = 3, down-after = 5s } }, faults = [{ at = 1s, rolling-restart = all, failover-first = yes }]
+                    PASSED    | Limit met | worst failover < 9s | faults = [{ at = 1s, delay = 7000, latency = 2s, for = 8s }]
+                    UNDECIDED | no run needed a failover | worst failover < 9s | faults = [{ at = 1s, crash = 7003 }]
+                    VIOLATED  | replicas of 7003 were down | worst failover < 9s | faults = [{ at = 1s, crash = 7000 }, { at = 8s, crash = 7003 }]
+                    UNDECIDED | operations failed | worst p99 latency < 1h | faults = [{ at = 1s, crash = all masters, for = 15s }]
+                    VIOLATED  | LIMIT EXCEEDED | worst outage < 1500ms | workloads = [{ kind = counters, rate = 0.5, clients = 1 }], faults = [{ at = 3s, crash = 7000 }]
+                    VIOLATED  | too old | worst outage < 1h | lasts = 35s, world { node-timeout = 500ms, redis-conf { appendonly = yes, repl-ping-replica-period = 1 } }, faults = [{ at = 1s, crash = 7001, for = 10s }, { at = 1s, crash = 7002 }]
+                    """)
+    void limit_has_the_outcome_that_its_evidence_allows(
+            Outcome outcome, String words, String limit, String text) {
         RunResult run = run(text + "\nlimits = [\"" + limit + "\"]");
         String answer = String.join("\n", OutcomeReport.of(run));
 
         assertThat(Verdict.of(run).outcome()).as(answer).isEqualTo(outcome);
         assertThat(answer).contains(words);
-        assertThat(RunSummary.of(run).verdict().outcome()).as("without limits: " + answer).isEqualTo(Outcome.PASSED);
+        assertThat(RunSummary.of(run).verdict().outcome())
+                .as("without limits: " + answer)
+                .isEqualTo(Outcome.PASSED);
     }
 
     @Test
     void election_belongs_to_its_own_shard() {
-        var failovers = run("world.masters = 5, faults = [{ at = 1s, crash = \"7000, 7005\" }, { at = 9s, crash = 7001 }]").shards().failovers();
+        var failovers =
+                run("world.masters = 5, faults = [{ at = 1s, crash = \"7000, 7005\" }, { at = 9s, crash = 7001 }]")
+                        .shards()
+                        .failovers();
 
-        assertThat(failovers).singleElement().satisfies(failover -> {
-            assertThat(failover.master()).isEqualTo("7001");
-            assertThat(failover.durationNanos().orElseThrow()).isLessThan(4_000_000_000L);
-        });
+        assertThat(failovers)
+                .singleElement()
+                .satisfies(failover -> {
+                    assertThat(failover.master()).isEqualTo("7001");
+                    assertThat(failover.durationNanos().orElseThrow()).isLessThan(4_000_000_000L);
+                });
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"yes", "no"})
     void upgrade_of_large_shards_never_has_two_nodes_down(String failsOver) {
-        RunResult run = ScenarioRun.of(ScenarioCatalogue.scenario("choose-upgrade", new TreeMap<>(Map.of("data", "20gb", "failover-first", failsOver))), 1);
+        RunResult run =
+                ScenarioRun.of(
+                        ScenarioCatalogue.scenario(
+                                "choose-upgrade",
+                                new TreeMap<>(Map.of("data", "20gb", "failover-first", failsOver))),
+                        1);
 
         Set<String> away = new TreeSet<>();
         int stopCount = 0;
@@ -104,13 +124,22 @@ class DecisionsIT {
 
     @Test
     void setting_must_meet_its_limit_in_each_zone() throws Exception {
-        String text = "lasts = 8s, faults = [{ at = 1s, crash = each zone }], limits = [\"worst outage < 5s\"]";
-        var variants = new Sweep(List.of(Sweep.Axis.parse("world.zones=2,3")), Map.of()).variants(settings -> scenario(text, settings), SeedRange.of(1, 1), false);
+        String text =
+                "lasts = 8s, faults = [{ at = 1s, crash = each zone }], limits = [\"worst outage < 5s\"]";
+        var variants =
+                new Sweep(List.of(Sweep.Axis.parse("world.zones=2,3")), Map.of())
+                        .variants(settings -> scenario(text, settings), SeedRange.of(1, 1), false);
 
         Results results = new Experiment(variants).asChoice().run();
 
-        assertThat(results.variants()).extracting(each -> each.verdict().approves()).containsExactly(false, true, true, true, true);
-        assertThat(results.approved()).extracting(Candidate::label).containsExactly("world.zones=3");
-        assertThatThrownBy(() -> run("world.zones = 3, " + text)).isInstanceOf(BadStory.class).hasMessageContaining("3 cases");
+        assertThat(results.variants())
+                .extracting(each -> each.verdict().approves())
+                .containsExactly(false, true, true, true, true);
+        assertThat(results.approved())
+                .extracting(Candidate::label)
+                .containsExactly("world.zones=3");
+        assertThatThrownBy(() -> run("world.zones = 3, " + text))
+                .isInstanceOf(BadStory.class)
+                .hasMessageContaining("3 cases");
     }
 }

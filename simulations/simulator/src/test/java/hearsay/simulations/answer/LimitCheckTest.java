@@ -1,28 +1,35 @@
 package hearsay.simulations.answer;
 
-import java.util.ArrayList;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.StandardMetrics;
 import hearsay.simulations.limit.Criteria;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.stream.IntStream;
 import hearsay.simulations.limit.Limit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import hearsay.simulations.check.MetricId;
 import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
 import java.util.SplittableRandom;
-import hearsay.simulations.check.StandardMetrics;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class LimitCheckTest {
 
     private static LimitResult check(String text, Criteria criteria, double... values) {
         Limit limit = Limit.parse(text);
         List<RunRow> rows = new ArrayList<>();
-        for (double value : values) rows.add(new RunRow(rows.size() + 1, Outcome.PASSED, Map.of(limit.metric().name(), value), Uncertainty.NONE, Optional.empty()));
+        for (double value : values)
+            rows.add(
+                    new RunRow(
+                            rows.size() + 1,
+                            Outcome.PASSED,
+                            Map.of(limit.metric().name(), value),
+                            Uncertainty.NONE,
+                            Optional.empty()));
         return LimitCheck.of(limit, criteria, rows, values.length);
     }
 
@@ -31,25 +38,35 @@ class LimitCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            worst outage < 1min               | maximum | outage                   | <  | 60000
-            Worst-case availability ≥ 99.9 %  | minimum | availability             | >= | 99.9
-            availability > 0.999              | median  | availability             | >  | 99.9
-            P99(outage) <= 2 sec              | p99     | outage                   | <= | 2000
-            outage.p95<2S                     | p95     | outage                   | <  | 2000
-            99th percentile of failover < 5s  | p99     | failover                 | <  | 5000
-            p999 outage < 5s                  | p99.9   | outage                   | <  | 5000
-            max lost_writes == 0              | maximum | lost acknowledged writes | =  | 0
-            worst p99 latency < 50ms          | maximum | latency p99              | <  | 50
-            p99 latency < 50ms                | median  | latency p99              | <  | 50
-            max latency < 1s                  | maximum | latency longest          | <  | 1000
-            longest failover < 9s             | median  | longest failover         | <  | 9000
-            total moved replies < 9           | sum     | MOVED replies            | <  | 9
-            """)
-    void accepts_the_forms_that_people_type(String text, String statistic, String metric, String comparison, double bound) {
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    worst outage < 1min               | maximum | outage                   | <  | 60000
+                    Worst-case availability ≥ 99.9 %  | minimum | availability             | >= | 99.9
+                    availability > 0.999              | median  | availability             | >  | 99.9
+                    P99(outage) <= 2 sec              | p99     | outage                   | <= | 2000
+                    outage.p95<2S                     | p95     | outage                   | <  | 2000
+                    99th percentile of failover < 5s  | p99     | failover                 | <  | 5000
+                    p999 outage < 5s                  | p99.9   | outage                   | <  | 5000
+                    max lost_writes == 0              | maximum | lost acknowledged writes | =  | 0
+                    worst p99 latency < 50ms          | maximum | latency p99              | <  | 50
+                    p99 latency < 50ms                | median  | latency p99              | <  | 50
+                    max latency < 1s                  | maximum | latency longest          | <  | 1000
+                    longest failover < 9s             | median  | longest failover         | <  | 9000
+                    total moved replies < 9           | sum     | MOVED replies            | <  | 9
+                    """)
+    void accepts_the_forms_that_people_type(
+            String text, String statistic, String metric, String comparison, double bound) {
         Limit limit = Limit.parse(text);
 
-        assertThat(List.of(limit.aggregate().name(), limit.metric().name(), limit.bound().comparison(), limit.bound().limit())).isEqualTo(List.of(statistic, metric, comparison, bound));
+        assertThat(
+                        List.of(
+                                limit.aggregate().name(),
+                                limit.metric().name(),
+                                limit.bound().comparison(),
+                                limit.bound().limit()))
+                .isEqualTo(List.of(statistic, metric, comparison, bound));
     }
 
     @Test
@@ -64,19 +81,30 @@ class LimitCheckTest {
 
     @Test
     void states_what_the_seeds_cannot_rule_out() {
-        assertThat(check("worst outage < 1s", Criteria.NONE, new double[30]).describe()).isEqualTo("Limit met: worst outage < 1s (maximum: 0 ms; 0 of 30 runs exceed it, so at most 10 % would).");
-        assertThat(check("worst outage < 1s", Criteria.NONE, 1, 1000.4).detail()).startsWith("maximum: 1.0004 s; 1 of 2 runs");
+        assertThat(check("worst outage < 1s", Criteria.NONE, new double[30]).describe())
+                .isEqualTo(
+                        "Limit met: worst outage < 1s (maximum: 0 ms; 0 of 30 runs exceed it, so at most 10 % would).");
+        assertThat(check("worst outage < 1s", Criteria.NONE, 1, 1000.4).detail())
+                .startsWith("maximum: 1.0004 s; 1 of 2 runs");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"outage < 50ms", "p75 availability > 1%", "most availability > 50%", "all availability > 99%", "p25 outage < 1s"})
+    @ValueSource(
+            strings = {
+                "outage < 50ms",
+                "p75 availability > 1%",
+                "most availability > 50%",
+                "all availability > 99%",
+                "p25 outage < 1s"
+            })
     void limit_that_hides_bad_runs_warns_and_is_undecided_in_strict_mode(String limit) {
         double[] values = {10, 20, 30, 100};
 
         assertThat(check(limit, Criteria.NONE, values).outcome()).isEqualTo(Outcome.PASSED);
         assertThat(check(limit, Criteria.NONE, values).warning()).isPresent();
         assertThat(check(limit, Criteria.STRICT, values).outcome()).isEqualTo(Outcome.UNDECIDED);
-        assertThat(check("median outage < 50ms", Criteria.STRICT, values).outcome()).isEqualTo(Outcome.PASSED);
+        assertThat(check("median outage < 50ms", Criteria.STRICT, values).outcome())
+                .isEqualTo(Outcome.PASSED);
     }
 
     /// The numbers are those of Wilks' tolerance limits.
@@ -86,26 +114,46 @@ class LimitCheckTest {
         String limit = statistic + " outage < 1s";
 
         assertThat(check(limit, confident(), new double[2]).seedsNeeded()).hasValue(needed);
-        assertThat(check(limit, confident(), new double[needed - 1]).outcome()).isEqualTo(Outcome.UNDECIDED);
-        assertThat(check(limit, confident(), new double[needed]).outcome()).isEqualTo(Outcome.PASSED);
+        assertThat(check(limit, confident(), new double[needed - 1]).outcome())
+                .isEqualTo(Outcome.UNDECIDED);
+        assertThat(check(limit, confident(), new double[needed]).outcome())
+                .isEqualTo(Outcome.PASSED);
     }
 
     /// The campaign has the values 0 to 999, so it exceeds each limit by a little.
     @ParameterizedTest
-    @CsvSource({"p90 outage < 880, 10", "p90 outage < 880, 30", "p90 outage < 880, 100", "median outage < 470, 30", "worst outage < 990, 30", "mean outage < 490, 30"})
-    void with_confidence_few_resamplings_meet_a_limit_that_the_campaign_exceeds(String limit, int seeds) {
+    @CsvSource({
+        "p90 outage < 880, 10",
+        "p90 outage < 880, 30",
+        "p90 outage < 880, 100",
+        "median outage < 470, 30",
+        "worst outage < 990, 30",
+        "mean outage < 490, 30"
+    })
+    void with_confidence_few_resamplings_meet_a_limit_that_the_campaign_exceeds(
+            String limit, int seeds) {
         var random = new SplittableRandom(1);
         int metCount = 0;
         for (int i = 0; i < 1000; i++)
-            if (check(limit, confident(), random.ints(seeds, 0, 1000).asDoubleStream().toArray()).outcome() == Outcome.PASSED) metCount++;
+            if (check(limit, confident(), random.ints(seeds, 0, 1000).asDoubleStream().toArray())
+                            .outcome()
+                    == Outcome.PASSED) metCount++;
 
-        assertThat(check(limit, Criteria.NONE, IntStream.range(0, 1000).asDoubleStream().toArray()).outcome()).isEqualTo(Outcome.VIOLATED);
+        assertThat(
+                        check(
+                                        limit,
+                                        Criteria.NONE,
+                                        IntStream.range(0, 1000).asDoubleStream().toArray())
+                                .outcome())
+                .isEqualTo(Outcome.VIOLATED);
         assertThat(metCount).isLessThanOrEqualTo(50);
     }
 
     @Test
     void confidence_does_not_establish_the_excess_of_a_mean() {
-        assertThat(check("mean outage < 10", confident(), 9, 12).outcome()).isEqualTo(Outcome.UNDECIDED);
-        assertThat(check("worst outage < 10", confident(), 9, 12).outcome()).isEqualTo(Outcome.VIOLATED);
+        assertThat(check("mean outage < 10", confident(), 9, 12).outcome())
+                .isEqualTo(Outcome.UNDECIDED);
+        assertThat(check("worst outage < 10", confident(), 9, 12).outcome())
+                .isEqualTo(Outcome.VIOLATED);
     }
 }

@@ -1,7 +1,5 @@
 package hearsay.simulations.answer;
 
-import hearsay.simulations.shard.ShardHistory;
-import hearsay.simulations.scenario.ShardOutages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.check.ClientCall;
@@ -17,6 +15,8 @@ import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.simulations.scenario.ShardOutages;
+import hearsay.simulations.shard.ShardHistory;
 import hearsay.simulations.world.WorldPlan;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +68,8 @@ class OutcomeReportTest {
                 Optional.empty(),
                 List.of(),
                 0,
-                List.of(), Uncertainty.NONE);
+                List.of(),
+                Uncertainty.NONE);
     }
 
     @Test
@@ -157,7 +158,8 @@ class OutcomeReportTest {
                         Optional.empty(),
                         List.of(),
                         0,
-                        List.of(), Uncertainty.NONE);
+                        List.of(),
+                        Uncertainty.NONE);
 
         assertThat(OutcomeReport.of(List.of(inconclusiveRun)))
                 .containsExactly(
@@ -280,10 +282,21 @@ class OutcomeReportTest {
         history.add(write("hello", 5, OperationOutcome.Ok.DONE));
         history.add(write("foo", 20, OperationOutcome.Ok.DONE));
         history.add(write("bar", 1, OperationOutcome.PENDING));
-        assertThat(Outage.of(new ShardOutages(history, new ShardHistory(List.of(), List.of(), List.of(), 0), WorldPlan.DEFAULT))).isEmpty();
+        assertThat(
+                        Outage.of(
+                                new ShardOutages(
+                                        history,
+                                        new ShardHistory(List.of(), List.of(), List.of(), 0),
+                                        WorldPlan.DEFAULT)))
+                .isEmpty();
 
         history.add(write("hello", 6, OperationOutcome.PENDING));
-        assertThat(Outage.of(new ShardOutages(history, new ShardHistory(List.of(), List.of(), List.of(), 0), WorldPlan.DEFAULT)))
+        assertThat(
+                        Outage.of(
+                                new ShardOutages(
+                                        history,
+                                        new ShardHistory(List.of(), List.of(), List.of(), 0),
+                                        WorldPlan.DEFAULT)))
                 .containsExactly(new Outage(0, 14 * SECOND_NANOS, true));
     }
 

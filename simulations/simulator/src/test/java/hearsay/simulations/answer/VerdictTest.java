@@ -2,8 +2,8 @@ package hearsay.simulations.answer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.report.ResultJson;
 import hearsay.simulations.page.RunData;
+import hearsay.simulations.report.ResultJson;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;

@@ -206,4 +206,3 @@ class FidelityIT {
         return ExternalTools.requireServer("redis-7.2");
     }
 }
-

@@ -1,6 +1,5 @@
 package hearsay.simulations.campaign;
 
-import hearsay.simulations.usercode.UserClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +9,7 @@ import hearsay.simulations.answer.OutcomeReport;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.story.BadStory;
+import hearsay.simulations.usercode.UserClasses;
 import hearsay.tiers.ComputeOnly;
 import java.io.File;
 import java.io.IOException;
@@ -171,4 +171,3 @@ class UserCodeIT {
         return URI.create(location.toString()).getPath();
     }
 }
-

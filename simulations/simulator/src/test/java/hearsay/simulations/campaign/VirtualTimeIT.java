@@ -76,4 +76,3 @@ class VirtualTimeIT {
                 .hasMessageContainingAll("VIOLATED runs-once", "RPUSH visits ", "(reply lost)");
     }
 }
-

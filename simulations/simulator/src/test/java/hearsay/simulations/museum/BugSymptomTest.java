@@ -1,10 +1,9 @@
 package hearsay.simulations.museum;
 
-import hearsay.simulations.limit.Limit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import hearsay.simulations.check.MetricId;
+import hearsay.simulations.limit.Limit;
 import org.junit.jupiter.api.Test;
 
 class BugSymptomTest {

@@ -1,25 +1,25 @@
 package hearsay.simulations.museum;
 
-import hearsay.simulations.runner.ExhibitResults;
-import hearsay.simulations.answer.Outcome;
-import hearsay.simulations.runner.SeedRange;
-import hearsay.tiers.Soak;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import hearsay.simulations.runner.Variant;
-import hearsay.simulations.runner.Experiment;
 import static hearsay.simulations.museum.ExhibitsTest.manualPath;
 import static hearsay.simulations.museum.ExhibitsTest.scenario;
 import static hearsay.simulations.museum.ExhibitsTest.shortName;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.check.InvariantResult;
+import hearsay.simulations.runner.ExhibitResults;
+import hearsay.simulations.runner.Experiment;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.Variant;
 import hearsay.tiers.ComputeOnly;
+import hearsay.tiers.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -34,8 +34,13 @@ class ExhibitsIT {
     void bug_reproduces_only_under_old_rule(String name) throws IOException, InterruptedException {
         var exhibit = KnownBug.of(name);
 
-        var runs = Experiment.record(List.of(scenario(name, exhibit.oldRule()), scenario(name, exhibit.newRule())), exhibit.seed());
-var comparison = new KnownBugComparison(exhibit, runs.getFirst(), runs.getLast());
+        var runs =
+                Experiment.record(
+                        List.of(
+                                scenario(name, exhibit.oldRule()),
+                                scenario(name, exhibit.newRule())),
+                        exhibit.seed());
+        var comparison = new KnownBugComparison(exhibit, runs.getFirst(), runs.getLast());
 
         assertThat(exhibit.symptom().appearsIn(comparison.before()))
                 .as(comparison.describeBefore())
@@ -83,7 +88,10 @@ var comparison = new KnownBugComparison(exhibit, runs.getFirst(), runs.getLast()
 
     private static void assertFixHelps(String name, int seedCount) throws Exception {
         var exhibit = KnownBug.of(name);
-        List<Variant> variants = Stream.of(exhibit.oldRule(), exhibit.newRule()).map(rule -> Variant.of(scenario(name, rule), SeedRange.of(1, seedCount))).toList();
+        List<Variant> variants =
+                Stream.of(exhibit.oldRule(), exhibit.newRule())
+                        .map(rule -> Variant.of(scenario(name, rule), SeedRange.of(1, seedCount)))
+                        .toList();
 
         var results = new ExhibitResults(exhibit.symptom(), new Experiment(variants).run());
 

@@ -1,11 +1,11 @@
 package hearsay.simulations.report;
 
-import hearsay.simulations.runner.SeedRange;
-import hearsay.simulations.runner.SeedResult;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import hearsay.simulations.check.Metric;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.SeedResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

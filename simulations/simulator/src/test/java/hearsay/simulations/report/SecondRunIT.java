@@ -34,7 +34,8 @@ class SecondRunIT {
                         "test.conf",
                         new TreeMap<>());
         var fix = scenario.fix().orElseThrow();
-var second = new SecondRun(fix, ScenarioRun.of(scenario, 1), ScenarioRun.of(fix.scenario(), 1));
+        var second =
+                new SecondRun(fix, ScenarioRun.of(scenario, 1), ScenarioRun.of(fix.scenario(), 1));
         assertThat(second.sentences().getFirst())
                 .isEqualTo("A second run with a budget (--set pods=" + after + ") " + effect);
     }

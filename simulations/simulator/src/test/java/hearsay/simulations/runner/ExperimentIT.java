@@ -1,26 +1,30 @@
 package hearsay.simulations.runner;
 
-import java.util.ArrayList;
-import hearsay.tiers.ComputeOnly;
-import hearsay.simulations.limit.Criteria;
-import java.nio.file.Files;
-import java.util.List;
-import java.util.Optional;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import hearsay.simulations.answer.Outcome;
-import java.nio.file.Path;
+import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
+import hearsay.tiers.ComputeOnly;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @ComputeOnly
 class ExperimentIT {
 
-    private static final Scenario CALM = ScenarioFile.read("about = test, lasts = 1s, settles = 1s, world.replicas = 0", "calm.conf", new TreeMap<>());
+    private static final Scenario CALM =
+            ScenarioFile.read(
+                    "about = test, lasts = 1s, settles = 1s, world.replicas = 0",
+                    "calm.conf",
+                    new TreeMap<>());
 
     @TempDir Path directory;
 
@@ -29,16 +33,22 @@ class ExperimentIT {
 
     private Experiment experiment(Scenario scenario, List<Path> programs, boolean resumes) {
         simulated.clear();
-        Variant variant = Variant.of(scenario, new SeedRange(7, 9)).simulatedBy(seed -> {
-            simulated.add(seed);
-            return SeedResult.of(ScenarioRun.of(scenario, seed));
-        });
-        return new Experiment(List.of(variant)).threads(1).journal(Optional.of(new RunJournal(directory, programs, resumes))).listener(new Experiment.Listener() {
-            @Override
-            public void onMessage(String text) {
-                messages.add(text);
-            }
-        });
+        Variant variant =
+                Variant.of(scenario, new SeedRange(7, 9))
+                        .simulatedBy(seed -> {
+                            simulated.add(seed);
+                            return SeedResult.of(ScenarioRun.of(scenario, seed));
+                        });
+        return new Experiment(List.of(variant))
+                .threads(1)
+                .journal(Optional.of(new RunJournal(directory, programs, resumes)))
+                .listener(
+                        new Experiment.Listener() {
+                            @Override
+                            public void onMessage(String text) {
+                                messages.add(text);
+                            }
+                        });
     }
 
     @Test
@@ -51,7 +61,8 @@ class ExperimentIT {
         Results resumed = experiment(CALM.withCriteria(Criteria.STRICT), List.of(), true).run();
 
         assertThat(simulated).containsExactly(9L);
-        assertThat(resumed.first().runs()).startsWith(partial.first().runs().toArray(SeedResult[]::new));
+        assertThat(resumed.first().runs())
+                .startsWith(partial.first().runs().toArray(SeedResult[]::new));
         assertThat(resumed.verdict().outcome()).isEqualTo(Outcome.PASSED);
     }
 
@@ -63,14 +74,21 @@ class ExperimentIT {
         experiment(CALM, List.of(program), true).run();
 
         assertThat(simulated).hasSize(3);
-        assertThat(messages).singleElement().asString().contains("3 saved runs are not reused", "another build");
+        assertThat(messages)
+                .singleElement()
+                .asString()
+                .contains("3 saved runs are not reused", "another build");
     }
 
     @Test
     void altered_line_is_run_again() throws Exception {
         experiment(CALM, List.of(), true).run();
         Path journal = directory.resolve(RunJournal.FILE);
-        Files.writeString(journal, Files.readString(journal).replaceFirst("\"value\":0", "\"value\":1").replace("\n", "\r\n"));
+        Files.writeString(
+                journal,
+                Files.readString(journal)
+                        .replaceFirst("\"value\":0", "\"value\":1")
+                        .replace("\n", "\r\n"));
         experiment(CALM, List.of(), true).run();
 
         assertThat(simulated).containsExactly(7L);

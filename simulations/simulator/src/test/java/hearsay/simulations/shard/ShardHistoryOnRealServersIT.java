@@ -1,35 +1,38 @@
 package hearsay.simulations.shard;
 
-import java.util.Optional;
-import java.util.ArrayList;
-import hearsay.tiers.ComputeOnly;
-import hearsay.tiers.ExternalTools;
-import java.util.List;
-import java.util.stream.LongStream;
-import java.util.Map;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.regex.Pattern;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.sim.ServerOption;
+import hearsay.tiers.ComputeOnly;
+import hearsay.tiers.ExternalTools;
 import hearsay.tiers.Soak;
+import java.time.LocalTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import java.time.LocalTime;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/// Compares the failovers of drawn scenarios with those that a person would read from the servers' own logs, knowing only the scenario.
+/// Compares the failovers of drawn scenarios with those that a person would read from the servers'
+/// own logs, knowing only the scenario.
 @ComputeOnly
 class ShardHistoryOnRealServersIT {
 
     private static final Pattern LINE = Pattern.compile("\\d+:[MS] \\d+ \\w+ \\d+ (\\S+) . (.*)");
-    private static final Pattern FOLLOWS = Pattern.compile("(?:Connecting|Reconnecting) to (?:MASTER|PRIMARY) .*:(\\d+).*");
-    private static final Pattern PROMOTED = Pattern.compile("Failover election won.*|(?:MASTER|PRIMARY) MODE enabled.*");
+    private static final Pattern FOLLOWS =
+            Pattern.compile("(?:Connecting|Reconnecting) to (?:MASTER|PRIMARY) .*:(\\d+).*");
+    private static final Pattern PROMOTED =
+            Pattern.compile("Failover election won.*|(?:MASTER|PRIMARY) MODE enabled.*");
 
     private record Promotion(long millis, String master, String successor) {}
 
@@ -38,7 +41,8 @@ class ShardHistoryOnRealServersIT {
     }
 
     static LongStream manySeeds() {
-        return LongStream.range(0, Integer.getInteger("hearsay.shards.count", 200)).map(index -> index + Long.getLong("hearsay.shards.seed", 1001));
+        return LongStream.range(0, Integer.getInteger("hearsay.shards.count", 200))
+                .map(index -> index + Long.getLong("hearsay.shards.seed", 1001));
     }
 
     @ParameterizedTest
@@ -60,55 +64,103 @@ class ShardHistoryOnRealServersIT {
         int masters = List.of(1, 3, 4, 5).get(random.nextInt(4));
         Map<String, Integer> faultMillis = new TreeMap<>();
         String text = draw(random, masters, faultMillis);
-        var server = ServerOption.find(ExternalTools.requireServer(seed % 2 == 0 ? "redis-7.2" : "valkey-9.1").toString());
-        Scenario scenario = RealServers.apply(ScenarioFile.read(text, "drawn.conf", new TreeMap<>()), List.of(server));
+        var server =
+                ServerOption.find(
+                        ExternalTools.requireServer(seed % 2 == 0 ? "redis-7.2" : "valkey-9.1")
+                                .toString());
+        Scenario scenario =
+                RealServers.apply(
+                        ScenarioFile.read(text, "drawn.conf", new TreeMap<>()), List.of(server));
 
         RunResult run = ScenarioRun.of(scenario, seed);
 
         long startMillis = (run.shards().endNanos() - scenario.duration().toNanos()) / 1_000_000;
         List<Promotion> logged = readPromotions(run);
         var measured = run.shards().failovers();
-        assertThat(measured.stream().map(each -> each.master() + " to " + each.successor())).as(text)
-                .containsExactlyInAnyOrderElementsOf(logged.stream().map(each -> each.master + " to " + each.successor).toList());
+        assertThat(measured.stream().map(each -> each.master() + " to " + each.successor()))
+                .as(text)
+                .containsExactlyInAnyOrderElementsOf(
+                        logged.stream()
+                                .map(each -> each.master + " to " + each.successor)
+                                .toList());
         for (var failover : measured) {
             // A Sentinel sees a promotion with its next INFO, which comes once a second.
             long toleranceMillis = masters == 1 ? 1200 : 2;
-            assertThat(logged).as(text).anyMatch(each -> each.successor.equals(failover.successor()) && Math.abs(failover.electedNanos() / 1_000_000 - each.millis) <= toleranceMillis);
-            assertThat(Math.round(failover.shard() * masters / 16384.0)).as(text).isEqualTo((Integer.parseInt(failover.master()) - 7000) % masters);
-            // Sentinels sometimes replace a new master that had no fault. Such a failover has no start.
-            var failedMillis = failover.failedNanos().stream().mapToObj(nanos -> (int) (nanos / 1_000_000 - startMillis)).findFirst();
-            assertThat(failedMillis).as(text + failover).isEqualTo(Optional.ofNullable(faultMillis.get(failover.master())));
+            assertThat(logged)
+                    .as(text)
+                    .anyMatch(each ->
+                            each.successor.equals(failover.successor())
+                                    && Math.abs(failover.electedNanos() / 1_000_000 - each.millis)
+                                            <= toleranceMillis);
+            assertThat(Math.round(failover.shard() * masters / 16384.0))
+                    .as(text)
+                    .isEqualTo((Integer.parseInt(failover.master()) - 7000) % masters);
+            // Sentinels sometimes replace a new master that had no fault. Such a failover has no
+            // start.
+            var failedMillis =
+                    failover.failedNanos().stream()
+                            .mapToObj(nanos -> (int) (nanos / 1_000_000 - startMillis))
+                            .findFirst();
+            assertThat(failedMillis)
+                    .as(text + failover)
+                    .isEqualTo(Optional.ofNullable(faultMillis.get(failover.master())));
         }
     }
 
     /// Each node gets at most one fault, so that the cause of its replacement is known.
-    private static String draw(SplittableRandom random, int masters, Map<String, Integer> faultMillis) {
+    private static String draw(
+            SplittableRandom random, int masters, Map<String, Integer> faultMillis) {
         int replicas = random.nextInt(1, 3);
         List<String> faults = new ArrayList<>();
         for (int i = random.nextInt(1, 5); i > 0; i--) {
-            String port = Integer.toString(7000 + random.nextInt(faults.size() < 2 ? masters : masters * (1 + replicas)));
+            String port =
+                    Integer.toString(
+                            7000
+                                    + random.nextInt(
+                                            faults.size() < 2
+                                                    ? masters
+                                                    : masters * (1 + replicas)));
             int at = random.nextInt(200, faults.size() < 2 ? 3000 : 8000);
-            String kind = List.of("crash = %s", "crash = %s", "pause = %s", "isolate = %s", "delay = %s, latency = 2s").get(random.nextInt(5));
-            if (faultMillis.putIfAbsent(port, at) == null) faults.add("{ at = %sms, %s, for = %sms }".formatted(at, kind.formatted(port), random.nextInt(800, 9000)));
+            String kind =
+                    List.of(
+                                    "crash = %s",
+                                    "crash = %s",
+                                    "pause = %s",
+                                    "isolate = %s",
+                                    "delay = %s, latency = 2s")
+                            .get(random.nextInt(5));
+            if (faultMillis.putIfAbsent(port, at) == null)
+                faults.add(
+                        "{ at = %sms, %s, for = %sms }"
+                                .formatted(at, kind.formatted(port), random.nextInt(800, 9000)));
         }
         return """
-                about = drawn, lasts = 14s, settles = 3s
-                world { masters = %s, replicas = %s, node-timeout = 1s, sentinels { count = %s, failover-timeout = 3s } }
-                world.redis-conf { repl-diskless-sync-delay = 0, cluster-allow-replica-migration = no }
-                faults = %s
-                """.formatted(masters, replicas, masters == 1 ? 3 : 0, faults);
+        about = drawn, lasts = 14s, settles = 3s
+        world { masters = %s, replicas = %s, node-timeout = 1s, sentinels { count = %s, failover-timeout = 3s } }
+        world.redis-conf { repl-diskless-sync-delay = 0, cluster-allow-replica-migration = no }
+        faults = %s
+        """
+                .formatted(masters, replicas, masters == 1 ? 3 : 0, faults);
     }
 
     private static List<Promotion> readPromotions(RunResult run) {
         List<Promotion> promotions = new ArrayList<>();
-        run.eventLog().serverLogs().forEach((node, log) -> {
-            String master = "";
-            for (var line : LINE.matcher(String.join("\n", log)).results().toList()) {
-                var follows = FOLLOWS.matcher(line.group(2));
-                if (follows.matches()) master = follows.group(1);
-                if (PROMOTED.matcher(line.group(2)).matches()) promotions.add(new Promotion(LocalTime.parse(line.group(1)).toNanoOfDay() / 1_000_000, master, node));
-            }
-        });
+        run.eventLog()
+                .serverLogs()
+                .forEach((node, log) -> {
+                    String master = "";
+                    for (var line : LINE.matcher(String.join("\n", log)).results().toList()) {
+                        var follows = FOLLOWS.matcher(line.group(2));
+                        if (follows.matches()) master = follows.group(1);
+                        if (PROMOTED.matcher(line.group(2)).matches())
+                            promotions.add(
+                                    new Promotion(
+                                            LocalTime.parse(line.group(1)).toNanoOfDay()
+                                                    / 1_000_000,
+                                            master,
+                                            node));
+                    }
+                });
         return promotions;
     }
 }

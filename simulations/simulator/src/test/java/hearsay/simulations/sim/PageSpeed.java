@@ -1,11 +1,11 @@
 package hearsay.simulations.sim;
 
-import hearsay.simulations.report.CommandLineBuilder;
 import hearsay.simulations.console.Table;
 import hearsay.simulations.helpers.Browser;
 import hearsay.simulations.helpers.FrameCpuTime;
 import hearsay.simulations.page.RunData;
 import hearsay.simulations.page.SavedPage;
+import hearsay.simulations.report.CommandLineBuilder;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioRun;

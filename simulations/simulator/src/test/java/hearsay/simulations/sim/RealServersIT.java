@@ -1,7 +1,5 @@
 package hearsay.simulations.sim;
 
-import hearsay.simulations.report.OutputDirectory;
-import hearsay.simulations.report.ViolationFormatter;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -15,6 +13,8 @@ import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.preload.PreloadedProgram;
+import hearsay.simulations.report.OutputDirectory;
+import hearsay.simulations.report.ViolationFormatter;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;

@@ -1,10 +1,10 @@
 package hearsay.simulations.sim;
 
-import hearsay.simulations.report.CommandLineBuilder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.helpers.Browser;
 import hearsay.simulations.page.RunData;
+import hearsay.simulations.report.CommandLineBuilder;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioRun;

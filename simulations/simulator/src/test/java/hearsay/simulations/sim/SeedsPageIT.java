@@ -1,19 +1,19 @@
 package hearsay.simulations.sim;
 
-import hearsay.simulations.runner.Experiment;
-import hearsay.simulations.runner.SeedRange;
-import hearsay.simulations.runner.Variant;
-import hearsay.simulations.runner.VariantResults;
-import hearsay.simulations.report.CommandLineBuilder;
-import hearsay.simulations.report.MetricTable;
-import hearsay.simulations.runner.SeedResult;
-import hearsay.simulations.report.SeedsPage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.helpers.Browser;
 import hearsay.simulations.page.ManyRunsData;
 import hearsay.simulations.page.SavedPage;
+import hearsay.simulations.report.CommandLineBuilder;
+import hearsay.simulations.report.MetricTable;
+import hearsay.simulations.report.SeedsPage;
+import hearsay.simulations.runner.Experiment;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.runner.Variant;
+import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.statistics.Distribution;
@@ -60,7 +60,10 @@ class SeedsPageIT {
         scenario =
                 ScenarioCatalogue.find("kill-master", new TreeMap<>(SETTINGS))
                         .withDuration(Duration.ofSeconds(18));
-        results = new Experiment(List.of(Variant.of(scenario, SeedRange.of(1, SEED_COUNT)))).run().first();
+        results =
+                new Experiment(List.of(Variant.of(scenario, SeedRange.of(1, SEED_COUNT))))
+                        .run()
+                        .first();
         summaries = results.runs();
         var seeds = new SeedsPage(results, command());
         ManyRunsData page = seeds.toPage();
@@ -173,8 +176,7 @@ class SeedsPageIT {
 
     @Test
     void served_page_reruns_selected_seed() throws Exception {
-        ManyRunsData page =
-                new SeedsPage(results, command()).toPage();
+        ManyRunsData page = new SeedsPage(results, command()).toPage();
         try (var site = new SeedsSite(scenario, page, command(), Optional.of(0))) {
             browser.open(URI.create(site.address()));
             browser.clickText("seed " + worstSeed());

@@ -490,4 +490,3 @@ class NemesisTest {
         return world.eventLog().entries().stream().map(EventLogEntry::text).toList();
     }
 }
-

@@ -1,9 +1,9 @@
 package hearsay.simulations.usercode;
 
-import hearsay.simulations.runner.SeedRange;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.runner.SeedRange;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;

@@ -1,35 +1,46 @@
 package hearsay.simulations.world;
 
-import java.util.ArrayList;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import hearsay.node.config.Directives;
-import java.nio.file.Files;
 import java.io.IOException;
-import java.util.List;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class ModelledDirectivesTest {
 
     /// The packages of the node that only a real process runs, and the table of directives.
-    private static final Pattern NOT_SIMULATED = Pattern.compile(".*/hearsay/node/(net|host|remote|tls|certificate|log|machine)/.*|.*/Directives\\.java");
+    private static final Pattern NOT_SIMULATED =
+            Pattern.compile(
+                    ".*/hearsay/node/(net|host|remote|tls|certificate|log|machine)/.*|.*/Directives\\.java");
 
     @Test
     void every_directive_acts_or_cannot_matter_or_is_named() throws IOException {
         var simulatedCode = new StringBuilder();
         try (Stream<Path> files = Files.walk(Path.of("../../node/src/main/java"))) {
-            for (Path file : files.filter(Files::isRegularFile).filter(each -> !NOT_SIMULATED.matcher(each.toString()).matches()).toList()) simulatedCode.append(Files.readString(file));
+            for (Path file :
+                    files.filter(Files::isRegularFile)
+                            .filter(each -> !NOT_SIMULATED.matcher(each.toString()).matches())
+                            .toList()) simulatedCode.append(Files.readString(file));
         }
         List<String> unread = new ArrayList<>();
         for (var directive : Directives.ALL) {
             var role = ModelledDirectives.roleOf(directive);
-            List<String> caveats = ModelledDirectives.caveats(WorldPlan.DEFAULT.withDirective(directive.name(), "1"));
+            List<String> caveats =
+                    ModelledDirectives.caveats(
+                            WorldPlan.DEFAULT.withDirective(directive.name(), "1"));
 
-            assertThat(caveats.toString().contains(directive.name())).as(directive.name()).isEqualTo(role == ModelledDirectives.Role.IGNORED);
-            if (role == ModelledDirectives.Role.ACTS && simulatedCode.indexOf('"' + directive.name() + '"') < 0) unread.add(directive.name());
+            assertThat(caveats.toString().contains(directive.name()))
+                    .as(directive.name())
+                    .isEqualTo(role == ModelledDirectives.Role.IGNORED);
+            if (role == ModelledDirectives.Role.ACTS
+                    && simulatedCode.indexOf('"' + directive.name() + '"') < 0)
+                unread.add(directive.name());
         }
         assertThat(unread).as("directives that no simulated code reads").isEmpty();
     }

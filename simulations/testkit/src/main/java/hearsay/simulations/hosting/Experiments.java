@@ -1,10 +1,10 @@
 package hearsay.simulations.hosting;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.nio.file.Path;
 
 /// Runs experiments in virtual time. The implementation is in `hearsay:virtual-time`.
 public interface Experiments {
@@ -13,7 +13,18 @@ public interface Experiments {
     String IMPLEMENTATION = "hearsay.simulations.virtual.VirtualExperiments";
 
     /// The options of the command line that have the same names.
-    enum Option { SET, SWEEP, SEEDS, LIMIT, CONFIDENCE, STRICT, CONCLUSIVE, SERVER, PARALLEL, OUT }
+    enum Option {
+        SET,
+        SWEEP,
+        SEEDS,
+        LIMIT,
+        CONFIDENCE,
+        STRICT,
+        CONCLUSIVE,
+        SERVER,
+        PARALLEL,
+        OUT
+    }
 
     /// @param values for a setting, its name comes first
     record Argument(Option option, List<String> values) {}

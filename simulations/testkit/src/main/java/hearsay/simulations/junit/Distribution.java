@@ -1,8 +1,8 @@
 package hearsay.simulations.junit;
 
-import java.util.stream.DoubleStream;
-import java.util.List;
 import hearsay.simulations.hosting.Experiments.Answer;
+import java.util.List;
+import java.util.stream.DoubleStream;
 
 /// The values of one [Metric] in the runs of an experiment.
 public final class Distribution<T> {
@@ -26,12 +26,14 @@ public final class Distribution<T> {
         return percentile(50);
     }
 
-    /// Returns a percentile of these runs. Unlike a limit, it does not ask whether there are enough of them.
+    /// Returns a percentile of these runs. Unlike a limit, it does not ask whether there are enough
+    /// of them.
     ///
     /// @param percent 0 for the minimum, or from 1 to 100
     public T percentile(double percent) {
         if (!(percent == 0 || (percent >= 1 && percent <= 100)))
-            throw new IllegalArgumentException("percent must be 0 or from 1 to 100, as in 99 for p99, but was " + percent);
+            throw new IllegalArgumentException(
+                    "percent must be 0 or from 1 to 100, as in 99 for p99, but was " + percent);
         return metric.convert(answer.percentile(metric.toString(), percent));
     }
 
@@ -50,7 +52,8 @@ public final class Distribution<T> {
 
     @Override
     public String toString() {
-        return "%s in %s runs: median %s, worst %s".formatted(metric, values.length, median(), worst());
+        return "%s in %s runs: median %s, worst %s"
+                .formatted(metric, values.length, median(), worst());
     }
 
     /// One run of an experiment.

@@ -1,18 +1,19 @@
 package hearsay.simulations.junit;
 
-import java.util.ArrayList;
-import java.io.IOException;
-import java.util.List;
-import java.util.Objects;
-import java.nio.file.Path;
-import java.util.stream.Stream;
-import java.io.UncheckedIOException;
 import hearsay.simulations.hosting.Experiments.Argument;
 import hearsay.simulations.hosting.Experiments.Option;
 import hearsay.simulations.hosting.Experiments.Plan;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 
-/// Runs a scenario with many seeds in virtual time, as `hearsay sim` does. It needs the dependency `hearsay:virtual-time`, and JUnit only for [#tests()].
+/// Runs a scenario with many seeds in virtual time, as `hearsay sim` does. It needs the dependency
+/// `hearsay:virtual-time`, and JUnit only for [#tests()].
 ///
 /// ```java
 /// var results = Experiment.of("choose-node-timeout")
@@ -46,7 +47,8 @@ public final class Experiment {
         return of(scenario.toAbsolutePath().toString());
     }
 
-    /// Creates an experiment that runs protocol tests as `hearsay check protocol` does: with one seed, on an exact version, and with their marks for known bugs.
+    /// Creates an experiment that runs protocol tests as `hearsay check protocol` does: with one
+    /// seed, on an exact version, and with their marks for known bugs.
     ///
     /// @param tests a file, a directory, or a section or test of the specification
     public static Experiment ofProtocol(String tests) {
@@ -58,14 +60,18 @@ public final class Experiment {
         return add(Option.SET, name, value);
     }
 
-    /// Compares values of anything that [#set] takes, with the same seeds. Several sweeps make a grid.
+    /// Compares values of anything that [#set] takes, with the same seeds. Several sweeps make a
+    /// grid.
     public Experiment sweep(String name, String... values) {
-        return add(Option.SWEEP, Stream.concat(Stream.of(name), Stream.of(values)).toArray(String[]::new));
+        return add(
+                Option.SWEEP,
+                Stream.concat(Stream.of(name), Stream.of(values)).toArray(String[]::new));
     }
 
     /// Runs the seeds 1 to `count`.
     public Experiment seeds(int count) {
-        if (count < 1) throw new IllegalArgumentException("seeds must be at least 1, but was " + count);
+        if (count < 1)
+            throw new IllegalArgumentException("seeds must be at least 1, but was " + count);
         return seeds(1, count);
     }
 
@@ -79,7 +85,8 @@ public final class Experiment {
         return add(Option.LIMIT, limit);
     }
 
-    /// Requires that the seeds establish the percentile of each limit with a confidence such as 0.95.
+    /// Requires that the seeds establish the percentile of each limit with a confidence such as
+    /// 0.95.
     public Experiment confidence(double level) {
         return add(Option.CONFIDENCE, Double.toString(level));
     }
@@ -94,18 +101,22 @@ public final class Experiment {
         return add(Option.CONCLUSIVE, "any");
     }
 
-    /// Runs a real `redis-server` or `valkey-server` in virtual time, on Linux. With several, the nodes take them in turn. A protocol test takes one, which may also be a version of the model.
+    /// Runs a real `redis-server` or `valkey-server` in virtual time, on Linux. With several, the
+    /// nodes take them in turn. A protocol test takes one, which may also be a version of the
+    /// model.
     public Experiment server(String program) {
         return add(Option.SERVER, program);
     }
 
     /// Limits the number of concurrent runs, which is that of the cores by default.
     public Experiment parallel(int count) {
-        if (count < 1) throw new IllegalArgumentException("parallel must be at least 1, but was " + count);
+        if (count < 1)
+            throw new IllegalArgumentException("parallel must be at least 1, but was " + count);
         return add(Option.PARALLEL, Integer.toString(count));
     }
 
-    /// Writes `figures.json` and `runs.csv` to a directory, and reuses the runs that are saved there.
+    /// Writes `figures.json` and `runs.csv` to a directory, and reuses the runs that are saved
+    /// there.
     public Experiment out(Path directory) {
         return add(Option.OUT, directory.toString());
     }
@@ -117,11 +128,13 @@ public final class Experiment {
         return run(new Plan(scenario, isProtocolTest, List.copyOf(arguments)));
     }
 
-    /// Returns a test of each scenario in the directory, for a `@TestFactory`. A protocol test that fails where it is marked to is skipped.
+    /// Returns a test of each scenario in the directory, for a `@TestFactory`. A protocol test that
+    /// fails where it is marked to is skipped.
     ///
     /// @throws IllegalArgumentException if the directory has no scenario
     public Stream<DynamicTest> tests() {
-        return ScenarioTests.of(new Plan(scenario, isProtocolTest, List.copyOf(arguments)), Experiment::run);
+        return ScenarioTests.of(
+                new Plan(scenario, isProtocolTest, List.copyOf(arguments)), Experiment::run);
     }
 
     private static Results run(Plan plan) {

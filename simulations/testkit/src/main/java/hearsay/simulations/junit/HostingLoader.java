@@ -59,7 +59,8 @@ final class HostingLoader {
 
     /// @throws IllegalStateException if the simulator is not on the class path
     static synchronized Simulator simulator() {
-        if (simulator == null) simulator = (Simulator) instantiateInSimulator(Simulator.IMPLEMENTATION, "@Simulated");
+        if (simulator == null)
+            simulator = (Simulator) instantiateInSimulator(Simulator.IMPLEMENTATION, "@Simulated");
         return simulator;
     }
 
@@ -71,7 +72,9 @@ final class HostingLoader {
     private static synchronized Object instantiateInSimulator(String className, String feature) {
         if (simulatorLoader == null) simulatorLoader = loaderOf("simulator");
         if (simulatorLoader.getResource(className.replace('.', '/') + ".class") == null)
-            throw new IllegalStateException(feature + " needs the test dependency hearsay:virtual-time, in the same version as hearsay:testkit");
+            throw new IllegalStateException(
+                    feature
+                            + " needs the test dependency hearsay:virtual-time, in the same version as hearsay:testkit");
         return instantiate(className, simulatorLoader);
     }
 

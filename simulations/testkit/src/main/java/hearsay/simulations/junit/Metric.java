@@ -33,7 +33,8 @@ public final class Metric<T> {
         this.converter = converter;
     }
 
-    /// Returns any metric that a limit can name. Times are then in milliseconds, and infinite for a recovery that never came.
+    /// Returns any metric that a limit can name. Times are then in milliseconds, and infinite for a
+    /// recovery that never came.
     public static Metric<Double> named(String name) {
         return new Metric<>(name, value -> value);
     }

@@ -1,12 +1,12 @@
 package hearsay.simulations.junit;
 
+import hearsay.simulations.hosting.Experiments.Answer;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.nio.file.Path;
-import java.io.UncheckedIOException;
-import hearsay.simulations.hosting.Experiments.Answer;
 
 /// The results of an [Experiment]. Their `toString` is the report that the command prints.
 public final class Results {
@@ -17,7 +17,8 @@ public final class Results {
         this.answer = answer;
     }
 
-    /// Returns the judgement of all runs. A sweep meets its limits if one of its points does, and any other problem counts at every point.
+    /// Returns the judgement of all runs. A sweep meets its limits if one of its points does, and
+    /// any other problem counts at every point.
     public Verdict verdict() {
         return Verdict.valueOf(answer.outcome());
     }
@@ -49,7 +50,8 @@ public final class Results {
 
     /// Returns the values of a metric in all runs.
     ///
-    /// @throws IllegalStateException if these are the results of several points, or some run has not measured it
+    /// @throws IllegalStateException if these are the results of several points, or some run has
+    ///   not measured it
     public <T> Distribution<T> metric(Metric<T> metric) {
         return new Distribution<>(metric, answer);
     }

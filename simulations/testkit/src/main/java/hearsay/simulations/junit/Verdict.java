@@ -1,6 +1,5 @@
 package hearsay.simulations.junit;
 
-
 /// The judgement of an experiment, which the commands give as their exit code.
 public enum Verdict {
     PASSED,

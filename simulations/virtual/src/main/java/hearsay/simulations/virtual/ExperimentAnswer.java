@@ -1,48 +1,49 @@
 package hearsay.simulations.virtual;
 
-import hearsay.simulations.runner.Candidate;
-import hearsay.simulations.report.SweepFindings;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.stream.Collectors;
-import hearsay.simulations.report.CommandLineBuilder;
-import java.util.stream.DoubleStream;
+import hearsay.simulations.answer.LimitResult;
+import hearsay.simulations.answer.Outcome;
+import hearsay.simulations.check.InvariantResult;
+import hearsay.simulations.console.ShellQuoting;
 import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.EventLogFormatter;
 import hearsay.simulations.hosting.Experiments;
-import java.io.IOException;
-import hearsay.simulations.check.InvariantResult;
-import hearsay.simulations.answer.LimitResult;
 import hearsay.simulations.limit.LimitSyntax;
-import java.util.List;
 import hearsay.simulations.page.ManyRunsData;
-import java.util.Map;
-import java.util.Optional;
-import hearsay.simulations.answer.Outcome;
-import hearsay.simulations.report.OutputDirectory;
 import hearsay.simulations.page.PageData;
-import java.nio.file.Path;
-import java.io.PrintWriter;
-import hearsay.simulations.report.ResultFormatter;
-import hearsay.simulations.runner.Results;
-import hearsay.simulations.specification.RuleResult;
 import hearsay.simulations.page.RunData;
-import hearsay.simulations.statistics.Sample;
 import hearsay.simulations.page.SavedPage;
-import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.report.CommandLineBuilder;
+import hearsay.simulations.report.OutputDirectory;
+import hearsay.simulations.report.ResultFormatter;
 import hearsay.simulations.report.SeedsPage;
-import hearsay.simulations.console.ShellQuoting;
-import java.io.StringWriter;
-import hearsay.simulations.runner.Sweep;
+import hearsay.simulations.report.SweepFindings;
 import hearsay.simulations.report.SweepReport;
+import hearsay.simulations.report.ViolationFormatter;
+import hearsay.simulations.runner.Candidate;
+import hearsay.simulations.runner.Results;
+import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.runner.Sweep;
 import hearsay.simulations.runner.Variant;
 import hearsay.simulations.runner.VariantResults;
-import hearsay.simulations.report.ViolationFormatter;
+import hearsay.simulations.specification.RuleResult;
+import hearsay.simulations.statistics.Sample;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 
 /// The results of an experiment, in the types that the test kit shares with the simulator.
 ///
 /// @param rule present for a protocol test
-record ExperimentAnswer(Results results, Sweep sweep, CommandLineBuilder commands, Optional<RuleResult> rule) implements Experiments.Answer {
+record ExperimentAnswer(
+        Results results, Sweep sweep, CommandLineBuilder commands, Optional<RuleResult> rule)
+        implements Experiments.Answer {
 
     @Override
     public String outcome() {
@@ -52,21 +53,47 @@ record ExperimentAnswer(Results results, Sweep sweep, CommandLineBuilder command
     @Override
     public String text() {
         Variant first = results.first().variant();
-        String servers = results.variants().stream().map(each -> each.scenario().world().describeServers()).distinct().collect(Collectors.joining(" and "));
-        String heading = "%s, seeds %s, on %s: %s\n".formatted(first.scenario().name(), first.seeds(), servers, rule.map(result -> result.status().label()).orElse(results.verdict().outcome().label()));
-        if (rule.isPresent()) return heading + rule.get().detail() + "\nreplay: " + command(rule.get().seed());
-        return heading + (isCampaign() ? ResultFormatter.of(point(), /* showAll= */ false, /* isBrief= */ true) : sweepReport().summary()) + describeFirstFailure();
+        String servers =
+                results.variants().stream()
+                        .map(each -> each.scenario().world().describeServers())
+                        .distinct()
+                        .collect(Collectors.joining(" and "));
+        String heading =
+                "%s, seeds %s, on %s: %s\n"
+                        .formatted(
+                                first.scenario().name(),
+                                first.seeds(),
+                                servers,
+                                rule.map(result -> result.status().label())
+                                        .orElse(results.verdict().outcome().label()));
+        if (rule.isPresent())
+            return heading + rule.get().detail() + "\nreplay: " + command(rule.get().seed());
+        return heading
+                + (isCampaign()
+                        ? ResultFormatter.of(point(), /* showAll= */ false, /* isBrief= */ true)
+                        : sweepReport().summary())
+                + describeFirstFailure();
     }
 
     private String describeFirstFailure() {
         for (VariantResults point : results.variants())
             for (SeedResult run : point.runs()) {
                 if (run.failedVerdicts().isEmpty()) continue;
-                if (run.runSummary().isEmpty() && run.failedVerdicts().getFirst() instanceof InvariantResult.Unknown unknown) return "\n" + ViolationFormatter.format(unknown, run.seed());
-                return ViolationFormatter.formatAll(point.variant().replay(run.seed()), commandsOf(point.variant()).replayCommand(run.seed()));
+                if (run.runSummary().isEmpty()
+                        && run.failedVerdicts().getFirst()
+                                instanceof InvariantResult.Unknown unknown)
+                    return "\n" + ViolationFormatter.format(unknown, run.seed());
+                return ViolationFormatter.formatAll(
+                        point.variant().replay(run.seed()),
+                        commandsOf(point.variant()).replayCommand(run.seed()));
             }
-        boolean hasConclusiveRun = results.variants().stream().allMatch(point -> point.runs().stream().anyMatch(run -> !run.isInconclusive()));
-        return results.verdict().outcome() == Outcome.INCONCLUSIVE && hasConclusiveRun ? "To judge only the conclusive runs, call allowInconclusiveRuns().\n" : "";
+        boolean hasConclusiveRun =
+                results.variants().stream()
+                        .allMatch(point ->
+                                point.runs().stream().anyMatch(run -> !run.isInconclusive()));
+        return results.verdict().outcome() == Outcome.INCONCLUSIVE && hasConclusiveRun
+                ? "To judge only the conclusive runs, call allowInconclusiveRuns().\n"
+                : "";
     }
 
     @Override
@@ -75,8 +102,12 @@ record ExperimentAnswer(Results results, Sweep sweep, CommandLineBuilder command
         for (VariantResults point : results.variants()) {
             String prefix = point.label().isEmpty() ? "" : point.label() + ": ";
             for (LimitResult limit : point.verdict().limits())
-                if (limit.warning().isPresent()) warnings.add(prefix + String.join(" ", limit.sentences()));
-            if (rule.isEmpty() && (point.verdict().hasAllowedFailure() || point.verdict().incompleteOperation().isPresent())) warnings.add(prefix + "Warning: " + String.join(" ", point.answer()));
+                if (limit.warning().isPresent())
+                    warnings.add(prefix + String.join(" ", limit.sentences()));
+            if (rule.isEmpty()
+                    && (point.verdict().hasAllowedFailure()
+                            || point.verdict().incompleteOperation().isPresent()))
+                warnings.add(prefix + "Warning: " + String.join(" ", point.answer()));
         }
         knownFailure().ifPresent(warnings::add);
         return warnings;
@@ -84,14 +115,25 @@ record ExperimentAnswer(Results results, Sweep sweep, CommandLineBuilder command
 
     @Override
     public Optional<String> knownFailure() {
-        return rule.filter(result -> result.status().isKnownFailure()).map(result -> result.status().label() + ": " + result.detail());
+        return rule.filter(result -> result.status().isKnownFailure())
+                .map(result -> result.status().label() + ": " + result.detail());
     }
 
     @Override
     public ExperimentAnswer at(String name, String value) {
-        List<VariantResults> points = results.variants().stream().filter(point -> value.equals(point.variant().settings().get(name))).toList();
+        List<VariantResults> points =
+                results.variants().stream()
+                        .filter(point -> value.equals(point.variant().settings().get(name)))
+                        .toList();
         if (points.isEmpty())
-            throw new IllegalArgumentException("No point has %s=%s. %s".formatted(name, value, isCampaign() ? "This experiment has no sweep." : describePoints()));
+            throw new IllegalArgumentException(
+                    "No point has %s=%s. %s"
+                            .formatted(
+                                    name,
+                                    value,
+                                    isCampaign()
+                                            ? "This experiment has no sweep."
+                                            : describePoints()));
         return new ExperimentAnswer(new Results(points, results.isChoice()), sweep, commands, rule);
     }
 
@@ -103,10 +145,13 @@ record ExperimentAnswer(Results results, Sweep sweep, CommandLineBuilder command
     @Override
     public double[] values(String metric) {
         double[] values = point().neededValuesOf(LimitSyntax.parseMetric(metric));
-if (values.length == 0) throw new IllegalStateException("No run needed a failover.\n" + text());
+        if (values.length == 0)
+            throw new IllegalStateException("No run needed a failover.\n" + text());
         long missingCount = DoubleStream.of(values).filter(Double::isNaN).count();
         if (missingCount > 0)
-            throw new IllegalStateException("%s of %s runs did not measure %s.\n%s".formatted(missingCount, values.length, metric, text()));
+            throw new IllegalStateException(
+                    "%s of %s runs did not measure %s.\n%s"
+                            .formatted(missingCount, values.length, metric, text()));
         return values;
     }
 
@@ -134,7 +179,8 @@ if (values.length == 0) throw new IllegalStateException("No run needed a failove
     public String eventLog(long seed) {
         EventLog log = point().variant().replay(seed).eventLog();
         var text = new StringWriter();
-        new EventLogFormatter(log.names()).write(log.entries(), entry -> true, new PrintWriter(text));
+        new EventLogFormatter(log.names())
+                .write(log.entries(), entry -> true, new PrintWriter(text));
         return text.toString();
     }
 
@@ -161,9 +207,17 @@ if (values.length == 0) throw new IllegalStateException("No run needed a failove
     }
 
     private SweepReport sweepReport() {
-        var command = new StringBuilder(commands.seeds(results.first().variant().seeds().toString()));
-        for (Sweep.Axis axis : sweep.axes()) command.append(" --sweep ").append(ShellQuoting.quote(axis.name() + "=" + String.join(",", axis.values())));
-        return new SweepReport(results, (variant, seed) -> commandsOf(variant).watchCommandPrefix() + seed, command.toString());
+        var command =
+                new StringBuilder(commands.seeds(results.first().variant().seeds().toString()));
+        for (Sweep.Axis axis : sweep.axes())
+            command.append(" --sweep ")
+                    .append(
+                            ShellQuoting.quote(
+                                    axis.name() + "=" + String.join(",", axis.values())));
+        return new SweepReport(
+                results,
+                (variant, seed) -> commandsOf(variant).watchCommandPrefix() + seed,
+                command.toString());
     }
 
     private CommandLineBuilder commandsOf(Variant variant) {
@@ -175,11 +229,15 @@ if (values.length == 0) throw new IllegalStateException("No run needed a failove
     }
 
     private VariantResults point() {
-        if (results.variants().size() > 1) throw new IllegalStateException("Choose one point of the sweep with at(name, value). " + describePoints());
+        if (results.variants().size() > 1)
+            throw new IllegalStateException(
+                    "Choose one point of the sweep with at(name, value). " + describePoints());
         return results.first();
     }
 
     private String describePoints() {
-        return results.variants().stream().map(VariantResults::label).collect(Collectors.joining("; ", "The points are: ", "."));
+        return results.variants().stream()
+                .map(VariantResults::label)
+                .collect(Collectors.joining("; ", "The points are: ", "."));
     }
 }

@@ -1,98 +1,155 @@
 package hearsay.simulations.virtual;
 
-import hearsay.simulations.museum.KnownBug;
-import hearsay.simulations.report.CommandLineBuilder;
-import hearsay.simulations.limit.Criteria;
-import hearsay.simulations.runner.Experiment;
-import java.io.IOException;
-import hearsay.simulations.limit.Limit;
-import java.util.List;
-import java.util.Optional;
-import java.util.OptionalDouble;
-import hearsay.simulations.report.OutputDirectory;
-import java.nio.file.Path;
-import hearsay.simulations.specification.ProtocolTest;
-import hearsay.simulations.scenario.RealServers;
-import hearsay.simulations.runner.Results;
-import hearsay.simulations.specification.RuleRuns;
-import hearsay.simulations.runner.RunJournal;
-import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.simulations.runner.SeedRange;
-import hearsay.simulations.sim.ServerOption;
 import hearsay.simulations.binary.ServerProgram;
-import java.util.SortedMap;
-import java.util.stream.Stream;
-import hearsay.simulations.runner.Sweep;
-import hearsay.simulations.specification.TestedServer;
-import java.util.TreeMap;
-import hearsay.simulations.runner.Variant;
-import hearsay.simulations.runner.WorldPool;
 import hearsay.simulations.hosting.Experiments.Argument;
 import hearsay.simulations.hosting.Experiments.Option;
 import hearsay.simulations.hosting.Experiments.Plan;
+import hearsay.simulations.limit.Criteria;
+import hearsay.simulations.limit.Limit;
+import hearsay.simulations.museum.KnownBug;
+import hearsay.simulations.report.CommandLineBuilder;
+import hearsay.simulations.report.OutputDirectory;
+import hearsay.simulations.runner.Experiment;
+import hearsay.simulations.runner.Results;
+import hearsay.simulations.runner.RunJournal;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.Sweep;
+import hearsay.simulations.runner.Variant;
+import hearsay.simulations.runner.WorldPool;
+import hearsay.simulations.scenario.RealServers;
+import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.ScenarioCatalogue;
+import hearsay.simulations.sim.ServerOption;
+import hearsay.simulations.specification.ProtocolTest;
+import hearsay.simulations.specification.RuleRuns;
+import hearsay.simulations.specification.TestedServer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// Builds and runs the experiment that a user's program has described.
 record PlannedExperiment(Plan plan) {
 
     ExperimentAnswer run() throws IOException, InterruptedException {
-        var sweep = new Sweep(valuesOf(Option.SWEEP).map(words -> new Sweep.Axis(words.getFirst(), words.subList(1, words.size()))).toList(), settings());
+        var sweep =
+                new Sweep(
+                        valuesOf(Option.SWEEP)
+                                .map(words ->
+                                        new Sweep.Axis(
+                                                words.getFirst(), words.subList(1, words.size())))
+                                .toList(),
+                        settings());
         return plan.isProtocolTest() ? runProtocolTest(sweep) : runScenario(sweep);
     }
 
     private ExperimentAnswer runScenario(Sweep sweep) throws IOException, InterruptedException {
-        List<Optional<ServerProgram>> programs = all(Option.SERVER).stream().map(ServerOption::find).toList();
+        List<Optional<ServerProgram>> programs =
+                all(Option.SERVER).stream().map(ServerOption::find).toList();
         SeedRange seeds = seeds().orElse(SeedRange.of(1, Sweep.DEFAULT_SEED_COUNT));
-        List<Variant> variants = sweep.variants(settings -> load(settings, programs), seeds, programs.stream().anyMatch(Optional::isPresent));
+        List<Variant> variants =
+                sweep.variants(
+                        settings -> load(settings, programs),
+                        seeds,
+                        programs.stream().anyMatch(Optional::isPresent));
         Optional<Path> directory = last(Option.OUT).map(Path::of);
         if (directory.isPresent()) {
             Optional<String> conflict = OutputDirectory.findSummaryConflict(directory.get());
             if (conflict.isPresent()) throw new IllegalArgumentException(conflict.get());
         }
-        Results results = experimentOf(variants).asChoice().journal(directory.map(path -> new RunJournal(path, List.of(), /* resumes= */ true))).run();
-        var answer = new ExperimentAnswer(results, sweep, commandOf(plan.scenario(), all(Option.SERVER)), Optional.empty());
+        Results results =
+                experimentOf(variants)
+                        .asChoice()
+                        .journal(
+                                directory.map(path ->
+                                        new RunJournal(path, List.of(), /* resumes= */ true)))
+                        .run();
+        var answer =
+                new ExperimentAnswer(
+                        results,
+                        sweep,
+                        commandOf(plan.scenario(), all(Option.SERVER)),
+                        Optional.empty());
         if (directory.isPresent()) answer.save(directory.get());
         return answer;
     }
 
-    private Scenario load(SortedMap<String, String> settings, List<Optional<ServerProgram>> programs) {
-        if (ScenarioCatalogue.isKnownBugName(plan.scenario()) && !settings.containsKey(KnownBug.RULES_PARAMETER))
-            throw new IllegalArgumentException("An exhibit compares a bug with its fix, which hearsay sim does. To run it as a plain scenario, set or sweep its rules.");
+    private Scenario load(
+            SortedMap<String, String> settings, List<Optional<ServerProgram>> programs) {
+        if (ScenarioCatalogue.isKnownBugName(plan.scenario())
+                && !settings.containsKey(KnownBug.RULES_PARAMETER))
+            throw new IllegalArgumentException(
+                    "An exhibit compares a bug with its fix, which hearsay sim does. To run it as a plain scenario, set or sweep its rules.");
         boolean areAllReal = !programs.isEmpty() && programs.stream().allMatch(Optional::isPresent);
-        Scenario scenario = RealServers.apply(ScenarioCatalogue.find(plan.scenario(), settings, areAllReal), programs);
+        Scenario scenario =
+                RealServers.apply(
+                        ScenarioCatalogue.find(plan.scenario(), settings, areAllReal), programs);
         scenario.requireObservableMessages();
         if (scenario.programs().stream().anyMatch(program -> program.kind().equals("class")))
-            throw new IllegalArgumentException("Experiment cannot run workloads with kind = class. Use VirtualTime.check, or hearsay sim --class-path.");
-        return scenario.withCriteria(Criteria.ALL_CONCLUSIVE.with(scenario.criteria()).with(criteria()));
+            throw new IllegalArgumentException(
+                    "Experiment cannot run workloads with kind = class. Use VirtualTime.check, or hearsay sim --class-path.");
+        return scenario.withCriteria(
+                Criteria.ALL_CONCLUSIVE.with(scenario.criteria()).with(criteria()));
     }
 
     private ExperimentAnswer runProtocolTest(Sweep sweep) throws IOException, InterruptedException {
-        if (!sweep.axes().isEmpty() || last(Option.OUT).isPresent() || all(Option.SERVER).size() > 1)
-            throw new IllegalArgumentException("A protocol test takes one server, and neither sweep nor out. Use Experiment.of for those.");
+        if (!sweep.axes().isEmpty()
+                || last(Option.OUT).isPresent()
+                || all(Option.SERVER).size() > 1)
+            throw new IllegalArgumentException(
+                    "A protocol test takes one server, and neither sweep nor out. Use Experiment.of for those.");
         var server = TestedServer.find(last(Option.SERVER).orElse("model"));
-        List<ProtocolTest> tests = ProtocolTest.load(List.of(plan.scenario()), settings(), server.program().isPresent());
+        List<ProtocolTest> tests =
+                ProtocolTest.load(
+                        List.of(plan.scenario()), settings(), server.program().isPresent());
         if (tests.size() > 1)
-            throw new IllegalArgumentException("%s has %s tests. Name one of them, or call tests().".formatted(plan.scenario(), tests.size()));
+            throw new IllegalArgumentException(
+                    "%s has %s tests. Name one of them, or call tests()."
+                            .formatted(plan.scenario(), tests.size()));
         Scenario test = tests.getFirst().scenario();
-        var runs = new RuleRuns(test.withCriteria(test.criteria().with(criteria())), server, seeds().orElse(SeedRange.of(test.seed().orElse(1), 1)), /* needsDiagram= */ false);
+        var runs =
+                new RuleRuns(
+                        test.withCriteria(test.criteria().with(criteria())),
+                        server,
+                        seeds().orElse(SeedRange.of(test.seed().orElse(1), 1)),
+                        /* needsDiagram= */ false);
         Results results = experimentOf(List.of(runs.variant())).run();
         SortedMap<String, String> settings = settings();
-        if (server.program().isEmpty()) settings.put("world.version", results.first().scenario().world().modelVersion());
-        var command = commandOf(tests.getFirst().name(), server.program().isEmpty() ? List.of() : all(Option.SERVER));
-        return new ExperimentAnswer(results, new Sweep(List.of(), settings), command, Optional.of(runs.resultOf(results.verdict())));
+        if (server.program().isEmpty())
+            settings.put("world.version", results.first().scenario().world().modelVersion());
+        var command =
+                commandOf(
+                        tests.getFirst().name(),
+                        server.program().isEmpty() ? List.of() : all(Option.SERVER));
+        return new ExperimentAnswer(
+                results,
+                new Sweep(List.of(), settings),
+                command,
+                Optional.of(runs.resultOf(results.verdict())));
     }
 
     private Experiment experimentOf(List<Variant> variants) {
-        return new Experiment(variants).threads(last(Option.PARALLEL).map(Integer::parseInt).orElse(WorldPool.CORES));
+        return new Experiment(variants)
+                .threads(last(Option.PARALLEL).map(Integer::parseInt).orElse(WorldPool.CORES));
     }
 
     private CommandLineBuilder commandOf(String scenario, List<String> servers) {
-        return new CommandLineBuilder(scenario, settings(), List.of(), "", Optional.empty(), servers, criteria());
+        return new CommandLineBuilder(
+                scenario, settings(), List.of(), "", Optional.empty(), servers, criteria());
     }
 
     private Criteria criteria() {
-        return new Criteria(all(Option.LIMIT).stream().map(Limit::parse).toList(), last(Option.CONFIDENCE).map(Criteria::parseConfidence).orElse(OptionalDouble.empty()),
-                last(Option.STRICT).isPresent(), last(Option.CONCLUSIVE).map(Criteria.Conclusive::parse));
+        return new Criteria(
+                all(Option.LIMIT).stream().map(Limit::parse).toList(),
+                last(Option.CONFIDENCE)
+                        .map(Criteria::parseConfidence)
+                        .orElse(OptionalDouble.empty()),
+                last(Option.STRICT).isPresent(),
+                last(Option.CONCLUSIVE).map(Criteria.Conclusive::parse));
     }
 
     private Optional<SeedRange> seeds() {
@@ -114,6 +171,8 @@ record PlannedExperiment(Plan plan) {
     }
 
     private Stream<List<String>> valuesOf(Option option) {
-        return plan.arguments().stream().filter(argument -> argument.option() == option).map(Argument::values);
+        return plan.arguments().stream()
+                .filter(argument -> argument.option() == option)
+                .map(Argument::values);
     }
 }

@@ -1,20 +1,21 @@
 package hearsay.simulations.virtual;
 
-import hearsay.simulations.story.BadStory;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.hosting.Experiments;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import java.nio.file.Path;
 import hearsay.simulations.specification.ProtocolTest;
+import hearsay.simulations.story.BadStory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 
 /// The test kit's way to the simulator's experiments. The kit finds this class by its name.
 public final class VirtualExperiments implements Experiments {
 
     @Override
     public List<String> list(Experiments.Plan plan) throws IOException {
-        if (!plan.isProtocolTest() && !Files.isDirectory(Path.of(plan.scenario()))) return List.of(plan.scenario());
+        if (!plan.isProtocolTest() && !Files.isDirectory(Path.of(plan.scenario())))
+            return List.of(plan.scenario());
         try {
             return ProtocolTest.expand(plan.scenario());
         } catch (BadStory e) {
@@ -28,7 +29,8 @@ public final class VirtualExperiments implements Experiments {
             return new PlannedExperiment(plan).run();
         } catch (BadStory | CommandFailedException e) {
             // Each option of the command line is a method of the same name.
-            throw new IllegalArgumentException(String.valueOf(e.getMessage()).replaceAll("(?m)^--", ""));
+            throw new IllegalArgumentException(
+                    String.valueOf(e.getMessage()).replaceAll("(?m)^--", ""));
         }
     }
 }

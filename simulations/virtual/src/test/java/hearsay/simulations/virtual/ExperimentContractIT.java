@@ -1,27 +1,28 @@
 package hearsay.simulations.virtual;
 
-import org.junit.jupiter.api.Test;
-import hearsay.simulations.claim.ClaimsCommand;
-import hearsay.tiers.ComputeOnly;
-import org.junit.jupiter.params.provider.EnumSource;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import hearsay.simulations.answer.Outcome;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import hearsay.simulations.specification.ProtocolCommand;
+import hearsay.simulations.campaign.VirtualTime;
+import hearsay.simulations.claim.ClaimsCommand;
+import hearsay.simulations.junit.Experiment;
+import hearsay.simulations.run.RunCommand;
 import hearsay.simulations.sim.ReplayCommand;
 import hearsay.simulations.sim.SimCommand;
-import org.junit.jupiter.api.io.TempDir;
-import hearsay.simulations.campaign.VirtualTime;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.assertThatCode;
-import hearsay.simulations.junit.Experiment;
-import com.fasterxml.jackson.databind.JsonNode;
+import hearsay.simulations.specification.ProtocolCommand;
+import hearsay.tiers.ComputeOnly;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
-import hearsay.simulations.run.RunCommand;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// Sends the same scenarios through every caller, and reads the outcome from all that it gives.
 @ComputeOnly
@@ -29,26 +30,44 @@ class ExperimentContractIT {
 
     private static final int SEEDS = 4;
 
-    private static final String COMMON = """
+    private static final String COMMON =
+            """
             about = test, settles = 8s
             world { node-timeout = 1s, redis-conf.repl-diskless-sync-delay = 0 }
             workloads = [{ kind = counters, rate = 30, clients = 1 }]
             claim { statement = "Clients work.", verdict = holds, seeds = 4, decides = "operations > 0", answer = "They do." }
             """;
 
-    private static final String FAILOVER = "steps = [{ crash = 7000 }, { expect = elected, within = 9s }, { wait = 2s }]\n";
+    private static final String FAILOVER =
+            "steps = [{ crash = 7000 }, { expect = elected, within = 9s }, { wait = 2s }]\n";
 
-    private static final String RARE_FAULT = """
+    private static final String RARE_FAULT =
+            """
             faults = [{ between = [0s, 6s], pause = 7003, for = 10ms }]
             steps = [{ never = elected, for = 3s }]
             """;
 
     enum Case {
-        PASSING(Outcome.PASSED, "Limit met|limits are met", FAILOVER + "limits = [\"worst failover < 9s\"]"),
-        VIOLATING(Outcome.VIOLATED, "acknowledged-writes", "steps = [{ wait = 1s }, { send = 7000, command = FLUSHALL, reply = OK }, { wait = 1s }]"),
-        OVER_LIMIT(Outcome.VIOLATED, "LIMIT EXCEEDED", FAILOVER + "limits = [\"worst failover < 100ms\"]"),
-        FAILED_STEP(Outcome.VIOLATED, "step|never = elected", "steps = [{ crash = 7000 }, { never = elected, for = 9s }]"),
-        PARTLY_INCONCLUSIVE(Outcome.INCONCLUSIVE, "inconclusive|cannot tell|pause", RARE_FAULT + "conclusive = all"),
+        PASSING(
+                Outcome.PASSED,
+                "Limit met|limits are met",
+                FAILOVER + "limits = [\"worst failover < 9s\"]"),
+        VIOLATING(
+                Outcome.VIOLATED,
+                "acknowledged-writes",
+                "steps = [{ wait = 1s }, { send = 7000, command = FLUSHALL, reply = OK }, { wait = 1s }]"),
+        OVER_LIMIT(
+                Outcome.VIOLATED,
+                "LIMIT EXCEEDED",
+                FAILOVER + "limits = [\"worst failover < 100ms\"]"),
+        FAILED_STEP(
+                Outcome.VIOLATED,
+                "step|never = elected",
+                "steps = [{ crash = 7000 }, { never = elected, for = 9s }]"),
+        PARTLY_INCONCLUSIVE(
+                Outcome.INCONCLUSIVE,
+                "inconclusive|cannot tell|pause",
+                RARE_FAULT + "conclusive = all"),
         PARTLY_INCONCLUSIVE_ACCEPTED(Outcome.PASSED, "[1-3] of 4", RARE_FAULT + "conclusive = any");
 
         final Outcome outcome;
@@ -100,22 +119,64 @@ class ExperimentContractIT {
     @ParameterizedTest
     @EnumSource
     void campaign_and_sweep(Case input) throws IOException {
-        assertAll(input, CommandOutput.of(new SimCommand(), write(input), "--seeds", SEEDS, "--out", out(), "--report", page()));
-        assertAll(input, CommandOutput.of(new SimCommand(), write(input), "--seeds", SEEDS, "--sweep=maxclients=500,600", "--out", out(), "--report", page()));
+        assertAll(
+                input,
+                CommandOutput.of(
+                        new SimCommand(),
+                        write(input),
+                        "--seeds",
+                        SEEDS,
+                        "--out",
+                        out(),
+                        "--report",
+                        page()));
+        assertAll(
+                input,
+                CommandOutput.of(
+                        new SimCommand(),
+                        write(input),
+                        "--seeds",
+                        SEEDS,
+                        "--sweep=maxclients=500,600",
+                        "--out",
+                        out(),
+                        "--report",
+                        page()));
     }
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = "PARTLY.*")
     void single_run_and_its_replay(Case input) throws IOException {
-        assertAll(input, CommandOutput.of(new SimCommand(), write(input), "--out", out(), "--report", page()));
+        assertAll(
+                input,
+                CommandOutput.of(
+                        new SimCommand(), write(input), "--out", out(), "--report", page()));
         assertAll(input, CommandOutput.of(new ReplayCommand(), out(), "--report", page()));
     }
 
     @ParameterizedTest
     @EnumSource
     void run_in_virtual_time(Case input) throws IOException {
-        assertAll(input, CommandOutput.of(new RunCommand(), write(input), "--on=virtual", "--runs", SEEDS, "--out", out(), "--report", page()));
-        assertOutput(input, CommandOutput.of(new RunCommand(), write(input), "--version=redis-7.2,valkey-9.0", "--runs", SEEDS));
+        assertAll(
+                input,
+                CommandOutput.of(
+                        new RunCommand(),
+                        write(input),
+                        "--on=virtual",
+                        "--runs",
+                        SEEDS,
+                        "--out",
+                        out(),
+                        "--report",
+                        page()));
+        assertOutput(
+                input,
+                CommandOutput.of(
+                        new RunCommand(),
+                        write(input),
+                        "--version=redis-7.2,valkey-9.0",
+                        "--runs",
+                        SEEDS));
     }
 
     @ParameterizedTest
@@ -123,10 +184,23 @@ class ExperimentContractIT {
     void protocol_test(Case input) throws IOException {
         Path xml = directory.resolve("junit.xml");
 
-        assertOutput(input, CommandOutput.of(new ProtocolCommand(), write(input), "--server=redis-7.2", "--seeds", SEEDS, "--junit", xml, "--report", page()));
+        assertOutput(
+                input,
+                CommandOutput.of(
+                        new ProtocolCommand(),
+                        write(input),
+                        "--server=redis-7.2",
+                        "--seeds",
+                        SEEDS,
+                        "--junit",
+                        xml,
+                        "--report",
+                        page()));
         assertPage(input);
-        assertThat(Files.readString(xml).contains("<failure")).isEqualTo(input.outcome == Outcome.VIOLATED);
-        assertThat(Files.readString(xml).contains("<error")).isEqualTo(input.outcome == Outcome.INCONCLUSIVE);
+        assertThat(Files.readString(xml).contains("<failure"))
+                .isEqualTo(input.outcome == Outcome.VIOLATED);
+        assertThat(Files.readString(xml).contains("<error"))
+                .isEqualTo(input.outcome == Outcome.INCONCLUSIVE);
     }
 
     /// A claim may be about a violated invariant, so that alone does not change its exit code.
@@ -135,7 +209,9 @@ class ExperimentContractIT {
     void claim(Case input) throws IOException {
         var output = CommandOutput.of(new ClaimsCommand(), write(input));
 
-        assertThat(output.exitCode()).as(output.text()).isEqualTo(input.outcome == Outcome.PASSED || input == Case.VIOLATING ? 0 : 1);
+        assertThat(output.exitCode())
+                .as(output.text())
+                .isEqualTo(input.outcome == Outcome.PASSED || input == Case.VIOLATING ? 0 : 1);
         assertOutcome(input, output.json().at("/claims/0"));
         if (input.outcome != Outcome.PASSED) assertThat(output.text()).containsPattern(input.words);
     }
@@ -150,13 +226,29 @@ class ExperimentContractIT {
         assertThat(results.verdict().name()).isEqualTo(input.outcome.name());
         assertPage(input);
         assertOutcome(input, CommandOutput.readFigures(out()));
-        for (Executable test : List.<Executable>of(
-                results::assertPassed,
-                () -> VirtualTime.check(file.toString(), SEEDS),
-                Experiment.of(file.getParent()).seeds(SEEDS).tests().toList().getFirst().getExecutable(),
-                Experiment.ofProtocol(file.getParent().toString()).server("redis-7.2").seeds(SEEDS).tests().toList().getFirst().getExecutable())) {
-            if (input.outcome == Outcome.PASSED) assertThatCode(test::execute).doesNotThrowAnyException();
-            else assertThatThrownBy(test::execute).isInstanceOf(AssertionError.class).hasMessageFindingMatch(input.words);
+        for (Executable test :
+                List.<Executable>of(
+                        results::assertPassed,
+                        () -> VirtualTime.check(file.toString(), SEEDS),
+                        Experiment.of(file.getParent())
+                                .seeds(SEEDS)
+                                .tests()
+                                .toList()
+                                .getFirst()
+                                .getExecutable(),
+                        Experiment.ofProtocol(file.getParent().toString())
+                                .server("redis-7.2")
+                                .seeds(SEEDS)
+                                .tests()
+                                .toList()
+                                .getFirst()
+                                .getExecutable())) {
+            if (input.outcome == Outcome.PASSED)
+                assertThatCode(test::execute).doesNotThrowAnyException();
+            else
+                assertThatThrownBy(test::execute)
+                        .isInstanceOf(AssertionError.class)
+                        .hasMessageFindingMatch(input.words);
         }
     }
 
@@ -166,13 +258,23 @@ class ExperimentContractIT {
 
     @Test
     void exhibit_does_not_pass_without_its_comparison() throws IOException {
-        assertThat(CommandOutput.of(new SimCommand(), "museum/offset-zero", "--seeds=1", "--confidence=95%").exitCode()).isEqualTo(2);
-        assertThatThrownBy(Experiment.of("museum/offset-zero")::run).hasMessageContaining("An exhibit compares");
+        assertThat(
+                        CommandOutput.of(
+                                        new SimCommand(),
+                                        "museum/offset-zero",
+                                        "--seeds=1",
+                                        "--confidence=95%")
+                                .exitCode())
+                .isEqualTo(2);
+        assertThatThrownBy(Experiment.of("museum/offset-zero")::run)
+                .hasMessageContaining("An exhibit compares");
     }
 
     @Test
     void later_value_of_a_repeated_option_applies_with_a_warning() throws IOException {
-        var output = CommandOutput.of(new SimCommand(), "calm", "--set=lasts=nonsense", "--set=lasts=1s");
+        var output =
+                CommandOutput.of(
+                        new SimCommand(), "calm", "--set=lasts=nonsense", "--set=lasts=1s");
 
         assertThat(output.exitCode()).isZero();
         assertThat(output.text()).contains("The later one applies");

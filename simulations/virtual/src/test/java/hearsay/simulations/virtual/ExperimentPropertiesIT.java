@@ -1,21 +1,21 @@
 package hearsay.simulations.virtual;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.simulations.sim.SimCommand;
+import hearsay.tiers.ComputeOnly;
+import hearsay.tiers.Randomized;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import hearsay.tiers.ComputeOnly;
-import java.nio.file.Files;
-import java.io.IOException;
 import java.util.List;
-import java.util.stream.LongStream;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import hearsay.tiers.Randomized;
-import hearsay.simulations.sim.SimCommand;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Checks on drawn scenarios that the way to a result does not change it.
 @ComputeOnly
@@ -33,15 +33,25 @@ class ExperimentPropertiesIT {
     }
 
     private Path draw(SplittableRandom random) throws IOException {
-        String text = """
+        String text =
+                """
                 about = drawn, lasts = 9s, parameters.timeout = 1s
                 world { %s, replicas = %s, redis-conf.repl-diskless-sync-delay = 0 }
                 workloads = [{ kind = %s, rate = %s, clients = 2 }]
                 faults = [{ between = [1s, 2s], %s = %s, for = %sms }]
-                """.formatted(
-                pick(random, "node-timeout = ${timeout}", "masters = 4, node-timeout = ${timeout}", "masters = 1, sentinels { count = 3, down-after = ${timeout} }"),
-                random.nextInt(1, 3), pick(random, "counters", "registers"), random.nextInt(10, 60),
-                pick(random, "crash", "pause", "isolate"), pick(random, "any master", "any node"), random.nextInt(200, 6000));
+                """
+                        .formatted(
+                                pick(
+                                        random,
+                                        "node-timeout = ${timeout}",
+                                        "masters = 4, node-timeout = ${timeout}",
+                                        "masters = 1, sentinels { count = 3, down-after = ${timeout} }"),
+                                random.nextInt(1, 3),
+                                pick(random, "counters", "registers"),
+                                random.nextInt(10, 60),
+                                pick(random, "crash", "pause", "isolate"),
+                                pick(random, "any master", "any node"),
+                                random.nextInt(200, 6000));
         return Files.writeString(directory.resolve("drawn.conf"), text);
     }
 
@@ -52,15 +62,23 @@ class ExperimentPropertiesIT {
         List<Object> arguments = new ArrayList<>(List.of(draw(random), "--seeds=6"));
         if (seed % 2 == 0) arguments.add("--confidence=80%");
         for (String statistic : List.of("", "worst", "min", "mean", "sum", "p20", "p80"))
-            for (String metric : List.of("outage", "failover", "failovers", "availability", "lost writes")) {
+            for (String metric :
+                    List.of("outage", "failover", "failovers", "availability", "lost writes")) {
                 String bound = pick(random, "0", "1", "90", "100", "2000");
-                for (String comparison : List.of("<", ">=", ">", "<=")) arguments.add("--limit=" + String.join(" ", statistic, metric, comparison, bound));
+                for (String comparison : List.of("<", ">=", ">", "<="))
+                    arguments.add(
+                            "--limit=" + String.join(" ", statistic, metric, comparison, bound));
             }
 
-        List<String> outcomes = CommandOutput.of(new SimCommand(), arguments.toArray()).json().get("limits").findValuesAsText("outcome");
+        List<String> outcomes =
+                CommandOutput.of(new SimCommand(), arguments.toArray())
+                        .json()
+                        .get("limits")
+                        .findValuesAsText("outcome");
 
         assertThat(outcomes).hasSize(140).contains("passed", "violated");
-        for (int i = 0; i < outcomes.size(); i += 2) assertThat(outcomes.subList(i, i + 2)).isNotEqualTo(List.of("passed", "passed"));
+        for (int i = 0; i < outcomes.size(); i += 2)
+            assertThat(outcomes.subList(i, i + 2)).isNotEqualTo(List.of("passed", "passed"));
     }
 
     @ParameterizedTest
@@ -72,11 +90,28 @@ class ExperimentPropertiesIT {
         Path swept = directory.resolve("swept");
         Path set = directory.resolve("set");
 
-        var sweep = CommandOutput.of(new SimCommand(), file, "--seeds=3", "--limit=mean outage < 2s", "--sweep=timeout=500ms," + value, "--out", swept);
-        var campaign = CommandOutput.of(new SimCommand(), file, "--seeds=3", "--limit=mean outage < 2s", "--set=timeout=" + value, "--out", set);
+        var sweep =
+                CommandOutput.of(
+                        new SimCommand(),
+                        file,
+                        "--seeds=3",
+                        "--limit=mean outage < 2s",
+                        "--sweep=timeout=500ms," + value,
+                        "--out",
+                        swept);
+        var campaign =
+                CommandOutput.of(
+                        new SimCommand(),
+                        file,
+                        "--seeds=3",
+                        "--limit=mean outage < 2s",
+                        "--set=timeout=" + value,
+                        "--out",
+                        set);
 
         assertThat(sweep.json().at("/points/1/result")).isEqualTo(campaign.json().get("result"));
-        assertThat(Files.readAllLines(swept.resolve("sweep.journal"))).containsAll(Files.readAllLines(set.resolve("sweep.journal")));
+        assertThat(Files.readAllLines(swept.resolve("sweep.journal")))
+                .containsAll(Files.readAllLines(set.resolve("sweep.journal")));
     }
 
     @ParameterizedTest
@@ -88,13 +123,29 @@ class ExperimentPropertiesIT {
         String limit = "--limit=worst outage < 2s";
 
         var plain = CommandOutput.of(new SimCommand(), file, "--seeds=4", limit, "--parallel=1");
-        var saved = CommandOutput.of(new SimCommand(), file, "--seeds=4", limit, "--parallel=3", "--out", out, "--report", directory.resolve("page.html"));
+        var saved =
+                CommandOutput.of(
+                        new SimCommand(),
+                        file,
+                        "--seeds=4",
+                        limit,
+                        "--parallel=3",
+                        "--out",
+                        out,
+                        "--report",
+                        directory.resolve("page.html"));
         byte[] journal = Files.readAllBytes(out.resolve("sweep.journal"));
-        Files.write(out.resolve("sweep.journal"), Arrays.copyOf(journal, random.nextInt(journal.length / 2, journal.length)));
+        Files.write(
+                out.resolve("sweep.journal"),
+                Arrays.copyOf(journal, random.nextInt(journal.length / 2, journal.length)));
         var resumed = CommandOutput.of(new SimCommand(), file, "--seeds=4", limit, "--out", out);
 
         assertThat(plain.json().get("seeds")).hasSize(4);
-        assertThat(List.of(saved.json(), resumed.json(), CommandOutput.readFigures(out))).containsOnly(plain.json());
-        assertThat(resumed.text()).contains("Reusing", plain.text().substring(plain.text().indexOf('\n')).split("\n\n", -1)[1]);
+        assertThat(List.of(saved.json(), resumed.json(), CommandOutput.readFigures(out)))
+                .containsOnly(plain.json());
+        assertThat(resumed.text())
+                .contains(
+                        "Reusing",
+                        plain.text().substring(plain.text().indexOf('\n')).split("\n\n", -1)[1]);
     }
 }

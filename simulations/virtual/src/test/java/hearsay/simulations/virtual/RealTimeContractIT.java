@@ -1,17 +1,17 @@
 package hearsay.simulations.virtual;
 
-import org.junit.jupiter.params.provider.EnumSource;
-import hearsay.tiers.ExternalTools;
-import hearsay.node.host.FreePorts;
-import java.io.IOException;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import hearsay.simulations.virtual.ExperimentContractIT.Case;
+
+import hearsay.node.host.FreePorts;
 import hearsay.simulations.run.RunCommand;
+import hearsay.simulations.virtual.ExperimentContractIT.Case;
+import hearsay.tiers.ExternalTools;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// The part of [ExperimentContractIT] that runs on real processes, and needs the cores to itself.
 class RealTimeContractIT {
@@ -22,7 +22,19 @@ class RealTimeContractIT {
         var unused = ExternalTools.require("redis-server");
         Path out = directory.resolve("out");
         Path page = directory.resolve("page.html");
-        Object[] arguments = {ExperimentContractIT.writeFor(input, directory), "--on=redis-server", "--runs=2", "--parallel=2", "--port", FreePorts.reserveRangeWithBuses(12), "--out", out, "--report", page, "--resume"};
+        Object[] arguments = {
+            ExperimentContractIT.writeFor(input, directory),
+            "--on=redis-server",
+            "--runs=2",
+            "--parallel=2",
+            "--port",
+            FreePorts.reserveRangeWithBuses(12),
+            "--out",
+            out,
+            "--report",
+            page,
+            "--resume"
+        };
 
         for (boolean isResumed : List.of(false, true)) {
             var output = CommandOutput.of(new RunCommand(), arguments);

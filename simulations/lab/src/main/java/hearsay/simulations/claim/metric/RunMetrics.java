@@ -21,8 +21,6 @@ import java.util.stream.Stream;
 /// @param tallies metrics of events, which are 0 in a run that lacks them, such as `MOVED errors`
 public record RunMetrics(List<Metric> measurements, List<Metric> tallies) {
 
-
-
     /// The kind of entry that a worker [records][hearsay.client.demonstration.Worker#notes] to add
     /// to a counter. The entry's subject becomes the name of a metric.
     public static final String COUNTER_ENTRY = "counts";

@@ -1,28 +1,24 @@
 package hearsay.simulations.experiment.compare;
 
-import hearsay.simulations.sim.TerminalRunner;
-import hearsay.simulations.runner.Variant;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.binary.ServerProgram;
-import hearsay.simulations.runner.LocalSeedRunner;
-import hearsay.simulations.sim.SeedProgressBar;
-import hearsay.simulations.runner.SeedRange;
-import hearsay.simulations.runner.SeedResult;
-import hearsay.simulations.sim.ServerOption;
-import hearsay.simulations.runner.WorldPool;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.deployment.ReportedVersion;
 import hearsay.simulations.run.option.ExperimentOptions;
 import hearsay.simulations.run.option.NumberOption;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.runner.Variant;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFormatter;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.search.DrawnScenarios;
+import hearsay.simulations.sim.ServerOption;
+import hearsay.simulations.sim.TerminalRunner;
 import hearsay.simulations.story.BadStory;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -30,7 +26,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -231,9 +226,13 @@ final class CatalogueCommand implements Callable<Integer> {
                 comparison.isModelSafer() && !comparison.hasWarning());
     }
 
-    private void runUpTo(int count, Scenario scenario, List<SeedResult> results) throws IOException, InterruptedException {
+    private void runUpTo(int count, Scenario scenario, List<SeedResult> results)
+            throws IOException, InterruptedException {
         var seeds = new SeedRange(options.seed() + results.size(), options.seed() + count - 1);
         TerminalRunner.local(Optional.empty(), spec.commandLine().getErr())
-                .run(List.of(Variant.of(scenario, seeds)), /* isChoice= */ false, finished -> results.addAll(finished.first().runs()));
+                .run(
+                        List.of(Variant.of(scenario, seeds)),
+                        /* isChoice= */ false,
+                        finished -> results.addAll(finished.first().runs()));
     }
 }

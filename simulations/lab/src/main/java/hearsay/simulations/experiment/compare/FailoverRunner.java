@@ -187,10 +187,7 @@ final class FailoverRunner {
                             .withLowOverhead()
                             .run()
                             .result();
-            recordRun(
-                    job,
-                    run,
-                    ScenarioMetrics.failoverDurationsMillis(previous.shards()));
+            recordRun(job, run, ScenarioMetrics.failoverDurationsMillis(previous.shards()));
         }
         deployment.group.markSucceeded();
     }
@@ -213,4 +210,3 @@ final class FailoverRunner {
         out.flush();
     }
 }
-

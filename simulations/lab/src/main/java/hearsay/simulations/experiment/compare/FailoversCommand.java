@@ -136,8 +136,7 @@ final class FailoversCommand implements Callable<Integer> {
     }
 
     private static Run run(RunResult result) {
-        List<Double> failoverMillis =
-                ScenarioMetrics.failoverDurationsMillis(result.shards());
+        List<Double> failoverMillis = ScenarioMetrics.failoverDurationsMillis(result.shards());
         return new Run(
                 failoverMillis,
                 failoverMillis.stream().mapToDouble(Double::doubleValue).sum() / 1000 + 20);
@@ -156,4 +155,3 @@ final class FailoversCommand implements Callable<Integer> {
         out.flush();
     }
 }
-

@@ -1,8 +1,8 @@
 package hearsay.simulations.experiment.compare;
 
-import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.statistics.Sample;
 import java.util.ArrayList;
 import java.util.List;

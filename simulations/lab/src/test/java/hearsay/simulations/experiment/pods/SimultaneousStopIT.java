@@ -3,11 +3,11 @@ package hearsay.simulations.experiment.pods;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.version.ServerVersion;
-import hearsay.simulations.sim.ServerOption;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.simulations.sim.ServerOption;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import java.util.List;

@@ -93,9 +93,19 @@ public final class CopiedDirectives {
 
     /// Returns all directives of a server, with one line for each value.
     SortedMap<String, String> of(Member server) {
-        Config fields = ConfigFactory.parseString(format(common) + "\n" + formatOwn(server, server.isReplica() && !server.isReplicating()));
+        Config fields =
+                ConfigFactory.parseString(
+                        format(common)
+                                + "\n"
+                                + formatOwn(server, server.isReplica() && !server.isReplicating()));
         SortedMap<String, String> values = new TreeMap<>();
-        fields.root().forEach((name, value) -> values.put(name, value instanceof ConfigList ? String.join("\n", fields.getStringList(name)) : fields.getString(name)));
+        fields.root()
+                .forEach((name, value) ->
+                        values.put(
+                                name,
+                                value instanceof ConfigList
+                                        ? String.join("\n", fields.getStringList(name))
+                                        : fields.getString(name)));
         return values;
     }
 

@@ -1,29 +1,30 @@
 package hearsay.simulations.deployment.input;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
 import hearsay.simulations.deployment.Deployment;
+import hearsay.simulations.deployment.Member;
+import hearsay.simulations.world.Original;
+import hearsay.simulations.world.SentinelPlan;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.stream.IntStream;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import hearsay.simulations.world.Original;
-import java.util.function.Predicate;
-import hearsay.simulations.world.SentinelPlan;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.stream.Stream;
-import java.util.function.ToIntFunction;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import hearsay.simulations.deployment.Member;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Gives the members of a deployment their ports in a copy, where ports are consecutive.
 ///
-/// A node of a cluster keeps its own port if it can. The others keep their number, which counts the masters and then the replicas in the order of the input.
+/// A node of a cluster keeps its own port if it can. The others keep their number, which counts the
+/// masters and then the replicas in the order of the input.
 final class CopyPorts {
 
     private final Deployment deployment;
@@ -33,17 +34,29 @@ final class CopyPorts {
 
     CopyPorts(Deployment deployment, Predicate<Member> isCopied, int firstPort) {
         this.deployment = deployment;
-        assign(deployment.mastersFirst().stream().filter(member -> !member.isSentinel()).toList(), isCopied, firstPort);
+        assign(
+                deployment.mastersFirst().stream().filter(member -> !member.isSentinel()).toList(),
+                isCopied,
+                firstPort);
         assign(deployment.sentinels(), isCopied, SentinelPlan.FIRST_PORT);
     }
 
     private void assign(List<Member> members, Predicate<Member> isCopied, int first) {
         for (int i = 0; i < members.size(); i++) numbers.put(members.get(i), first + i);
         List<Member> copied = members.stream().filter(isCopied).toList();
-        SortedSet<Integer> free = IntStream.range(first, first + copied.size()).boxed().collect(Collectors.toCollection(TreeSet::new));
+        SortedSet<Integer> free =
+                IntStream.range(first, first + copied.size())
+                        .boxed()
+                        .collect(Collectors.toCollection(TreeSet::new));
         // With Sentinels, the master must come first.
-        ToIntFunction<Member> own = member -> deployment.isCluster() && withPort(member.address().port()).size() == 1 ? member.address().port() : 0;
-        for (var choice : List.<ToIntFunction<Member>>of(own, member -> numbers.getOrDefault(member, 0), member -> free.first()))
+        ToIntFunction<Member> own =
+                member ->
+                        deployment.isCluster() && withPort(member.address().port()).size() == 1
+                                ? member.address().port()
+                                : 0;
+        for (var choice :
+                List.<ToIntFunction<Member>>of(
+                        own, member -> numbers.getOrDefault(member, 0), member -> free.first()))
             for (Member member : copied) {
                 if (portsById.containsKey(member.id())) continue;
                 int port = choice.applyAsInt(member);
@@ -63,20 +76,40 @@ final class CopyPorts {
         SortedMap<String, String> refusals = new TreeMap<>();
         names().forEach((name, members) -> {
             Integer port = portsById.get(members.getFirst().id());
-            if (members.size() > 1) refusals.put(name, "may be any of %s; expected one of these addresses".formatted(Member.names(members)));
-            else if (port == null) refusals.put(name, "is %s, which is out of service and not in the copy".formatted(members.getFirst().name()));
+            if (members.size() > 1)
+                refusals.put(
+                        name,
+                        "may be any of %s; expected one of these addresses"
+                                .formatted(Member.names(members)));
+            else if (port == null)
+                refusals.put(
+                        name,
+                        "is %s, which is out of service and not in the copy"
+                                .formatted(members.getFirst().name()));
             else targets.put(name, port.toString());
         });
         // The world of a group has no machines of its own.
         if (!deployment.isCluster()) {
-            deployment.machines().forEach((name, members) -> addPlace("machine " + name, members, targets));
-            deployment.zones().forEach((name, members) -> addPlace("zone " + name, members, targets));
+            deployment
+                    .machines()
+                    .forEach((name, members) -> addPlace("machine " + name, members, targets));
+            deployment
+                    .zones()
+                    .forEach((name, members) -> addPlace("zone " + name, members, targets));
         }
-        return new Original(targets, refusals, Stream.concat(describeRenaming().stream(), otherNotes.stream()).toList());
+        return new Original(
+                targets,
+                refusals,
+                Stream.concat(describeRenaming().stream(), otherNotes.stream()).toList());
     }
 
     private void addPlace(String name, List<Member> members, Map<String, String> targets) {
-        String ports = members.stream().map(member -> portsById.get(member.id())).filter(Objects::nonNull).map(String::valueOf).collect(Collectors.joining(", "));
+        String ports =
+                members.stream()
+                        .map(member -> portsById.get(member.id()))
+                        .filter(Objects::nonNull)
+                        .map(String::valueOf)
+                        .collect(Collectors.joining(", "));
         if (!ports.isEmpty()) targets.put(name, ports);
     }
 
@@ -88,7 +121,11 @@ final class CopyPorts {
             names.put(Integer.toString(member.address().port()), withPort(member.address().port()));
             names.put(member.addressName(), List.of(member));
             names.put(member.name(), List.of(member));
-            if (!member.address().host().isEmpty()) names.put(member.address().host(), deployment.members(other -> other.address().host().equals(member.address().host())));
+            if (!member.address().host().isEmpty())
+                names.put(
+                        member.address().host(),
+                        deployment.members(
+                                other -> other.address().host().equals(member.address().host())));
         }
         return names;
     }

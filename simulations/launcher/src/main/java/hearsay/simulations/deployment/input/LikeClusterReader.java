@@ -1,34 +1,35 @@
 package hearsay.simulations.deployment.input;
 
-import java.util.ArrayList;
-import hearsay.simulations.scenario.ClusterReader;
-import hearsay.simulations.deployment.Deployment;
-import hearsay.simulations.deployment.config.DirectiveRole;
-import hearsay.simulations.text.InputException;
-import java.util.List;
-import java.util.Map;
-import hearsay.simulations.deployment.MonitorSettings;
 import hearsay.gossip.model.NodeId;
+import hearsay.node.version.ServerVersion;
+import hearsay.simulations.deployment.Deployment;
+import hearsay.simulations.deployment.Inventory;
+import hearsay.simulations.deployment.Member;
+import hearsay.simulations.deployment.MonitorSettings;
+import hearsay.simulations.deployment.Notice;
+import hearsay.simulations.deployment.Place;
+import hearsay.simulations.deployment.ReportedVersion;
+import hearsay.simulations.deployment.Setting;
+import hearsay.simulations.deployment.config.DirectiveRole;
+import hearsay.simulations.scenario.ClusterReader;
+import hearsay.simulations.text.InputException;
 import hearsay.simulations.world.NodeOverrides;
 import hearsay.simulations.world.ObservedNode;
-import java.util.Optional;
 import java.nio.file.Path;
-import java.util.function.Predicate;
-import hearsay.simulations.deployment.ReportedVersion;
-import hearsay.node.version.ServerVersion;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import hearsay.simulations.deployment.Member;
-import hearsay.simulations.deployment.Setting;
-import hearsay.simulations.deployment.Place;
-import hearsay.simulations.deployment.Notice;
-import hearsay.simulations.deployment.Inventory;
+import java.util.function.Predicate;
 
 /// Reads the file that a scenario names with `world { like = FILE }`.
 ///
-/// As in a review, members that have failed are left out, because nothing says that they will return.
+/// As in a review, members that have failed are left out, because nothing says that they will
+/// return.
 public final class LikeClusterReader implements ClusterReader {
 
     private static final int ID_LENGTH = 40;
@@ -37,34 +38,64 @@ public final class LikeClusterReader implements ClusterReader {
     public Model read(Path file, Optional<Path> places, int firstPort) {
         try {
             Inventory inventory = InventoryReader.readFile(file.toString(), places);
-            return modelOf(InventoryReader.onlyDeployment(inventory, file.toString()), inventory, firstPort);
+            return modelOf(
+                    InventoryReader.onlyDeployment(inventory, file.toString()),
+                    inventory,
+                    firstPort);
         } catch (InputException e) {
-            throw new IllegalArgumentException(String.valueOf(e.getMessage()).replace('\n', ' '), e);
+            throw new IllegalArgumentException(
+                    String.valueOf(e.getMessage()).replace('\n', ' '), e);
         }
     }
 
     private static Model modelOf(Deployment deployment, Inventory inventory, int firstPort) {
-        List<Member> failedMasters = deployment.members(member -> member.hasSlots() && !member.isUp());
+        List<Member> failedMasters =
+                deployment.members(member -> member.hasSlots() && !member.isUp());
         if (!failedMasters.isEmpty())
-            throw new IllegalArgumentException("the slots of %s have no running master, so there is an outage before any fault; expected the text of a working deployment. Remove the flag fail to copy such a node as healthy".formatted(Member.names(failedMasters)));
-        Predicate<Member> isCopied = member -> member.isUp() && (!member.isReplica() || deployment.find(member.masterId()).filter(Member::isUp).isPresent());
+            throw new IllegalArgumentException(
+                    "the slots of %s have no running master, so there is an outage before any fault; expected the text of a working deployment. Remove the flag fail to copy such a node as healthy"
+                            .formatted(Member.names(failedMasters)));
+        Predicate<Member> isCopied =
+                member ->
+                        member.isUp()
+                                && (!member.isReplica()
+                                        || deployment
+                                                .find(member.masterId())
+                                                .filter(Member::isUp)
+                                                .isPresent());
         var ports = new CopyPorts(deployment, isCopied, firstPort);
         List<Member> servers = ports.servers();
         Optional<ServerVersion> version = deployment.version().map(ReportedVersion::nearest);
-        var copied = new CopiedDirectives(deployment, servers, version.orElse(ServerVersion.DEFAULT));
-        List<SortedMap<String, String>> directives = servers.stream().map(server -> directivesOf(server, copied, deployment)).toList();
-        SortedMap<String, String> common = new TreeMap<>(directives.isEmpty() ? Map.of() : directives.getFirst());
+        var copied =
+                new CopiedDirectives(deployment, servers, version.orElse(ServerVersion.DEFAULT));
+        List<SortedMap<String, String>> directives =
+                servers.stream().map(server -> directivesOf(server, copied, deployment)).toList();
+        SortedMap<String, String> common =
+                new TreeMap<>(directives.isEmpty() ? Map.of() : directives.getFirst());
         directives.forEach(own -> common.entrySet().retainAll(own.entrySet()));
         List<ObservedNode> nodes = new ArrayList<>();
         for (Member server : servers) {
             SortedMap<String, String> own = directives.get(nodes.size());
             own.keySet().removeAll(common.keySet());
             Place place = deployment.isCluster() ? server.place() : Place.UNKNOWN;
-            NodeId master = server.isReplica() ? idOf(deployment.member(server.masterId()), servers) : null;
-            nodes.add(new ObservedNode(idOf(server, servers), master, server.slots(), 0, true, new NodeOverrides(place.machine(), place.zone().orElse(""), own)));
+            NodeId master =
+                    server.isReplica() ? idOf(deployment.member(server.masterId()), servers) : null;
+            nodes.add(
+                    new ObservedNode(
+                            idOf(server, servers),
+                            master,
+                            server.slots(),
+                            0,
+                            true,
+                            new NodeOverrides(place.machine(), place.zone().orElse(""), own)));
         }
-        boolean hasTimeout = deployment.isCluster() && deployment.settings().isKnown(Setting.NODE_TIMEOUT);
-        return new Model(nodes, version, Optional.of(deployment.detectionTimeout()).filter(unused -> hasTimeout), common,
+        boolean hasTimeout =
+                deployment.isCluster() && deployment.settings().isKnown(Setting.NODE_TIMEOUT);
+        return new Model(
+                nodes,
+                version,
+                Optional.of(deployment.detectionTimeout()).filter(unused -> hasTimeout),
+                common,
                 deployment.monitor().map(monitor -> groupOf(deployment, monitor, servers, copied)),
                 ports.toOriginal(notesOn(deployment, inventory, isCopied)));
     }
@@ -75,44 +106,80 @@ public final class LikeClusterReader implements ClusterReader {
         return new NodeId("0".repeat(ID_LENGTH - number.length()) + number);
     }
 
-    private static SortedMap<String, String> directivesOf(Member server, CopiedDirectives copied, Deployment deployment) {
+    private static SortedMap<String, String> directivesOf(
+            Member server, CopiedDirectives copied, Deployment deployment) {
         SortedMap<String, String> directives = copied.of(server);
         for (Setting setting : Setting.values()) {
             String value = server.settings().get(setting);
-            boolean hasOwnKey = setting == Setting.NODE_TIMEOUT || (setting == Setting.PRIORITY && server.isReplica());
-            if (!hasOwnKey && setting.appliesTo(deployment.isCluster()) && !value.equals(setting.defaultValue())) directives.put(setting.directive(), value);
+            boolean hasOwnKey =
+                    setting == Setting.NODE_TIMEOUT
+                            || (setting == Setting.PRIORITY && server.isReplica());
+            if (!hasOwnKey
+                    && setting.appliesTo(deployment.isCluster())
+                    && !value.equals(setting.defaultValue()))
+                directives.put(setting.directive(), value);
         }
         return directives;
     }
 
     /// Failed Sentinels still count toward the majority, which a higher quorum imitates.
-    private static SentinelGroup groupOf(Deployment group, MonitorSettings monitor, List<Member> servers, CopiedDirectives copied) {
+    private static SentinelGroup groupOf(
+            Deployment group,
+            MonitorSettings monitor,
+            List<Member> servers,
+            CopiedDirectives copied) {
         int knownCount = group.sentinels().size();
         int runningCount = group.members(member -> member.isSentinel() && member.isUp()).size();
-        int quorum = runningCount == knownCount ? monitor.quorum() : monitor.sentinelsNeeded(knownCount);
+        int quorum =
+                runningCount == knownCount ? monitor.quorum() : monitor.sentinelsNeeded(knownCount);
         if (quorum > runningCount)
-            throw new IllegalArgumentException("a failover needs %s Sentinels, but only %s are running; expected the text of a working group".formatted(quorum, runningCount));
-        List<Integer> priorities = servers.stream().filter(Member::isReplica).map(Member::priority).toList();
-        return new SentinelGroup(runningCount, quorum, priorities, monitor.downAfter(), monitor.failoverTimeout(), copied.sentinelOptions());
+            throw new IllegalArgumentException(
+                    "a failover needs %s Sentinels, but only %s are running; expected the text of a working group"
+                            .formatted(quorum, runningCount));
+        List<Integer> priorities =
+                servers.stream().filter(Member::isReplica).map(Member::priority).toList();
+        return new SentinelGroup(
+                runningCount,
+                quorum,
+                priorities,
+                monitor.downAfter(),
+                monitor.failoverTimeout(),
+                copied.sentinelOptions());
     }
 
-    private static List<String> notesOn(Deployment deployment, Inventory inventory, Predicate<Member> isCopied) {
+    private static List<String> notesOn(
+            Deployment deployment, Inventory inventory, Predicate<Member> isCopied) {
         List<String> notes = new ArrayList<>();
         List<Member> omitted = deployment.members(isCopied.negate());
-        if (!omitted.isEmpty()) notes.add("Left out of the copy, because they are out of service: " + Member.names(omitted) + ".");
-        if (omitted.stream().anyMatch(Member::isSentinel)) notes.add("The copy's quorum is at least a majority of all your Sentinels, because the failed ones still count.");
+        if (!omitted.isEmpty())
+            notes.add(
+                    "Left out of the copy, because they are out of service: "
+                            + Member.names(omitted)
+                            + ".");
+        if (omitted.stream().anyMatch(Member::isSentinel))
+            notes.add(
+                    "The copy's quorum is at least a majority of all your Sentinels, because the failed ones still count.");
         if (!deployment.unassignedSlots().isEmpty())
-            notes.add("The copy gives the %s slots that no node serves to its first master.".formatted(deployment.unassignedSlots().size()));
+            notes.add(
+                    "The copy gives the %s slots that no node serves to its first master."
+                            .formatted(deployment.unassignedSlots().size()));
         SortedSet<String> ignored = new TreeSet<>();
         if (!deployment.openSlots().isEmpty()) ignored.add("open slots");
         for (Member member : deployment.members()) {
-            if (deployment.isCluster() && !member.settings().get(Setting.NODE_TIMEOUT).equals(deployment.settings().get(Setting.NODE_TIMEOUT))) ignored.add("differing node timeouts");
-            member.settings().configuration().values().keySet().stream().filter(LikeClusterReader::mayMatterButIsNotCopied).forEach(ignored::add);
+            if (deployment.isCluster()
+                    && !member.settings()
+                            .get(Setting.NODE_TIMEOUT)
+                            .equals(deployment.settings().get(Setting.NODE_TIMEOUT)))
+                ignored.add("differing node timeouts");
+            member.settings().configuration().values().keySet().stream()
+                    .filter(LikeClusterReader::mayMatterButIsNotCopied)
+                    .forEach(ignored::add);
         }
         for (Notice notice : inventory.notices())
             switch (notice.kind()) {
                 case UNKNOWN -> ignored.add(notice.text());
-                case OUTAGE, OPAQUE, FLAW, DOUBT -> notes.add("The copy may not show this: " + notice.text());
+                case OUTAGE, OPAQUE, FLAW, DOUBT ->
+                        notes.add("The copy may not show this: " + notice.text());
                 case INCOMPLETE, WARNING, ASSUMPTION -> {}
             }
         if (!ignored.isEmpty()) notes.add("The copy ignores " + String.join(", ", ignored) + ".");
@@ -121,7 +188,8 @@ public final class LikeClusterReader implements ClusterReader {
 
     private static boolean mayMatterButIsNotCopied(String directive) {
         var kind = DirectiveRole.of(directive).orElseThrow().kind();
-        return kind != DirectiveRole.Kind.COPIED && kind != DirectiveRole.Kind.IRRELEVANT && !directive.matches("port|replicaof|cluster-enabled");
+        return kind != DirectiveRole.Kind.COPIED
+                && kind != DirectiveRole.Kind.IRRELEVANT
+                && !directive.matches("port|replicaof|cluster-enabled");
     }
 }
-

@@ -1,11 +1,10 @@
 package hearsay.simulations.deployment.input;
 
-import java.util.List;
-import hearsay.simulations.fault.TargetSelector;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.gossip.member.Member;
+import hearsay.simulations.fault.TargetSelector;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
@@ -14,6 +13,7 @@ import hearsay.simulations.world.World;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
@@ -92,7 +92,10 @@ class LikeClusterReaderTest {
                 ScenarioFile.read(ScenarioFormatter.of(scenario), "again.conf", new TreeMap<>());
 
         // The saved faults have the ports of the copy, so the names of the original are not kept.
-assertThat(reparsed.world()).usingRecursiveComparison().ignoringFields("platform.original.targets", "platform.original.refusals").isEqualTo(scenario.world());
+        assertThat(reparsed.world())
+                .usingRecursiveComparison()
+                .ignoringFields("platform.original.targets", "platform.original.refusals")
+                .isEqualTo(scenario.world());
     }
 
     @Test
@@ -169,30 +172,45 @@ assertThat(reparsed.world()).usingRecursiveComparison().ignoringFields("platform
     }
 
     private TargetSelector targetOf(String name) throws IOException {
-        return loadScenario("like = nodes.txt", "faults = [{ at = 1s, crash = \"%s\" }]".formatted(name)).faults().getFirst().target();
+        return loadScenario(
+                        "like = nodes.txt",
+                        "faults = [{ at = 1s, crash = \"%s\" }]".formatted(name))
+                .faults()
+                .getFirst()
+                .target();
     }
 
     @Test
     void nodes_answer_to_their_own_addresses_and_to_unambiguous_ports() throws IOException {
-        assertThat(List.of(targetOf("10.0.0.3:6379"), targetOf("10.0.0.3"), targetOf("7002"))).containsOnly(new TargetSelector.Port(7002));
+        assertThat(List.of(targetOf("10.0.0.3:6379"), targetOf("10.0.0.3"), targetOf("7002")))
+                .containsOnly(new TargetSelector.Port(7002));
         assertThatThrownBy(() -> targetOf("6379")).hasMessageContaining("may be any of");
         assertThat(targetOf("master of slot 6379")).isEqualTo(new TargetSelector.MasterOf(6379));
 
         write("nodes.txt", NODES.replace("10.0.0.3:6379", "10.0.0.3:7000"));
 
-        assertThat(targetOf("10.0.0.3")).isEqualTo(targetOf("7000")).isEqualTo(new TargetSelector.Port(7000));
-        assertThat(loadScenario("like = nodes.txt").world().observedNodes().getFirst().isMaster()).isFalse();
+        assertThat(targetOf("10.0.0.3"))
+                .isEqualTo(targetOf("7000"))
+                .isEqualTo(new TargetSelector.Port(7000));
+        assertThat(loadScenario("like = nodes.txt").world().observedNodes().getFirst().isMaster())
+                .isFalse();
     }
 
     @Test
     void copies_flags_and_directives_unless_the_scenario_sets_them() throws IOException {
-        write("nodes.txt", NODES.replace("slave", "slave,nofailover") + "cluster-node-timeout 7000\ncluster-require-full-coverage no\n");
+        write(
+                "nodes.txt",
+                NODES.replace("slave", "slave,nofailover")
+                        + "cluster-node-timeout 7000\ncluster-require-full-coverage no\n");
 
         var copy = loadScenario("like = nodes.txt").world();
-        var changed = loadScenario("like = nodes.txt, redis-conf.cluster-slave-no-failover = no").world();
+        var changed =
+                loadScenario("like = nodes.txt, redis-conf.cluster-slave-no-failover = no").world();
 
         assertThat(copy.nodeTimeout()).hasSeconds(7);
-        assertThat(copy.directivesOf(7002)).containsEntry("cluster-replica-no-failover", "yes").containsEntry("cluster-require-full-coverage", "no");
+        assertThat(copy.directivesOf(7002))
+                .containsEntry("cluster-replica-no-failover", "yes")
+                .containsEntry("cluster-require-full-coverage", "no");
         assertThat(changed.directivesOf(7002)).doesNotContainKey("cluster-replica-no-failover");
     }
 

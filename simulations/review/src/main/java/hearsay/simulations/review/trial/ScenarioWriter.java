@@ -1,6 +1,5 @@
 package hearsay.simulations.review.trial;
 
-import hearsay.simulations.deployment.input.CopiedDirectives;
 import com.typesafe.config.ConfigUtil;
 import hearsay.gossip.model.SlotSet;
 import hearsay.node.version.ServerVersion;
@@ -11,6 +10,7 @@ import hearsay.simulations.deployment.MonitorSettings;
 import hearsay.simulations.deployment.OpenSlot;
 import hearsay.simulations.deployment.ReportedVersion;
 import hearsay.simulations.deployment.Setting;
+import hearsay.simulations.deployment.input.CopiedDirectives;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.review.analysis.OperatorCommand;
 import hearsay.simulations.world.SentinelPlan;
@@ -301,4 +301,3 @@ public final class ScenarioWriter {
                 .collect(Collectors.joining(","));
     }
 }
-

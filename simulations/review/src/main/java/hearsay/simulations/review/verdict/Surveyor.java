@@ -1,7 +1,6 @@
 package hearsay.simulations.review.verdict;
 
 import hearsay.simulations.binary.ServerException;
-import hearsay.simulations.runner.WorldPool;
 import hearsay.simulations.deployment.Deployment;
 import hearsay.simulations.deployment.Notices;
 import hearsay.simulations.review.analysis.DoubleFailures;
@@ -13,6 +12,7 @@ import hearsay.simulations.review.trial.FailureTrials;
 import hearsay.simulations.review.trial.PartitionTrial;
 import hearsay.simulations.review.trial.PauseTrial;
 import hearsay.simulations.review.trial.ScenarioWriter;
+import hearsay.simulations.runner.WorldPool;
 import hearsay.simulations.scenario.MemoryEstimate;
 import hearsay.simulations.story.BadStory;
 import hearsay.simulations.world.HeartbeatMode;

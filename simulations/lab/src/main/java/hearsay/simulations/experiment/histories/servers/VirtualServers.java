@@ -1,7 +1,6 @@
 package hearsay.simulations.experiment.histories.servers;
 
 import hearsay.simulations.binary.ServerPlan;
-import hearsay.simulations.sim.ServerOption;
 import hearsay.simulations.disk.DiskSpeed;
 import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.EventLogEntry;
@@ -13,6 +12,7 @@ import hearsay.simulations.fault.Latency;
 import hearsay.simulations.nemesis.NodeControl;
 import hearsay.simulations.network.NetworkEndpoint;
 import hearsay.simulations.realtime.WorldKind;
+import hearsay.simulations.sim.ServerOption;
 import hearsay.simulations.simulated.SimulatedTestbed;
 import hearsay.simulations.world.Host;
 import hearsay.simulations.world.World;
