@@ -72,6 +72,7 @@ final class RollingRestarter {
     private final GroupHealth health;
     private final Set<String> remarks = new LinkedHashSet<>();
     private Optional<OperationState> result = Optional.empty();
+    private final List<Integer> skipped = new ArrayList<>();
     private int finishedCount;
     private String startFailure = "";
 
@@ -112,8 +113,8 @@ final class RollingRestarter {
     private void beginStep() {
         if (steps.isCancelled()) return;
         finishedCount = nodeCount - remaining.size();
-        if (remaining.isEmpty())
-            result =
+        if (remaining.isEmpty() && !skipped.isEmpty()) result = Optional.of(OperationState.stopped("it had to skip the nodes that were down, " + Target.names(skipped)));
+else if (remaining.isEmpty()) result =
                     Optional.of(
                             new OperationState(
                                     OperationState.Status.COMPLETED,
@@ -181,7 +182,7 @@ final class RollingRestarter {
         for (int port : batch)
             if (testbed.processes().isUp(port))
                 startCounts.put(port, testbed.processes().startCount(port));
-            else remarks.add(port + " was down and was skipped");
+            else skipped.add(port);
         spec.version().ifPresent(version -> upgrade(batch, version));
         restart(batch);
         steps.after(spec.down().plus(gap()).toNanos(), () -> awaitStart(0));

@@ -95,7 +95,7 @@ final class RealRuns {
         recorded.put(run.seed(), run);
         if (directory.isPresent()) {
             String folder = isSingle() ? "" : "run-" + (run.seed() - plan.seeds.from() + 1);
-            new OutputDirectory(directory.get().resolve(folder)).write(run);
+            new OutputDirectory(directory.get().resolve(folder)).writeRealTime(run);
         }
         return SeedResult.of(run);
     }

@@ -27,6 +27,7 @@ final class LimitCheck {
     private final List<RunRow> unneeded;
     private final List<String> details = new ArrayList<>();
     private Optional<LimitResult.Evidence> evidence = Optional.empty();
+    private boolean isVacuous;
     private OptionalInt seedsNeeded = OptionalInt.empty();
     private Optional<String> warning = Optional.empty();
 
@@ -48,7 +49,7 @@ final class LimitCheck {
                 String.join("; ", check.details),
                 check.evidence,
                 check.seedsNeeded,
-                check.warning);
+                check.warning, check.isVacuous);
     }
 
     private Outcome judge(int plannedCount) {
@@ -61,12 +62,16 @@ final class LimitCheck {
         int missingCount = plannedCount - unneeded.size() - values.length;
         Share beyond = shareBeyond(values);
         if (missingCount > 0) {
-            details.add("%s of %s runs did not measure it".formatted(missingCount, plannedCount));
+            details.add("%s of %s runs did not measure it, or were inconclusive".formatted(missingCount, plannedCount));
             if (beyond.count() > 0 && limit.appliesToEachRun())
                 details.add("%s of the others %s it".formatted(beyond.count(), verb()));
-            return Outcome.UNDECIDED;
+            return beyond.count() > 0 && !holds(values) && limit.allowedShare().isEmpty() && limit.isBrokenByOneRun() ? Outcome.VIOLATED : Outcome.UNDECIDED;
         }
-        if (runs.isEmpty()) return undecided("no run needed a failover");
+        if (runs.isEmpty()) {
+            Optional<String> doubt = findIncompleteOperation().or(this::findHiddenHarm);
+            isVacuous = doubt.isEmpty();
+            return undecided("no run needed a failover" + doubt.map("; "::concat).orElse(""));
+        }
         describe(limit.aggregate().of(Sample.of(values)), beyond);
         if (!unneeded.isEmpty())
             details.add("%s more runs needed no failover".formatted(unneeded.size()));
@@ -111,12 +116,13 @@ final class LimitCheck {
                                 && run.highestOf(metric) != run.valueOf(metric);
         List<RunRow> counted =
                 Stream.concat(runs.stream(), unneeded.stream().filter(mayExceed)).toList();
+        if (counted.isEmpty()) return Optional.empty();
         double[] highest = counted.stream().mapToDouble(run -> run.highestOf(metric)).toArray();
         boolean isShown =
                 criteria.confidence().stream()
                         .allMatch(level ->
                                 shareBeyond(highest)
-                                        .isShownBelow(limit.allowedShare().orElseThrow(), level));
+                                        .isShownBelow(limit.allowedShare().orElse(0), level));
         if (holds(highest) && isShown) return Optional.empty();
         return counted.stream()
                 .filter(mayExceed)
@@ -125,6 +131,7 @@ final class LimitCheck {
     }
 
     private Optional<String> findMisleadingMetric() {
+if (runs.getFirst().uncertainty().guessesTimeout()) return Optional.of("the copy may not have your cluster-node-timeout, on which the result depends. Set node-timeout");
         if (limit.metric().equals(MetricId.AVAILABILITY)
                 && runs.getFirst().uncertainty().mayEndEarly())
             return Optional.of(
@@ -206,12 +213,12 @@ final class LimitCheck {
     }
 
     private String verb() {
-        return limit.bound().excludesLowValues() ? "miss" : "exceed";
+        return limit.bound().excludesLowValues() && !(limit.bound().excludesHighValues() && limit.bound().limit() == 0) ? "miss" : "exceed";
     }
 
     /// Uses as many digits as it takes to show on which side of the bound the value is.
     private String format(double value) {
-        if (Double.isInfinite(value)) return "it never ended";
+        if (Double.isInfinite(value)) return "never";
         String unit = limit.metric().unit();
         var exact = BigDecimal.valueOf(value);
         int digits = unit.equals("ms") ? 3 : Math.max(5, exact.precision() - exact.scale());

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 /// @param evidence empty if some run has not measured the metric
 /// @param seedsNeeded the number of seeds that would decide it, if that is known
 /// @param warning why meeting it may mean less than its author thinks
+/// @param isVacuous whether it is about a failover that no run needed
 public record LimitResult(
         String limit,
         String statistic,
@@ -21,13 +22,17 @@ public record LimitResult(
         String detail,
         Optional<Evidence> evidence,
         OptionalInt seedsNeeded,
-        Optional<String> warning) {
+        Optional<String> warning, boolean isVacuous) {
 
     /// @param value of the statistic; infinite for a recovery that never came
     /// @param maxShare the largest share of runs beyond the bound that cannot be ruled out with the
     ///   confidence
     public record Evidence(
             double value, String formatted, Share beyond, double maxShare, double confidence) {}
+
+    LimitResult asMet() {
+        return new LimitResult(limit, statistic, Outcome.PASSED, detail, evidence, seedsNeeded, warning, isVacuous);
+    }
 
     public String describe() {
         String result =

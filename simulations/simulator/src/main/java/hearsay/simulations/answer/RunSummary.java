@@ -93,7 +93,9 @@ public record RunSummary(
             values.remove(MetricId.OUTAGE.name());
             values.remove(MetricId.AVAILABILITY.name());
         }
-        if (verdict.endsInOutage()) values.put(MetricId.OUTAGE.name(), Double.POSITIVE_INFINITY);
+        // A waiting client is served once the end of the scenario has healed its faults.
+boolean wasOnlyHealed = uncertainty.failover() == Uncertainty.FailoverState.NEVER && Double.isInfinite(uncertainty.outageAtMostMillis());
+if (verdict.endsInOutage() || wasOnlyHealed) values.put(MetricId.OUTAGE.name(), Double.POSITIVE_INFINITY);
         return new RunRow(
                 seed, verdict.outcome(), values, uncertainty, verdict.incompleteOperation());
     }

@@ -1,5 +1,6 @@
 package hearsay.simulations.answer;
 
+import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.check.LostWrites;
 import hearsay.simulations.check.Operation;
 import hearsay.simulations.eventlog.EventLogEntry;
@@ -60,6 +61,7 @@ record StaleMaster(String node, boolean wasPartitioned, long writes, boolean ack
         private final List<EventLogEntry> entries;
         private final Map<String, Integer> partitionCounts = new HashMap<>();
         private final Map<String, Boolean> resumedNodes = new HashMap<>();
+        private final Map<String, Boolean> isForking = new HashMap<>();
         private int nextIndex;
 
         NodeStateTracker(List<EventLogEntry> entries) {
@@ -74,7 +76,11 @@ record StaleMaster(String node, boolean wasPartitioned, long writes, boolean ack
                 switch (entry.type()) {
                     case WorldEvent.PARTITION -> adjustPartitionCounts(entry, 1);
                     case WorldEvent.HEAL -> adjustPartitionCounts(entry, -1);
-                    case WorldEvent.RESUME -> resumedNodes.put(entry.source(), true);
+                    case WorldEvent.PAUSE -> isForking.put(entry.source(), PlatformEvents.has(entry, PlatformEvents.CAUSE, PlatformEvents.Cause.FORK));
+ case WorldEvent.RESUME -> {
+  // A fork is routine. If it causes a failover, the answer says so elsewhere.
+  if (!isForking.getOrDefault(entry.source(), false)) resumedNodes.put(entry.source(), true);
+ }
                     case WorldEvent.BECOMES_REPLICA -> resumedNodes.remove(entry.source());
                     default -> {}
                 }

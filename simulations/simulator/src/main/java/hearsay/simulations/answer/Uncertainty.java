@@ -12,17 +12,18 @@ import java.util.Optional;
 /// @param outageAtMostMillis how long an outage may have been, if requests were too rare to tell
 /// @param unreplacedMillis the longest time for which a master was lost and not replaced
 /// @param mayEndEarly whether the length of the run depends on its course
+/// @param guessesTimeout whether it copies a cluster without knowing its node timeout
 public record Uncertainty(
         FailoverState failover,
         double outageAtMostMillis,
         double unreplacedMillis,
-        boolean mayEndEarly) {
+        boolean mayEndEarly, boolean guessesTimeout) {
 
-    public static final Uncertainty NONE = new Uncertainty(FailoverState.MEASURED, 0, 0, false);
+    public static final Uncertainty NONE = new Uncertainty(FailoverState.MEASURED, 0, 0, false, false);
 
     /// For a run that has not reached its end.
     public static final Uncertainty UNKNOWN =
-            new Uncertainty(FailoverState.NOT_MEASURED, 0, 0, false);
+            new Uncertainty(FailoverState.NOT_MEASURED, 0, 0, false, false);
 
     public enum FailoverState {
         MEASURED,
@@ -52,7 +53,7 @@ public record Uncertainty(
                 failoverStateOf(run),
                 atMostMillis,
                 unreplacedMillis,
-                run.scenario().schedule().healthyTime().isPresent());
+                run.scenario().schedule().healthyTime().isPresent(), run.scenario().world().platform().original().lacksTimeout());
     }
 
     public static FailoverState failoverStateOf(RunResult run) {

@@ -92,13 +92,22 @@ public final class OutputDirectory {
     }
 
     public void write(RunResult result) throws IOException {
+        write(result, ResultJson.of(result));
+    }
+
+    /// Writes a run on real processes, which cannot be replayed.
+    public void writeRealTime(RunResult result) throws IOException {
+        write(result, ResultJson.of(result).put(ResultJson.REAL_TIME, true));
+    }
+
+    private void write(RunResult result, JsonObject json) throws IOException {
         List<String> names = new ArrayList<>(RUN_FILES);
         result.eventLog().serverLogs().keySet().forEach(node -> names.add(node + ".log"));
         if (result.history().commands().isPresent()) names.add("commands.txt");
-        filesOf(directory).write(names, () -> writeRun(result));
+        filesOf(directory).write(names, () -> writeRun(result, json));
     }
 
-    private void writeRun(RunResult result) throws IOException {
+    private void writeRun(RunResult result, JsonObject json) throws IOException {
         write(result.scenario());
         EventLogFiles.write(
                 directory,
@@ -109,7 +118,7 @@ public final class OutputDirectory {
         writeHistory(result.history());
         var commands = result.history().commands();
         if (commands.isPresent()) writeCommands(commands.get().log());
-        ResultJson.of(result).writeTo(directory.resolve(METRICS_FILE));
+        json.writeTo(directory.resolve(METRICS_FILE));
     }
 
     private void write(Scenario scenario) throws IOException {

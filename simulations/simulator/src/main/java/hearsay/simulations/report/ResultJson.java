@@ -24,6 +24,12 @@ public final class ResultJson {
     /// lack it, covered the text of events.
     public static final String HASH_FORMAT = "hashFormat";
 
+    /// Raised in each release in which some seed gets another hash or other metrics.
+    public static final int CURRENT_HASH_FORMAT = 3;
+
+    /// The field that marks a saved run on real processes.
+    public static final String REAL_TIME = "realTime";
+
     private ResultJson() {}
 
     public static JsonObject of(RunResult result) {
@@ -31,7 +37,7 @@ public final class ResultJson {
         if (result.scenario().hasSteps()) json.put("steps", StepsData.results(result.steps()));
         return json.put("seed", result.seed())
                 .put("hash", result.hashText())
-                .put(HASH_FORMAT, 2)
+                .put(HASH_FORMAT, CURRENT_HASH_FORMAT)
                 .putAll(of(Verdict.of(result)))
                 .put(
                         "verdicts",

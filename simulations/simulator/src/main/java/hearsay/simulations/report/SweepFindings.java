@@ -1,5 +1,9 @@
 package hearsay.simulations.report;
 
+import hearsay.node.config.Directives;
+import hearsay.simulations.syntax.FaultFormatter;
+import hearsay.simulations.fault.ScheduledFault;
+import hearsay.node.config.Directive;
 import hearsay.simulations.answer.LimitResult;
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Verdict;
@@ -127,6 +131,12 @@ public record SweepFindings(Results results) {
         double rate = variant.scenario().workloads().stream().mapToDouble(Workload::rate).sum();
         if (rate > 0)
             facts.add(MetricFormat.of(rate, MetricId.OPERATIONS) + " operations a second");
+        world.directives().forEach((name, value) -> {
+            var known = Directives.find(name);
+            if (known != null && !known.is(Directive.Trait.SENSITIVE) && !name.equals("hearsay-version")) facts.add(name + " " + value.replace('\n', ' '));
+        });
+        for (ScheduledFault fault : variant.scenario().faults())
+            facts.add("the fault { %s%s }".formatted(FaultFormatter.summary(fault), fault.duration().map(time -> ", for = " + Quantities.of(time)).orElse("")));
         return facts;
     }
 
@@ -178,7 +188,7 @@ public record SweepFindings(Results results) {
             problems.add("were " + run.outcome().label());
         if (run.endsInOutage()) problems.add("ended in an outage");
         else if (run.hasAllowedFailure())
-            problems.add("went wrong in a way that the invariants allow");
+            problems.add("had a failure that violates no invariant");
         return problems;
     }
 }

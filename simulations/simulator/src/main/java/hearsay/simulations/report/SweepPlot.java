@@ -94,6 +94,6 @@ final class SweepPlot {
     }
 
     private static void addCount(List<String> remarks, long count, String word) {
-        if (count > 0) remarks.add(count + " " + word);
+        if (count > 0) remarks.add("%s (%s)".formatted(word, count == 1 ? "1 run" : count + " runs"));
     }
 }

@@ -130,7 +130,7 @@ public final class Experiment {
         List<VariantResults> all = new ArrayList<>(finished);
         for (int i = all.size(); i < variants.size(); i++)
             all.add(new VariantResults(variants.get(i), runs.get(i).values()));
-        return new Results(all, isChoice);
+        return isChoice ? Results.ofChoice(all) : Results.ofEach(all);
     }
 
     private void runLocalVariants() throws InterruptedException {

@@ -1,5 +1,6 @@
 package hearsay.simulations.runner;
 
+import java.util.ArrayList;
 import hearsay.simulations.answer.Verdict;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -14,6 +15,16 @@ public record Results(List<VariantResults> variants, boolean isChoice) {
     /// Combines variants of which each must pass.
     public static Results ofEach(Collection<VariantResults> variants) {
         return new Results(List.copyOf(variants), false);
+    }
+
+    /// Combines variants among whose settings the user chooses.
+    static Results ofChoice(List<VariantResults> variants) {
+        List<VariantResults> judged = new ArrayList<>();
+        for (Candidate candidate : ofEach(variants).candidates()) {
+            Verdict all = candidate.verdict();
+            candidate.cases().forEach(each -> judged.add(each.amongCases(all)));
+        }
+        return new Results(judged, true);
     }
 
     public Verdict verdict() {

@@ -36,15 +36,19 @@ public final class VariantResults {
                         variant.scenario().criteria());
     }
 
-    private VariantResults(Variant variant, Verdict verdict) {
+    private VariantResults(Variant variant, List<SeedResult> runs, List<RunRow> rows, Verdict verdict) {
         this.variant = variant;
         this.verdict = verdict;
-        runs = List.of();
-        rows = List.of();
+        this.runs = runs;
+this.rows = rows;
     }
 
     VariantResults withoutRuns() {
-        return new VariantResults(variant, verdict);
+        return new VariantResults(variant, List.of(), List.of(), verdict);
+}
+
+VariantResults amongCases(Verdict allCases) {
+return new VariantResults(variant, runs, rows, verdict.amongCases(allCases));
     }
 
     /// Judges finished runs of one scenario with consecutive seeds.

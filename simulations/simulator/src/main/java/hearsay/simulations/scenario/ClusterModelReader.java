@@ -128,7 +128,7 @@ final class ClusterModelReader {
                 && model.nodeTimeout().isEmpty()
                 && !world.has("node-timeout"))
             notes.add(
-                    "The input does not show cluster-node-timeout, so the copy has %s. Redis' default is 15s."
+                    Original.NO_TIMEOUT + ", so the copy has %s. Redis' default is 15s."
                             .formatted(Quantities.of(nodeTimeout)));
         SortedSet<String> replaced = new TreeSet<>(model.directives().keySet());
         model.nodes().forEach(node -> replaced.addAll(node.overrides().directives().keySet()));

@@ -1,5 +1,6 @@
 package hearsay.simulations.shard;
 
+import java.util.function.BiPredicate;
 import hearsay.gossip.model.SlotSet;
 import hearsay.gossip.topology.ClusterPlan;
 import hearsay.sentinel.model.Milestone;
@@ -76,14 +77,14 @@ public final class ShardTracker {
     }
 
     private final WorldPlan world;
-    private final boolean cutsClients;
+    private final BiPredicate<Integer, Long> cutsClients;
     private final Map<String, Node> nodes = new LinkedHashMap<>();
     private final Map<Integer, Shard> shards = new TreeMap<>();
     private final List<Tenure> tenures = new ArrayList<>();
     private final List<Failover> failovers = new ArrayList<>();
     private final List<Vacancy> vacancies = new ArrayList<>();
 
-    private ShardTracker(WorldPlan world, boolean cutsClients) {
+    private ShardTracker(WorldPlan world, BiPredicate<Integer, Long> cutsClients) {
         this.world = world;
         this.cutsClients = cutsClients;
         for (int index = 0; index < world.nodeCount(); index++) {
@@ -94,10 +95,10 @@ public final class ShardTracker {
         }
     }
 
-    /// @param cutsClients whether clients cannot reach the nodes that a partition isolates
+    /// @param cutsClients tells whether the partition that isolates a port at some time also keeps clients from it
     /// @param endNanos when the faults ended
     public static ShardHistory of(
-            List<EventLogEntry> entries, WorldPlan world, boolean cutsClients, long endNanos) {
+            List<EventLogEntry> entries, WorldPlan world, BiPredicate<Integer, Long> cutsClients, long endNanos) {
         var tracker = new ShardTracker(world, cutsClients);
         entries.forEach(tracker::onEntry);
         for (Shard shard : tracker.shards.values())
@@ -178,7 +179,7 @@ public final class ShardTracker {
             boolean isTarget = targets.contains(node.name);
             if (isEnd) node.timeline.end(key, entry.nanos());
             else if (isPartition && isTarget)
-                node.timeline.begin(key, LossCause.CUT_OFF, cutsClients, entry.nanos());
+                node.timeline.begin(key, LossCause.CUT_OFF, cutsClients.test(Integer.parseInt(node.name), entry.nanos()), entry.nanos());
             else if (isPartition || isTarget)
                 node.timeline.begin(key, LossCause.IMPAIRED, false, entry.nanos());
         }

@@ -170,6 +170,8 @@ public final class ProtocolCommand implements Callable<Integer> {
                                 seeds,
                                 report.isRequested()));
         }
+        // CI must not publish the results of an earlier command if this one is interrupted.
+        if (junitFile != null && Files.isRegularFile(junitFile)) Files.write(junitFile, new byte[0]);
         int nameWidth = tests.stream().mapToInt(test -> test.name().length()).max().orElseThrow();
         printRow("", nameWidth, servers.stream().map(TestedServer::label), out);
         List<RuleTable.Row> rows = new ArrayList<>();
@@ -211,7 +213,7 @@ public final class ProtocolCommand implements Callable<Integer> {
 
     private RuleTable.Cell cellOf(
             ProtocolTest test, TestedServer server, RuleRuns runs, VariantResults results) {
-        RuleResult result = runs.resultOf(results.verdict());
+        RuleResult result = runs.resultOf(results);
         var arguments =
                 Stream.of(
                         test.name(),
@@ -221,7 +223,7 @@ public final class ProtocolCommand implements Callable<Integer> {
                         Long.toString(result.seed()),
                         "--report");
         return new RuleTable.Cell(
-                result, results.scenario().world().describeServers(), command(arguments));
+                result, results.scenario().world().describeServers(), command(Stream.concat(arguments, criteria.criteria().toArguments().stream())));
     }
 
     private static void printRow(

@@ -1,5 +1,7 @@
 package hearsay.simulations.specification;
 
+import hearsay.simulations.limit.Limit;
+import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.binary.ServerException;
@@ -50,9 +52,7 @@ public final class RuleRuns {
             runs.put(
                     seed,
                     needsDiagram && seed == seeds.from() ? result.withDiagramOf(run) : result);
-            if (!result.status().isKnownFailure()) return summary;
-            return new SeedResult(
-                    seed, List.of(), List.of(), run.hash(), run.nanos(), Optional.empty());
+            return result.status().isKnownFailure() ? SeedResult.of(run.excused()) : summary;
         } catch (ServerException e) {
             runs.put(
                     seed, new RuleResult(Status.CANNOT_TELL, seed, String.valueOf(e.getMessage())));
@@ -61,8 +61,9 @@ public final class RuleRuns {
     }
 
     /// Presents the verdict on the [#variant], with the first of its worst runs.
-    public RuleResult resultOf(Verdict verdict) {
-        RuleResult worst = Collections.max(runs.values(), Comparator.comparing(RuleResult::status));
+    public RuleResult resultOf(VariantResults results) {
+Verdict verdict = results.verdict();
+        RuleResult worst = worstRunOf(results);
         List<String> lines = new ArrayList<>();
         long count = runs.values().stream().filter(run -> run.status() == worst.status()).count();
         if (count < runs.size()) lines.add("Only in %s of %s seeds.".formatted(count, runs.size()));
@@ -79,6 +80,14 @@ public final class RuleRuns {
         } catch (ServerException describedInResult) {
             return result;
         }
+    }
+
+    private RuleResult worstRunOf(VariantResults results) {
+        RuleResult worst = Collections.max(runs.values(), Comparator.comparing(RuleResult::status));
+        List<Limit> limits = results.scenario().criteria().limits();
+        for (int i = 0; i < limits.size() && worst.status() != Status.FAILED; i++)
+            if (results.verdict().limits().get(i).outcome() == Outcome.VIOLATED) return runs.getOrDefault(results.worstSeed(limits.get(i).metric()), worst);
+        return worst;
     }
 
     private Status statusOf(Verdict verdict) {

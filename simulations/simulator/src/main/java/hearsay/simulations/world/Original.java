@@ -16,6 +16,9 @@ public record Original(
 
     public static final Original NONE = ofNotes(List.of());
 
+    /// The start of the note about a guessed timeout, by which a saved scenario remembers that.
+    public static final String NO_TIMEOUT = "The input does not show cluster-node-timeout";
+
     /// Matches a word of a target, together with a word before it that changes its meaning.
     private static final Pattern NAME =
             Pattern.compile("(?:(?:slot|key|any|zone|machine) +(?!of ))?[^\\s,]+");
@@ -24,6 +27,10 @@ public record Original(
 
     public static Original ofNotes(List<String> notes) {
         return new Original(new TreeMap<>(), new TreeMap<>(), List.copyOf(notes));
+    }
+
+    public boolean lacksTimeout() {
+        return notes.stream().anyMatch(note -> note.startsWith(NO_TIMEOUT));
     }
 
     /// Replaces the user's names in a target by the ports of the copy.

@@ -6,7 +6,7 @@ import { lineOf } from "hearsay/theme";
 /** @typedef {{ name: string, ticks: string[], positions: number[], series: string[] }} Axis */
 /** @typedef {{ name: string, unit: string, limits: { text: string, bound: number }[], points: { values: number[], remarks: string[] }[] }} Plot */
 
-const [WIDTH, HEIGHT, LEFT, BOTTOM, MARGIN, LINE_HEIGHT] = [520, 220, 56, 186, 52, 12];
+const [WIDTH, HEIGHT, LEFT, BOTTOM, MARGIN, LINE_HEIGHT] = [520, 220, 56, 186, 64, 12];
 
 /**
  * @param {Axis} axis
@@ -83,7 +83,7 @@ function drawRemarks(picture, { points }, axis, toX) {
   points.forEach(({ remarks }, i) => {
     for (const remark of remarks) {
       const x = toX(i);
-      const y = LINE_HEIGHT + Math.max(0, ...taken.filter((other) => Math.abs(other.x - x) < 80).map((other) => other.y));
+      const y = LINE_HEIGHT + Math.max(0, ...taken.filter((other) => Math.abs(other.x - x) < 110).map((other) => other.y));
       taken.push({ x, y });
       picture.append(svg("text", { x, y, "text-anchor": "middle", "font-weight": "bold", fill: colourOf(axis, axis.series[i] ?? "") }, remark));
     }

@@ -1,5 +1,6 @@
 package hearsay.simulations.answer;
 
+import hearsay.simulations.report.SweepReport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -59,6 +60,8 @@ class DecisionsIT {
                     """
                     UNDECIDED | rolling restart was unfinished | worst outage < 1s | faults = [{ at = 1s, rolling-restart = all, gap = 30s }]
                     UNDECIDED | upgrade was stopped | worst outage < 1s | world { version = redis-7.4, redis-conf.appendonly = yes }, faults = [{ at = 1s, rolling-restart = all, version = valkey-9.1, gap = 1s }]
+                    UNDECIDED | had to skip | worst outage < 1s | faults = [{ at = 1s, crash = 7003, for = 9s }, { at = 2s, rolling-restart = 7003 }]
+                    VIOLATED  | LIMIT EXCEEDED | worst outage < 1s | lasts = 40s, world { masters = 2, sentinels.count = 3 }, faults = [{ at = 1s, isolate = 7001, clients = with-others, for = 5s }, { at = 9s, isolate = 7002, for = 200ms }]
                     UNDECIDED | reshard was unfinished | worst outage < 1s | faults = [{ at = 19s, reshard = 7001, slots = 0-5000 }]
                     UNDECIDED | drain was unfinished | worst outage < 1s | world.kubernetes.budget.max-unavailable = 0, faults = [{ at = 1s, drain = 7001 }]
                     PASSED    | Limit met | worst outage < 1s | lasts = 1h, ends-when-healthy = 1s, faults = [{ at = 1s, rolling-restart = all, failover-first = yes, gap = 0s }]
@@ -141,5 +144,15 @@ class DecisionsIT {
         assertThatThrownBy(() -> run("world.zones = 3, " + text))
                 .isInstanceOf(BadStory.class)
                 .hasMessageContaining("3 cases");
+    }
+
+    @Test
+    void machine_without_masters_does_not_leave_a_failover_limit_undecided() throws Exception {
+        String text = "lasts = 6s, world.machines = 6, faults = [{ at = 1s, crash = each machine }], limits = [\"worst failover < 5s\"]";
+        var variants = new Sweep(List.of(), Map.of()).variants(settings -> scenario(text, settings), SeedRange.of(1, 1), false);
+
+        Results results = new Experiment(variants).asChoice().run();
+
+        assertThat(new SweepReport(results, (variant, seed) -> "", "").summary()).contains("All limits are met in every case.", "met: not needed");
     }
 }

@@ -149,7 +149,7 @@ class ShardHistoryOnRealServersIT {
                 .serverLogs()
                 .forEach((node, log) -> {
                     String master = "";
-                    for (var line : LINE.matcher(String.join("\n", log)).results().toList()) {
+                    for (var line : LINE.matcher(log).results().toList()) {
                         var follows = FOLLOWS.matcher(line.group(2));
                         if (follows.matches()) master = follows.group(1);
                         if (PROMOTED.matcher(line.group(2)).matches())

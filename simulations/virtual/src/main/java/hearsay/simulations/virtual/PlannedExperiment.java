@@ -129,7 +129,7 @@ record PlannedExperiment(Plan plan) {
                 results,
                 new Sweep(List.of(), settings),
                 command,
-                Optional.of(runs.resultOf(results.verdict())));
+                Optional.of(runs.resultOf(results.first())));
     }
 
     private Experiment experimentOf(List<Variant> variants) {
