@@ -116,8 +116,12 @@ class ProtocolCommandIT {
 
     @Test
     void run_with_a_known_bug_keeps_its_metrics_for_limits() throws IOException {
-        Files.writeString(directory.resolve("a.conf"), HEAD + "steps = [{ never = ping, for = 2s, fails-on = redis, bug = text }]");
+        Files.writeString(
+                directory.resolve("a.conf"),
+                HEAD + "steps = [{ never = ping, for = 2s, fails-on = redis, bug = text }]");
 
-        assertThat(check(directory, "--limit", "worst failovers = 0")).as(output.toString()).isZero();
+        assertThat(check(directory, "--limit", "worst failovers = 0"))
+                .as(output.toString())
+                .isZero();
     }
 }

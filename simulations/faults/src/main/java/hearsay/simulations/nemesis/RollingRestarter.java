@@ -113,8 +113,14 @@ final class RollingRestarter {
     private void beginStep() {
         if (steps.isCancelled()) return;
         finishedCount = nodeCount - remaining.size();
-        if (remaining.isEmpty() && !skipped.isEmpty()) result = Optional.of(OperationState.stopped("it had to skip the nodes that were down, " + Target.names(skipped)));
-else if (remaining.isEmpty()) result =
+        if (remaining.isEmpty() && !skipped.isEmpty())
+            result =
+                    Optional.of(
+                            OperationState.stopped(
+                                    "it had to skip the nodes that were down, "
+                                            + Target.names(skipped)));
+        else if (remaining.isEmpty())
+            result =
                     Optional.of(
                             new OperationState(
                                     OperationState.Status.COMPLETED,

@@ -49,7 +49,8 @@ final class LimitCheck {
                 String.join("; ", check.details),
                 check.evidence,
                 check.seedsNeeded,
-                check.warning, check.isVacuous);
+                check.warning,
+                check.isVacuous);
     }
 
     private Outcome judge(int plannedCount) {
@@ -62,10 +63,17 @@ final class LimitCheck {
         int missingCount = plannedCount - unneeded.size() - values.length;
         Share beyond = shareBeyond(values);
         if (missingCount > 0) {
-            details.add("%s of %s runs did not measure it, or were inconclusive".formatted(missingCount, plannedCount));
+            details.add(
+                    "%s of %s runs did not measure it, or were inconclusive"
+                            .formatted(missingCount, plannedCount));
             if (beyond.count() > 0 && limit.appliesToEachRun())
                 details.add("%s of the others %s it".formatted(beyond.count(), verb()));
-            return beyond.count() > 0 && !holds(values) && limit.allowedShare().isEmpty() && limit.isBrokenByOneRun() ? Outcome.VIOLATED : Outcome.UNDECIDED;
+            return beyond.count() > 0
+                            && !holds(values)
+                            && limit.allowedShare().isEmpty()
+                            && limit.isBrokenByOneRun()
+                    ? Outcome.VIOLATED
+                    : Outcome.UNDECIDED;
         }
         if (runs.isEmpty()) {
             Optional<String> doubt = findIncompleteOperation().or(this::findHiddenHarm);
@@ -131,7 +139,9 @@ final class LimitCheck {
     }
 
     private Optional<String> findMisleadingMetric() {
-if (runs.getFirst().uncertainty().guessesTimeout()) return Optional.of("the copy may not have your cluster-node-timeout, on which the result depends. Set node-timeout");
+        if (runs.getFirst().uncertainty().guessesTimeout())
+            return Optional.of(
+                    "the copy may not have your cluster-node-timeout, on which the result depends. Set node-timeout");
         if (limit.metric().equals(MetricId.AVAILABILITY)
                 && runs.getFirst().uncertainty().mayEndEarly())
             return Optional.of(
@@ -213,7 +223,10 @@ if (runs.getFirst().uncertainty().guessesTimeout()) return Optional.of("the copy
     }
 
     private String verb() {
-        return limit.bound().excludesLowValues() && !(limit.bound().excludesHighValues() && limit.bound().limit() == 0) ? "miss" : "exceed";
+        return limit.bound().excludesLowValues()
+                        && !(limit.bound().excludesHighValues() && limit.bound().limit() == 0)
+                ? "miss"
+                : "exceed";
     }
 
     /// Uses as many digits as it takes to show on which side of the bound the value is.

@@ -22,7 +22,8 @@ public record LimitResult(
         String detail,
         Optional<Evidence> evidence,
         OptionalInt seedsNeeded,
-        Optional<String> warning, boolean isVacuous) {
+        Optional<String> warning,
+        boolean isVacuous) {
 
     /// @param value of the statistic; infinite for a recovery that never came
     /// @param maxShare the largest share of runs beyond the bound that cannot be ruled out with the
@@ -31,7 +32,15 @@ public record LimitResult(
             double value, String formatted, Share beyond, double maxShare, double confidence) {}
 
     LimitResult asMet() {
-        return new LimitResult(limit, statistic, Outcome.PASSED, detail, evidence, seedsNeeded, warning, isVacuous);
+        return new LimitResult(
+                limit,
+                statistic,
+                Outcome.PASSED,
+                detail,
+                evidence,
+                seedsNeeded,
+                warning,
+                isVacuous);
     }
 
     public String describe() {

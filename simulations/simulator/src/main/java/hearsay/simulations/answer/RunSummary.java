@@ -94,8 +94,11 @@ public record RunSummary(
             values.remove(MetricId.AVAILABILITY.name());
         }
         // A waiting client is served once the end of the scenario has healed its faults.
-boolean wasOnlyHealed = uncertainty.failover() == Uncertainty.FailoverState.NEVER && Double.isInfinite(uncertainty.outageAtMostMillis());
-if (verdict.endsInOutage() || wasOnlyHealed) values.put(MetricId.OUTAGE.name(), Double.POSITIVE_INFINITY);
+        boolean wasOnlyHealed =
+                uncertainty.failover() == Uncertainty.FailoverState.NEVER
+                        && Double.isInfinite(uncertainty.outageAtMostMillis());
+        if (verdict.endsInOutage() || wasOnlyHealed)
+            values.put(MetricId.OUTAGE.name(), Double.POSITIVE_INFINITY);
         return new RunRow(
                 seed, verdict.outcome(), values, uncertainty, verdict.incompleteOperation());
     }

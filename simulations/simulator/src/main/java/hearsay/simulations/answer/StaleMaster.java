@@ -1,9 +1,9 @@
 package hearsay.simulations.answer;
 
-import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.check.LostWrites;
 import hearsay.simulations.check.Operation;
 import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.scenario.RunResult;
 import java.util.Comparator;
@@ -76,11 +76,18 @@ record StaleMaster(String node, boolean wasPartitioned, long writes, boolean ack
                 switch (entry.type()) {
                     case WorldEvent.PARTITION -> adjustPartitionCounts(entry, 1);
                     case WorldEvent.HEAL -> adjustPartitionCounts(entry, -1);
-                    case WorldEvent.PAUSE -> isForking.put(entry.source(), PlatformEvents.has(entry, PlatformEvents.CAUSE, PlatformEvents.Cause.FORK));
- case WorldEvent.RESUME -> {
-  // A fork is routine. If it causes a failover, the answer says so elsewhere.
-  if (!isForking.getOrDefault(entry.source(), false)) resumedNodes.put(entry.source(), true);
- }
+                    case WorldEvent.PAUSE ->
+                            isForking.put(
+                                    entry.source(),
+                                    PlatformEvents.has(
+                                            entry,
+                                            PlatformEvents.CAUSE,
+                                            PlatformEvents.Cause.FORK));
+                    case WorldEvent.RESUME -> {
+                        // A fork is routine. If it causes a failover, the answer says so elsewhere.
+                        if (!isForking.getOrDefault(entry.source(), false))
+                            resumedNodes.put(entry.source(), true);
+                    }
                     case WorldEvent.BECOMES_REPLICA -> resumedNodes.remove(entry.source());
                     default -> {}
                 }

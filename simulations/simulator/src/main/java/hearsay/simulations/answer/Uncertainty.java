@@ -17,9 +17,11 @@ public record Uncertainty(
         FailoverState failover,
         double outageAtMostMillis,
         double unreplacedMillis,
-        boolean mayEndEarly, boolean guessesTimeout) {
+        boolean mayEndEarly,
+        boolean guessesTimeout) {
 
-    public static final Uncertainty NONE = new Uncertainty(FailoverState.MEASURED, 0, 0, false, false);
+    public static final Uncertainty NONE =
+            new Uncertainty(FailoverState.MEASURED, 0, 0, false, false);
 
     /// For a run that has not reached its end.
     public static final Uncertainty UNKNOWN =
@@ -53,7 +55,8 @@ public record Uncertainty(
                 failoverStateOf(run),
                 atMostMillis,
                 unreplacedMillis,
-                run.scenario().schedule().healthyTime().isPresent(), run.scenario().world().platform().original().lacksTimeout());
+                run.scenario().schedule().healthyTime().isPresent(),
+                run.scenario().world().platform().original().lacksTimeout());
     }
 
     public static FailoverState failoverStateOf(RunResult run) {

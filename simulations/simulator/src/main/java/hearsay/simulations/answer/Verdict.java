@@ -85,10 +85,22 @@ public record Verdict(
         return ofAll(variants).with(gapsOf(variants), best.limits);
     }
 
-    /// Returns the verdict on one case among several. A case that needs no failover meets a limit that another case has tested.
+    /// Returns the verdict on one case among several. A case that needs no failover meets a limit
+    /// that another case has tested.
     public Verdict amongCases(Verdict allCases) {
-        List<String> tested = allCases.limits.stream().filter(limit -> !limit.isVacuous()).map(LimitResult::limit).toList();
-        return with(gaps, limits.stream().map(limit -> limit.isVacuous() && tested.contains(limit.limit()) ? limit.asMet() : limit).toList());
+        List<String> tested =
+                allCases.limits.stream()
+                        .filter(limit -> !limit.isVacuous())
+                        .map(LimitResult::limit)
+                        .toList();
+        return with(
+                gaps,
+                limits.stream()
+                        .map(limit ->
+                                limit.isVacuous() && tested.contains(limit.limit())
+                                        ? limit.asMet()
+                                        : limit)
+                        .toList());
     }
 
     private static List<LimitResult> checkLimits(

@@ -1,6 +1,5 @@
 package hearsay.simulations.report;
 
-import java.util.Optional;
 import hearsay.simulations.answer.LimitResult;
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.RunRow;
@@ -21,6 +20,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
@@ -60,7 +60,9 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
         List<String> met = results.approved().stream().map(Candidate::label).toList();
         if (results.first().variant().choice().isEmpty())
             return met.isEmpty()
-                    ? (verdict.outcome() == Outcome.VIOLATED ? "Some case fails." : "The limits are not shown to be met in every case.")
+                    ? (verdict.outcome() == Outcome.VIOLATED
+                            ? "Some case fails."
+                            : "The limits are not shown to be met in every case.")
                     : "All limits are met in every case.";
         if (met.isEmpty()) return "No setting is shown to meet all limits.";
         String choice = "All limits are met by: " + String.join("; ", met) + ".";
@@ -209,7 +211,10 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
     }
 
     private static Cell describe(LimitResult result) {
-        String value = result.evidence().map(shown -> ": " + shown.formatted()).orElse(result.isVacuous() ? ": not needed" : "");
+        String value =
+                result.evidence()
+                        .map(shown -> ": " + shown.formatted())
+                        .orElse(result.isVacuous() ? ": not needed" : "");
         return new Cell(
                 switch (result.outcome()) {
                             case PASSED ->
@@ -259,14 +264,29 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
             }
         for (Candidate candidate : results.approved())
             for (MetricId metric : List.of(MetricId.OUTAGE, MetricId.LOST_WRITES))
-                describeUnlimited(candidate, metric).ifPresent(risk -> labelsByRisk.computeIfAbsent(risk, unused -> new ArrayList<>()).add(candidate.label()));
+                describeUnlimited(candidate, metric)
+                        .ifPresent(risk ->
+                                labelsByRisk
+                                        .computeIfAbsent(risk, unused -> new ArrayList<>())
+                                        .add(candidate.label()));
         return SweepFindings.toLines(labelsByRisk);
     }
 
     /// The price of a recommended setting is often in a metric that has no limit.
     private Optional<String> describeUnlimited(Candidate candidate, MetricId metric) {
-        if (limits().isEmpty() || limits().stream().anyMatch(limit -> limit.metric().equals(metric))) return Optional.empty();
-        double worst = candidate.cases().stream().flatMapToDouble(each -> DoubleStream.of(each.valuesOf(metric))).filter(value -> value > 0).max().orElse(0);
-        return worst == 0 ? Optional.empty() : Optional.of("no limit covers the %s; at worst: %s.".formatted(metric.name(), MetricFormat.of(worst, metric)));
+        if (limits().isEmpty()
+                || limits().stream().anyMatch(limit -> limit.metric().equals(metric)))
+            return Optional.empty();
+        double worst =
+                candidate.cases().stream()
+                        .flatMapToDouble(each -> DoubleStream.of(each.valuesOf(metric)))
+                        .filter(value -> value > 0)
+                        .max()
+                        .orElse(0);
+        return worst == 0
+                ? Optional.empty()
+                : Optional.of(
+                        "no limit covers the %s; at worst: %s."
+                                .formatted(metric.name(), MetricFormat.of(worst, metric)));
     }
 }

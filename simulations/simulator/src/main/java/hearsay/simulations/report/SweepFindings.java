@@ -1,9 +1,7 @@
 package hearsay.simulations.report;
 
-import hearsay.node.config.Directives;
-import hearsay.simulations.syntax.FaultFormatter;
-import hearsay.simulations.fault.ScheduledFault;
 import hearsay.node.config.Directive;
+import hearsay.node.config.Directives;
 import hearsay.simulations.answer.LimitResult;
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Verdict;
@@ -11,6 +9,7 @@ import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.runner.Candidate;
 import hearsay.simulations.runner.Results;
 import hearsay.simulations.runner.SeedResult;
@@ -18,6 +17,7 @@ import hearsay.simulations.runner.Variant;
 import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.OperationResult;
 import hearsay.simulations.status.Durability;
+import hearsay.simulations.syntax.FaultFormatter;
 import hearsay.simulations.testbed.OperationState;
 import hearsay.simulations.text.ByteSizes;
 import hearsay.simulations.workload.Workload;
@@ -131,12 +131,22 @@ public record SweepFindings(Results results) {
         double rate = variant.scenario().workloads().stream().mapToDouble(Workload::rate).sum();
         if (rate > 0)
             facts.add(MetricFormat.of(rate, MetricId.OPERATIONS) + " operations a second");
-        world.directives().forEach((name, value) -> {
-            var known = Directives.find(name);
-            if (known != null && !known.is(Directive.Trait.SENSITIVE) && !name.equals("hearsay-version")) facts.add(name + " " + value.replace('\n', ' '));
-        });
+        world.directives()
+                .forEach((name, value) -> {
+                    var known = Directives.find(name);
+                    if (known != null
+                            && !known.is(Directive.Trait.SENSITIVE)
+                            && !name.equals("hearsay-version"))
+                        facts.add(name + " " + value.replace('\n', ' '));
+                });
         for (ScheduledFault fault : variant.scenario().faults())
-            facts.add("the fault { %s%s }".formatted(FaultFormatter.summary(fault), fault.duration().map(time -> ", for = " + Quantities.of(time)).orElse("")));
+            facts.add(
+                    "the fault { %s%s }"
+                            .formatted(
+                                    FaultFormatter.summary(fault),
+                                    fault.duration()
+                                            .map(time -> ", for = " + Quantities.of(time))
+                                            .orElse("")));
         return facts;
     }
 
@@ -187,8 +197,7 @@ public record SweepFindings(Results results) {
         if (problems.isEmpty() && run.outcome() != Outcome.PASSED)
             problems.add("were " + run.outcome().label());
         if (run.endsInOutage()) problems.add("ended in an outage");
-        else if (run.hasAllowedFailure())
-            problems.add("had a failure that violates no invariant");
+        else if (run.hasAllowedFailure()) problems.add("had a failure that violates no invariant");
         return problems;
     }
 }

@@ -94,6 +94,7 @@ final class SweepPlot {
     }
 
     private static void addCount(List<String> remarks, long count, String word) {
-        if (count > 0) remarks.add("%s (%s)".formatted(word, count == 1 ? "1 run" : count + " runs"));
+        if (count > 0)
+            remarks.add("%s (%s)".formatted(word, count == 1 ? "1 run" : count + " runs"));
     }
 }

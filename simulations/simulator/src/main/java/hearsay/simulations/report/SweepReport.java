@@ -11,6 +11,8 @@ import hearsay.simulations.runner.Results;
 import hearsay.simulations.runner.Variant;
 import hearsay.simulations.runner.VariantResults;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -51,12 +53,15 @@ public record SweepReport(
                 table.addRow(cells);
             }
         }
-        Decision.Row first = decision().rows().getFirst();
+        Decision.Row worst =
+                Collections.max(
+                        decision().rows(),
+                        Comparator.comparing(row -> row.cells().getFirst().outcome()));
         return decision().format()
                 + "\n"
                 + table
                 + "\nSee a run: "
-                + commandOf.apply(first.worstCase().variant(), first.worstSeed())
+                + commandOf.apply(worst.worstCase().variant(), worst.worstSeed())
                 + "\n";
     }
 

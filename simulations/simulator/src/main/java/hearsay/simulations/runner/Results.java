@@ -1,7 +1,7 @@
 package hearsay.simulations.runner;
 
-import java.util.ArrayList;
 import hearsay.simulations.answer.Verdict;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -36,19 +36,20 @@ public final class VariantResults {
                         variant.scenario().criteria());
     }
 
-    private VariantResults(Variant variant, List<SeedResult> runs, List<RunRow> rows, Verdict verdict) {
+    private VariantResults(
+            Variant variant, List<SeedResult> runs, List<RunRow> rows, Verdict verdict) {
         this.variant = variant;
         this.verdict = verdict;
         this.runs = runs;
-this.rows = rows;
+        this.rows = rows;
     }
 
     VariantResults withoutRuns() {
         return new VariantResults(variant, List.of(), List.of(), verdict);
-}
+    }
 
-VariantResults amongCases(Verdict allCases) {
-return new VariantResults(variant, runs, rows, verdict.amongCases(allCases));
+    VariantResults amongCases(Verdict allCases) {
+        return new VariantResults(variant, runs, rows, verdict.amongCases(allCases));
     }
 
     /// Judges finished runs of one scenario with consecutive seeds.

@@ -3,6 +3,7 @@ package hearsay.simulations.scenario;
 import hearsay.node.config.Directives;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.syntax.ScenarioSection;
+import hearsay.simulations.world.Location;
 import hearsay.simulations.world.ObservedNode;
 import hearsay.simulations.world.Original;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// Parses the keys `like` and `places` of a scenario's world, which copy the topology of a real
 /// cluster.
@@ -89,15 +91,18 @@ final class ClusterModelReader {
                                     .formatted(
                                             zonedCount, nodes.size(), node.overrides().machine()));
             // Check that the zone names are valid in a scenario.
-            WorldReader.parseZones(String.join(" ", zones(nodes)));
+            WorldReader.parseZones(String.join(" ", zones(model)));
         }
         return model;
     }
 
-    /// Returns the distinct zones of the nodes, in node order.
-    static List<String> zones(List<ObservedNode> nodes) {
-        return nodes.stream()
-                .map(node -> node.overrides().zone())
+    /// Returns the distinct zones of the nodes and Sentinels, in their order.
+    static List<String> zones(ClusterReader.Model model) {
+        return Stream.concat(
+                        model.nodes().stream().map(node -> node.overrides().zone()),
+                        model.group().stream()
+                                .flatMap(group -> group.places().stream())
+                                .map(Location::zone))
                 .filter(zone -> !zone.isEmpty())
                 .distinct()
                 .toList();
@@ -128,8 +133,9 @@ final class ClusterModelReader {
                 && model.nodeTimeout().isEmpty()
                 && !world.has("node-timeout"))
             notes.add(
-                    Original.NO_TIMEOUT + ", so the copy has %s. Redis' default is 15s."
-                            .formatted(Quantities.of(nodeTimeout)));
+                    Original.NO_TIMEOUT
+                            + ", so the copy has %s. Redis' default is 15s."
+                                    .formatted(Quantities.of(nodeTimeout)));
         SortedSet<String> replaced = new TreeSet<>(model.directives().keySet());
         model.nodes().forEach(node -> replaced.addAll(node.overrides().directives().keySet()));
         replaced.retainAll(stated.keySet());

@@ -1,6 +1,7 @@
 package hearsay.simulations.scenario;
 
 import hearsay.node.version.ServerVersion;
+import hearsay.simulations.world.Location;
 import hearsay.simulations.world.ObservedNode;
 import hearsay.simulations.world.Original;
 import java.nio.file.Path;
@@ -43,13 +44,15 @@ public interface ClusterReader {
     }
 
     /// @param priorities the priority of each replica
+    /// @param places the place of each Sentinel
     record SentinelGroup(
             int sentinels,
             int quorum,
             List<Integer> priorities,
             Duration downAfter,
             Duration failoverTimeout,
-            List<String> options) {}
+            List<String> options,
+            List<Location> places) {}
 
     /// @param file the description of the cluster
     /// @param locationsFile the file that maps each address to a machine and a zone

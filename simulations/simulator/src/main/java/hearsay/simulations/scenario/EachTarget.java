@@ -78,11 +78,6 @@ final class EachTarget {
     }
 
     private List<String> places(String kind) {
-        List<String> copied =
-                world.platform().original().targets().keySet().stream()
-                        .filter(name -> name.startsWith(kind + " "))
-                        .toList();
-        if (!copied.isEmpty()) return copied;
         var area = kind.equals("zone") ? TargetSelector.Area.ZONE : TargetSelector.Area.MACHINE;
         return TargetSelectorValidator.locationNames(area, world).stream()
                 .map(name -> kind + " " + name)

@@ -73,7 +73,7 @@ public record OperationResult(String kind, String fault, OperationState state, i
     public String describe() {
         String advice =
                 state.status() == OperationState.Status.UNFINISHED
-                        ? " To run until it is over, raise lasts and set ends-when-healthy."
+                        ? " If it only needs more time, raise lasts and set ends-when-healthy, or add a step that waits."
                         : "";
         return summary()
                 + (state.detail().isEmpty()

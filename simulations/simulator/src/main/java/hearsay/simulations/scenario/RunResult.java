@@ -134,7 +134,26 @@ public record RunResult(
 
     /// Returns a copy without its failures and gaps, for a run that was expected to fail.
     public RunResult excused() {
-        List<InvariantResult> others = verdicts.stream().filter(verdict -> !verdict.isFailure()).toList();
-        return new RunResult(scenario, seed, others, metrics, eventLog, history, hash, nanos, injectedFaults, messages, beliefs, faultResults, List.of(), unobservedFault, caveats, steps, shards, operations);
+        List<InvariantResult> others =
+                verdicts.stream().filter(verdict -> !verdict.isFailure()).toList();
+        return new RunResult(
+                scenario,
+                seed,
+                others,
+                metrics,
+                eventLog,
+                history,
+                hash,
+                nanos,
+                injectedFaults,
+                messages,
+                beliefs,
+                faultResults,
+                List.of(),
+                unobservedFault,
+                caveats,
+                steps,
+                shards,
+                operations);
     }
 }

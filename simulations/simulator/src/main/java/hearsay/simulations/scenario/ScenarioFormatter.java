@@ -8,6 +8,7 @@ import hearsay.simulations.syntax.FaultFormatter;
 import hearsay.simulations.syntax.ScenarioSection;
 import hearsay.simulations.workload.Workload;
 import hearsay.simulations.world.Layout;
+import hearsay.simulations.world.Location;
 import hearsay.simulations.world.ManagedPlan;
 import hearsay.simulations.world.SentinelPlan;
 import hearsay.simulations.world.WorldPlan;
@@ -124,6 +125,13 @@ public final class ScenarioFormatter {
                         + world.clockDrift()
                         + " }");
         if (!world.sentinelPlan().isNone()) appendLine(formatSentinels(world.sentinelPlan()));
+        List<Location> places = world.layout().sentinels();
+        if (!places.isEmpty())
+            appendLine(
+                    "  sentinels { machines = %s, zones = %s }"
+                            .formatted(
+                                    formatLines(places.stream().map(Location::machine).toList()),
+                                    formatLines(places.stream().map(Location::zone).toList())));
         world.managed().ifPresent(managed -> appendLine(formatManaged(managed)));
         PlatformFormatter.lines(world.platform()).forEach(line -> appendLine("  " + line));
         appendLine("}");

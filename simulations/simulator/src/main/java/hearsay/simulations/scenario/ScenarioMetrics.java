@@ -28,15 +28,26 @@ public final class ScenarioMetrics {
 
     private ScenarioMetrics() {}
 
-    public static ShardHistory shardsOf(List<EventLogEntry> entries, WorldPlan world, FaultScheduler scheduler) {
-        List<FaultScheduler.Attempt> cuts = scheduler.attempts().stream()
-                .filter(attempt -> attempt.injection().fault() instanceof Fault.Partition cut && cut.clients() == Fault.Partition.Clients.WITH_OTHERS).toList();
-        return ShardTracker.of(entries, world, (port, nanos) -> cuts.stream().anyMatch(cut -> isolates(cut, port, nanos)), scheduler.endNanos());
+    public static ShardHistory shardsOf(
+            List<EventLogEntry> entries, WorldPlan world, FaultScheduler scheduler) {
+        List<FaultScheduler.Attempt> cuts =
+                scheduler.attempts().stream()
+                        .filter(attempt ->
+                                attempt.injection().fault() instanceof Fault.Partition cut
+                                        && cut.clients() == Fault.Partition.Clients.WITH_OTHERS)
+                        .toList();
+        return ShardTracker.of(
+                entries,
+                world,
+                (port, nanos) -> cuts.stream().anyMatch(cut -> isolates(cut, port, nanos)),
+                scheduler.endNanos());
     }
 
     private static boolean isolates(FaultScheduler.Attempt cut, int port, long loggedNanos) {
         long delayNanos = loggedNanos - cut.nanos();
-        return delayNanos >= 0 && delayNanos < LOG_DELAY_NANOS && cut.injection().target().ports().contains(port);
+        return delayNanos >= 0
+                && delayNanos < LOG_DELAY_NANOS
+                && cut.injection().target().ports().contains(port);
     }
 
     /// Returns the duration of each failover whose start is known, in order.

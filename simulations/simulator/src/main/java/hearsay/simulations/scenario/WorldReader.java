@@ -8,8 +8,8 @@ import hearsay.simulations.syntax.ScenarioSection;
 import hearsay.simulations.syntax.VersionParser;
 import hearsay.simulations.world.HeartbeatMode;
 import hearsay.simulations.world.Layout;
+import hearsay.simulations.world.Location;
 import hearsay.simulations.world.ManagedPlan;
-import hearsay.simulations.world.NodeOverrides;
 import hearsay.simulations.world.ObservedNode;
 import hearsay.simulations.world.SentinelPlan;
 import hearsay.simulations.world.WorldPlan;
@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Parses the `world` section of a scenario file.
@@ -40,7 +41,7 @@ import java.util.stream.Stream;
 ///   data = 20gb, dns {}, kubernetes {}    see PlatformReader
 ///   sentinels {
 ///     count = 0, quorum = 1, down-after = 2s, failover-timeout = 3m, parallel-syncs = 1
-///     priorities = "100 100", clients-know = 1
+///     priorities = "100 100", clients-know = 1, machines = [], zones = []
 ///     sentinel-conf = []               see DirectiveReader
 ///   }
 /// }
@@ -67,18 +68,12 @@ final class WorldReader {
         Optional<SentinelGroup> group = model.group();
         int masters = group.isPresent() ? 1 : statedMasters;
         int replicas = group.map(real -> real.priorities().size()).orElse(statedReplicas);
-        var zones =
-                world.read("zones", ClusterModelReader.zones(modelNodes), WorldReader::parseZones);
+        var zones = world.read("zones", ClusterModelReader.zones(model), WorldReader::parseZones);
         var version = world.read("version", model.version(), VersionParser::parse);
         ScenarioSection nodes = world.section("nodes");
         var statedDirectives = DirectiveReader.readRedisConf(world.section("redis-conf"), version);
-        boolean isPlainGroup =
-                group.isPresent()
-                        && nodes.keys().isEmpty()
-                        && modelNodes.stream()
-                                .allMatch(node -> node.overrides().equals(NodeOverrides.NONE));
         var observedNodes =
-                modelNodes.isEmpty() || isPlainGroup
+                modelNodes.isEmpty()
                         ? NodesReader.read(nodes, masters, replicas, firstPort, version)
                         : NodesReader.readFromModel(
                                 model, statedDirectives.keySet(), world, nodes, firstPort, version);
@@ -145,6 +140,14 @@ final class WorldReader {
                                 group.stream().flatMap(real -> real.options().stream()),
                                 DirectiveReader.readSentinelConf(sentinels).stream())
                         .toList();
+        var sentinelPlaces =
+                sentinels
+                        .build(() ->
+                                readPlaces(
+                                        sentinels,
+                                        sentinelCount,
+                                        group.map(SentinelGroup::places).orElse(List.of())))
+                        .orElse(List.of());
         sentinels.close();
         var sentinelPlan =
                 world.build(() ->
@@ -160,7 +163,8 @@ final class WorldReader {
                         .orElse(SentinelPlan.NONE);
         var managed = readManaged(world, nodeTimeout);
         var layout =
-                world.build(() -> new Layout(machines, zones, betweenZones)).orElse(Layout.NONE);
+                world.build(() -> new Layout(machines, zones, betweenZones, sentinelPlaces))
+                        .orElse(Layout.NONE);
         if (sentinelCount > 0) {
             if (modelNodes.isEmpty() || group.isPresent())
                 NodesReader.checkUnderSentinels(nodes, firstPort, masters * (1L + replicas));
@@ -208,6 +212,24 @@ final class WorldReader {
                                         managed,
                                         platform)));
         return plan.orElse(defaults);
+    }
+
+    /// Reads the machine and the zone of each Sentinel, which replace those of a copied group.
+    private static List<Location> readPlaces(
+            ScenarioSection sentinels, int count, List<Location> copied) {
+        List<String> machines = sentinels.lines("machines");
+        List<String> zones = sentinels.lines("zones");
+        if (machines.isEmpty() && zones.isEmpty()) return copied;
+        if (Stream.of(machines, zones).anyMatch(names -> !names.isEmpty() && names.size() != count))
+            throw new IllegalArgumentException(
+                    "expected one name for each of the %s Sentinels, as in machines = [db1, db1, db2]"
+                            .formatted(count));
+        return IntStream.range(0, count)
+                .mapToObj(i ->
+                        new Location(
+                                machines.isEmpty() ? "" : machines.get(i),
+                                zones.isEmpty() ? "" : zones.get(i)))
+                .toList();
     }
 
     private static Optional<ManagedPlan> readManaged(ScenarioSection world, Duration nodeTimeout) {

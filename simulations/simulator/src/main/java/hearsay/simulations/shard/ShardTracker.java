@@ -1,6 +1,5 @@
 package hearsay.simulations.shard;
 
-import java.util.function.BiPredicate;
 import hearsay.gossip.model.SlotSet;
 import hearsay.gossip.topology.ClusterPlan;
 import hearsay.sentinel.model.Milestone;
@@ -25,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 
 /// Derives the [ShardHistory] from an event log, in any runtime.
 public final class ShardTracker {
@@ -95,10 +95,14 @@ public final class ShardTracker {
         }
     }
 
-    /// @param cutsClients tells whether the partition that isolates a port at some time also keeps clients from it
+    /// @param cutsClients tells whether the partition that isolates a port at some time also keeps
+    ///   clients from it
     /// @param endNanos when the faults ended
     public static ShardHistory of(
-            List<EventLogEntry> entries, WorldPlan world, BiPredicate<Integer, Long> cutsClients, long endNanos) {
+            List<EventLogEntry> entries,
+            WorldPlan world,
+            BiPredicate<Integer, Long> cutsClients,
+            long endNanos) {
         var tracker = new ShardTracker(world, cutsClients);
         entries.forEach(tracker::onEntry);
         for (Shard shard : tracker.shards.values())
@@ -179,7 +183,11 @@ public final class ShardTracker {
             boolean isTarget = targets.contains(node.name);
             if (isEnd) node.timeline.end(key, entry.nanos());
             else if (isPartition && isTarget)
-                node.timeline.begin(key, LossCause.CUT_OFF, cutsClients.test(Integer.parseInt(node.name), entry.nanos()), entry.nanos());
+                node.timeline.begin(
+                        key,
+                        LossCause.CUT_OFF,
+                        cutsClients.test(Integer.parseInt(node.name), entry.nanos()),
+                        entry.nanos());
             else if (isPartition || isTarget)
                 node.timeline.begin(key, LossCause.IMPAIRED, false, entry.nanos());
         }

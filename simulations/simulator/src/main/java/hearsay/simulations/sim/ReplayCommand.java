@@ -152,7 +152,8 @@ public final class ReplayCommand implements Callable<Integer> {
         if (isDirectory) requireRecordedServers(directory);
         if (isDirectory
                 && hash == null
-                && !Integer.toString(ResultJson.CURRENT_HASH_FORMAT).equals(readRecordedField(directory, ResultJson.HASH_FORMAT))) {
+                && !Integer.toString(ResultJson.CURRENT_HASH_FORMAT)
+                        .equals(readRecordedField(directory, ResultJson.HASH_FORMAT))) {
             earlierMetrics =
                     Optional.of(
                             ConfigFactory.parseFile(
@@ -189,7 +190,7 @@ public final class ReplayCommand implements Callable<Integer> {
         if (!reasons.isEmpty())
             writer().printf("%n%s%n%s.%n", String.join("\n", reasons), verdict.conclusion());
         boolean isOutdated = earlierMetrics.isPresent() && !result.hashText().equals(recordedHash);
-boolean isSame = verifyHash(scenario, seed, result, isOutdated ? null : recordedHash);
+        boolean isSame = verifyHash(scenario, seed, result, isOutdated ? null : recordedHash);
         earlierMetrics.ifPresent(metrics -> compareMetrics(metrics, result, isOutdated));
         report.write(
                 new RunData(result, options.commandLineBuilder(file).simCommand(seed)), writer());
@@ -255,7 +256,8 @@ boolean isSame = verifyHash(scenario, seed, result, isOutdated ? null : recorded
         return hashMatches;
     }
 
-    private void compareMetrics(Map<String, Object> recorded, RunResult result, boolean hasOtherHash) {
+    private void compareMetrics(
+            Map<String, Object> recorded, RunResult result, boolean hasOtherHash) {
         var current =
                 ConfigFactory.parseString(ResultJson.of(result.metrics()).toString())
                         .root()
@@ -266,7 +268,8 @@ boolean isSame = verifyHash(scenario, seed, result, isOutdated ? null : recorded
                         .sorted()
                         .toList();
         writer().println(
-                        "Another version of Hearsay recorded this run" + (hasOtherHash ? ", so its hash cannot be compared. " : ". ")
+                        "Another version of Hearsay recorded this run"
+                                + (hasOtherHash ? ", so its hash cannot be compared. " : ". ")
                                 + (different.isEmpty()
                                         ? "All its %s metrics are the same."
                                                 .formatted(recorded.size())
@@ -279,7 +282,10 @@ boolean isSame = verifyHash(scenario, seed, result, isOutdated ? null : recorded
     /// The scenario file does not name real servers, because their paths belong to one machine.
     private void requireRecordedServers(Path directory) throws IOException {
         if (readRecordedField(directory, ResultJson.REAL_TIME) != null)
-            throw usageError("This run was on real processes, so it cannot be replayed. Its event log is " + directory.resolve("diary.txt") + ".");
+            throw usageError(
+                    "This run was on real processes, so it cannot be replayed. Its event log is "
+                            + directory.resolve("diary.txt")
+                            + ".");
         String servers = readRecordedField(directory, ResultJson.SERVERS);
         if (servers != null && !options.hasServers())
             throw usageError(

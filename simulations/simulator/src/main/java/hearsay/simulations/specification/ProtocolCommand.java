@@ -171,7 +171,8 @@ public final class ProtocolCommand implements Callable<Integer> {
                                 report.isRequested()));
         }
         // CI must not publish the results of an earlier command if this one is interrupted.
-        if (junitFile != null && Files.isRegularFile(junitFile)) Files.write(junitFile, new byte[0]);
+        if (junitFile != null && Files.isRegularFile(junitFile))
+            Files.write(junitFile, new byte[0]);
         int nameWidth = tests.stream().mapToInt(test -> test.name().length()).max().orElseThrow();
         printRow("", nameWidth, servers.stream().map(TestedServer::label), out);
         List<RuleTable.Row> rows = new ArrayList<>();
@@ -223,7 +224,9 @@ public final class ProtocolCommand implements Callable<Integer> {
                         Long.toString(result.seed()),
                         "--report");
         return new RuleTable.Cell(
-                result, results.scenario().world().describeServers(), command(Stream.concat(arguments, criteria.criteria().toArguments().stream())));
+                result,
+                results.scenario().world().describeServers(),
+                command(Stream.concat(arguments, criteria.criteria().toArguments().stream())));
     }
 
     private static void printRow(

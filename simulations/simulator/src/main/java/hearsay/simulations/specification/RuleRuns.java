@@ -1,15 +1,15 @@
 package hearsay.simulations.specification;
 
-import hearsay.simulations.limit.Limit;
-import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.limit.Criteria;
+import hearsay.simulations.limit.Limit;
 import hearsay.simulations.runner.LocalSeedRunner;
 import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.runner.Variant;
+import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioRun;
@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
@@ -62,7 +61,7 @@ public final class RuleRuns {
 
     /// Presents the verdict on the [#variant], with the first of its worst runs.
     public RuleResult resultOf(VariantResults results) {
-Verdict verdict = results.verdict();
+        Verdict verdict = results.verdict();
         RuleResult worst = worstRunOf(results);
         List<String> lines = new ArrayList<>();
         long count = runs.values().stream().filter(run -> run.status() == worst.status()).count();
@@ -86,7 +85,8 @@ Verdict verdict = results.verdict();
         RuleResult worst = Collections.max(runs.values(), Comparator.comparing(RuleResult::status));
         List<Limit> limits = results.scenario().criteria().limits();
         for (int i = 0; i < limits.size() && worst.status() != Status.FAILED; i++)
-            if (results.verdict().limits().get(i).outcome() == Outcome.VIOLATED) return runs.getOrDefault(results.worstSeed(limits.get(i).metric()), worst);
+            if (results.verdict().limits().get(i).outcome() == Outcome.VIOLATED)
+                return runs.getOrDefault(results.worstSeed(limits.get(i).metric()), worst);
         return worst;
     }
 

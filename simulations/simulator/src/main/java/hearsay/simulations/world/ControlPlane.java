@@ -20,7 +20,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
 /// The Kubernetes of a world: connects its StatefulSets, disruption budget and drains to the pods.
@@ -34,6 +36,10 @@ public final class ControlPlane {
     private final StatefulSet nodes;
     private final StatefulSet sentinels;
     private final List<NodeDrain> drains = new ArrayList<>();
+
+    /// The ports of the evicted pods whose replacements have not become ready yet.
+    private final Set<Integer> evicted = new TreeSet<>();
+
     private Runnable removalListener = () -> {};
 
     /// Takes over processes that are running and ready.
@@ -83,7 +89,7 @@ public final class ControlPlane {
     /// Returns whether a drain, or a rolling update, of this kind is going on.
     public boolean isBusyWith(Fault.OnPods request) {
         return request instanceof Fault.Drain
-                ? !drains.isEmpty()
+                ? !drains.isEmpty() || !evicted.isEmpty()
                 : nodes.isUpdating || sentinels.isUpdating;
     }
 
@@ -137,6 +143,7 @@ public final class ControlPlane {
         } else if (!set.controller.isPresent(ordinal)) {
             return; // It is terminating already.
         } else if (set == sentinels || pod.isPending() || isWithinBudget(ordinal)) {
+            evicted.add(port);
             delete(port, Fault.DeletePod.DEFAULT, Cause.DRAIN);
         } else {
             String text = "pod " + pod.name() + " is not evicted, because of the disruption budget";
@@ -211,6 +218,7 @@ public final class ControlPlane {
         @Override
         public void onReadinessChanged(Pod pod, boolean isReady) {
             handle(new StatefulSetController.Event.ReadinessChanged(pods.indexOf(pod), isReady));
+            if (controller.isHealthy(pods.indexOf(pod))) evicted.remove(pod.host().port());
         }
 
         @Override

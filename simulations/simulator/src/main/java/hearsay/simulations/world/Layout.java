@@ -24,7 +24,12 @@ import java.util.Optional;
 /// @param zones the zone names; empty if all machines are in one place
 /// @param betweenZones the packet latency between nodes in different zones; empty for the same as
 ///   within a zone
-public record Layout(int machines, List<String> zones, Optional<Latency> betweenZones) {
+/// @param sentinels the places of the first Sentinels; an empty name lets the layout choose
+public record Layout(
+        int machines,
+        List<String> zones,
+        Optional<Latency> betweenZones,
+        List<Location> sentinels) {
 
     /// Each process has a machine of its own, and there are no zones.
     public static final Layout NONE = new Layout(0, List.of(), Optional.empty());
@@ -35,6 +40,7 @@ public record Layout(int machines, List<String> zones, Optional<Latency> between
     public Layout {
         if (machines < 0) throw new IllegalArgumentException("machines cannot be negative");
         zones = List.copyOf(zones);
+        sentinels = List.copyOf(sentinels);
         if (new HashSet<>(zones).size() < zones.size())
             throw new IllegalArgumentException("two zones have the same name");
         if (machines > 0 && machines < zones.size())
@@ -46,9 +52,13 @@ public record Layout(int machines, List<String> zones, Optional<Latency> between
                     "a latency between zones needs two zones, as in zones = 2");
     }
 
+    public Layout(int machines, List<String> zones, Optional<Latency> betweenZones) {
+        this(machines, zones, betweenZones, List.of());
+    }
+
     /// @param shards the shard number of each process
-    /// @param overrides the node-specific settings of the first processes
-    List<Location> of(List<Integer> shards, List<NodeOverrides> overrides) {
+    /// @param overrides the stated places of the first processes
+    List<Location> of(List<Integer> shards, List<Location> overrides) {
         List<Location> locations = of(shards);
         Map<String, String> zoneByMachine = new HashMap<>();
         for (int i = 0; i < overrides.size(); i++) {

@@ -25,6 +25,8 @@ public record Original(
 
     private static final Pattern PLACEHOLDER = Pattern.compile("((?:id|host)-of:)(\\S+)");
 
+    private static final Pattern ADDRESS = Pattern.compile("host-of:(\\S+) +(\\d+)\\b");
+
     public static Original ofNotes(List<String> notes) {
         return new Original(new TreeMap<>(), new TreeMap<>(), List.copyOf(notes));
     }
@@ -41,10 +43,21 @@ public record Original(
                 .replaceAll(name -> Matcher.quoteReplacement(resolveName(name.group())));
     }
 
-    /// Replaces the user's names after `id-of:` and `host-of:`.
+    /// Replaces the user's names after `id-of:` and `host-of:`, and the port that follows a host.
     public String resolveInCommand(String command) {
+        String withPorts =
+                ADDRESS.matcher(command)
+                        .replaceAll(match ->
+                                Matcher.quoteReplacement(
+                                        "host-of:%s %s"
+                                                .formatted(
+                                                        match.group(1),
+                                                        resolveName(
+                                                                refusals.containsKey(match.group(2))
+                                                                        ? match.group(1)
+                                                                        : match.group(2)))));
         return PLACEHOLDER
-                .matcher(command)
+                .matcher(withPorts)
                 .replaceAll(match ->
                         Matcher.quoteReplacement(match.group(1) + resolveName(match.group(2))));
     }

@@ -407,8 +407,12 @@ public record WorldPlan(
             ports.add(SentinelPlan.FIRST_PORT + i);
             shards.add(SENTINEL_SHARD);
         }
-        List<Location> assigned =
-                layout.of(shards, observedNodes.stream().map(ObservedNode::overrides).toList());
+        List<Location> stated = new ArrayList<>();
+        for (ObservedNode node : observedNodes)
+            stated.add(new Location(node.overrides().machine(), node.overrides().zone()));
+        while (stated.size() < nodeCount()) stated.add(new Location("", ""));
+        stated.addAll(layout.sentinels());
+        List<Location> assigned = layout.of(shards, stated);
         SortedMap<Integer, Location> locations = new TreeMap<>();
         for (int i = 0; i < ports.size(); i++) locations.put(ports.get(i), assigned.get(i));
         return locations;

@@ -1,12 +1,12 @@
 package hearsay.simulations.answer;
 
-import hearsay.simulations.report.SweepReport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
 import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.report.SweepReport;
 import hearsay.simulations.runner.Candidate;
 import hearsay.simulations.runner.Experiment;
 import hearsay.simulations.runner.Results;
@@ -64,6 +64,8 @@ class DecisionsIT {
                     VIOLATED  | LIMIT EXCEEDED | worst outage < 1s | lasts = 40s, world { masters = 2, sentinels.count = 3 }, faults = [{ at = 1s, isolate = 7001, clients = with-others, for = 5s }, { at = 9s, isolate = 7002, for = 200ms }]
                     UNDECIDED | reshard was unfinished | worst outage < 1s | faults = [{ at = 19s, reshard = 7001, slots = 0-5000 }]
                     UNDECIDED | drain was unfinished | worst outage < 1s | world.kubernetes.budget.max-unavailable = 0, faults = [{ at = 1s, drain = 7001 }]
+                    UNDECIDED | drain was unfinished | worst outage < 1s | settles = 30s, world.kubernetes.start-delay = 5s, faults = [{ at = 17s, drain = 7003 }]
+                    PASSED    | Limit met | worst outage < 1s | world.kubernetes {}, faults = [{ at = 1s, drain = 7003 }]
                     PASSED    | Limit met | worst outage < 1s | lasts = 1h, ends-when-healthy = 1s, faults = [{ at = 1s, rolling-restart = all, failover-first = yes, gap = 0s }]
                     PASSED    | Limit met | max failovers = 1 | lasts = 1h, ends-when-healthy = 1s, world { masters = 1, replicas = 2, sentinels { count = 3, down-after = 5s } }, faults = [{ at = 1s, rolling-restart = all, failover-first = yes }]
                     PASSED    | Limit met | worst failover < 9s | faults = [{ at = 1s, delay = 7000, latency = 2s, for = 8s }]
@@ -148,11 +150,15 @@ class DecisionsIT {
 
     @Test
     void machine_without_masters_does_not_leave_a_failover_limit_undecided() throws Exception {
-        String text = "lasts = 6s, world.machines = 6, faults = [{ at = 1s, crash = each machine }], limits = [\"worst failover < 5s\"]";
-        var variants = new Sweep(List.of(), Map.of()).variants(settings -> scenario(text, settings), SeedRange.of(1, 1), false);
+        String text =
+                "lasts = 6s, world.machines = 6, faults = [{ at = 1s, crash = each machine }], limits = [\"worst failover < 5s\"]";
+        var variants =
+                new Sweep(List.of(), Map.of())
+                        .variants(settings -> scenario(text, settings), SeedRange.of(1, 1), false);
 
         Results results = new Experiment(variants).asChoice().run();
 
-        assertThat(new SweepReport(results, (variant, seed) -> "", "").summary()).contains("All limits are met in every case.", "met: not needed");
+        assertThat(new SweepReport(results, (variant, seed) -> "", "").summary())
+                .contains("All limits are met in every case.", "met: not needed");
     }
 }

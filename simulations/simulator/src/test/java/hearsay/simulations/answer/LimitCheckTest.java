@@ -159,7 +159,9 @@ class LimitCheckTest {
 
     @Test
     void missing_runs_cannot_undo_an_excess_of_the_worst_run() {
-        assertThat(check("worst outage < 10", Criteria.NONE, 12, Double.NaN).outcome()).isEqualTo(Outcome.VIOLATED);
-        assertThat(check("worst outage < 10", Criteria.NONE, 9, Double.NaN).outcome()).isEqualTo(Outcome.UNDECIDED);
+        assertThat(check("worst outage < 10", Criteria.NONE, 12, Double.NaN).outcome())
+                .isEqualTo(Outcome.VIOLATED);
+        assertThat(check("worst outage < 10", Criteria.NONE, 9, Double.NaN).outcome())
+                .isEqualTo(Outcome.UNDECIDED);
     }
 }

@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -71,6 +70,11 @@ final class CopyPorts {
         return byPort.values().stream().filter(member -> !member.isSentinel()).toList();
     }
 
+    /// Returns the Sentinels in the order of their ports.
+    List<Member> sentinels() {
+        return byPort.values().stream().filter(Member::isSentinel).toList();
+    }
+
     Original toOriginal(List<String> otherNotes) {
         SortedMap<String, String> targets = new TreeMap<>();
         SortedMap<String, String> refusals = new TreeMap<>();
@@ -88,29 +92,10 @@ final class CopyPorts {
                                 .formatted(members.getFirst().name()));
             else targets.put(name, port.toString());
         });
-        // The world of a group has no machines of its own.
-        if (!deployment.isCluster()) {
-            deployment
-                    .machines()
-                    .forEach((name, members) -> addPlace("machine " + name, members, targets));
-            deployment
-                    .zones()
-                    .forEach((name, members) -> addPlace("zone " + name, members, targets));
-        }
         return new Original(
                 targets,
                 refusals,
                 Stream.concat(describeRenaming().stream(), otherNotes.stream()).toList());
-    }
-
-    private void addPlace(String name, List<Member> members, Map<String, String> targets) {
-        String ports =
-                members.stream()
-                        .map(member -> portsById.get(member.id()))
-                        .filter(Objects::nonNull)
-                        .map(String::valueOf)
-                        .collect(Collectors.joining(", "));
-        if (!ports.isEmpty()) targets.put(name, ports);
     }
 
     /// A number yields to the user's own ports.

@@ -13,6 +13,7 @@ import hearsay.simulations.deployment.Setting;
 import hearsay.simulations.deployment.config.DirectiveRole;
 import hearsay.simulations.scenario.ClusterReader;
 import hearsay.simulations.text.InputException;
+import hearsay.simulations.world.Location;
 import hearsay.simulations.world.NodeOverrides;
 import hearsay.simulations.world.ObservedNode;
 import java.nio.file.Path;
@@ -77,7 +78,7 @@ public final class LikeClusterReader implements ClusterReader {
         for (Member server : servers) {
             SortedMap<String, String> own = directives.get(nodes.size());
             own.keySet().removeAll(common.keySet());
-            Place place = deployment.isCluster() ? server.place() : Place.UNKNOWN;
+            Place place = server.place();
             NodeId master =
                     server.isReplica() ? idOf(deployment.member(server.masterId()), servers) : null;
             nodes.add(
@@ -96,7 +97,7 @@ public final class LikeClusterReader implements ClusterReader {
                 version,
                 Optional.of(deployment.detectionTimeout()).filter(unused -> hasTimeout),
                 common,
-                deployment.monitor().map(monitor -> groupOf(deployment, monitor, servers, copied)),
+                deployment.monitor().map(monitor -> groupOf(deployment, monitor, ports, copied)),
                 ports.toOriginal(notesOn(deployment, inventory, isCopied)));
     }
 
@@ -124,10 +125,7 @@ public final class LikeClusterReader implements ClusterReader {
 
     /// Failed Sentinels still count toward the majority, which a higher quorum imitates.
     private static SentinelGroup groupOf(
-            Deployment group,
-            MonitorSettings monitor,
-            List<Member> servers,
-            CopiedDirectives copied) {
+            Deployment group, MonitorSettings monitor, CopyPorts ports, CopiedDirectives copied) {
         int knownCount = group.sentinels().size();
         int runningCount = group.members(member -> member.isSentinel() && member.isUp()).size();
         int quorum =
@@ -137,14 +135,18 @@ public final class LikeClusterReader implements ClusterReader {
                     "a failover needs %s Sentinels, but only %s are running; expected the text of a working group"
                             .formatted(quorum, runningCount));
         List<Integer> priorities =
-                servers.stream().filter(Member::isReplica).map(Member::priority).toList();
+                ports.servers().stream().filter(Member::isReplica).map(Member::priority).toList();
         return new SentinelGroup(
                 runningCount,
                 quorum,
                 priorities,
                 monitor.downAfter(),
                 monitor.failoverTimeout(),
-                copied.sentinelOptions());
+                copied.sentinelOptions(),
+                ports.sentinels().stream()
+                        .map(Member::place)
+                        .map(place -> new Location(place.machine(), place.zone().orElse("")))
+                        .toList());
     }
 
     private static List<String> notesOn(

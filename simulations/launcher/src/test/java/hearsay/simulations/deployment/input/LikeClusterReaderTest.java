@@ -221,4 +221,28 @@ class LikeClusterReaderTest {
         assertThat(loadScenario("like = nodes.txt").world().replicaCount()).isZero();
         assertThatThrownBy(() -> targetOf("10.0.0.3")).hasMessageContaining("out of service");
     }
+
+    @Test
+    void sentinels_keep_the_machines_that_they_share_with_servers() throws IOException {
+        write(
+                "sentinel.conf",
+                "sentinel monitor m 10.0.0.1 6379 1\nsentinel known-replica m 10.0.0.2 6379\nsentinel known-sentinel m 10.0.0.1 26379 "
+                        + "a".repeat(40)
+                        + "\nsentinel announce-ip 10.0.0.2\n");
+
+        var scenario = loadScenario("like = sentinel.conf");
+        var saved =
+                ScenarioFile.read(ScenarioFormatter.of(scenario), "saved.conf", new TreeMap<>());
+
+        assertThat(scenario.world().locations().values())
+                .extracting(place -> place.machine())
+                .containsExactlyInAnyOrder("10.0.0.1", "10.0.0.1", "10.0.0.2", "10.0.0.2");
+        assertThat(saved.world().locations()).isEqualTo(scenario.world().locations());
+        assertThat(
+                        scenario.world()
+                                .platform()
+                                .original()
+                                .resolveInCommand("REPLICAOF host-of:10.0.0.2:6379 6379"))
+                .isEqualTo("REPLICAOF host-of:7001 7001");
+    }
 }
