@@ -4,13 +4,14 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigValue;
 import hearsay.simulations.fault.TargetAliases;
-import java.io.IOException;
 import java.net.URL;
 import java.util.Collections;
 import java.util.Enumeration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Aliases in scenario files: deprecated keywords, and the verbs and spellings of the command line.
 public final class KeywordAliases {
@@ -61,14 +62,21 @@ public final class KeywordAliases {
     public static ClassLoader includeLoader() {
         return new ClassLoader(Thread.currentThread().getContextClassLoader()) {
             @Override
-            protected Enumeration<URL> findResources(String name) throws IOException {
+            public Enumeration<URL> getResources(String name) {
                 String current = name.replaceFirst("^stories/", "scenarios/");
-                if (getParent().getResource(current) != null)
-                    return current.equals(name)
-                            ? Collections.emptyEnumeration()
-                            : getParent().getResources(current);
                 // The test kit keeps the built-in scenarios off the user's class path.
-                return KeywordAliases.class.getClassLoader().getResources(current);
+                List<URL> found =
+                        Stream.of(
+                                        getParent().resources(name),
+                                        getParent().resources(current),
+                                        KeywordAliases.class.getClassLoader().resources(current))
+                                .map(Stream::toList)
+                                .filter(urls -> !urls.isEmpty())
+                                .findFirst()
+                                .orElse(List.of());
+                // Two copies of a built-in scenario cannot be merged, because they use parameters.
+                boolean isBuiltIn = current.startsWith("scenarios/") && !found.isEmpty();
+                return Collections.enumeration(isBuiltIn ? List.of(found.getFirst()) : found);
             }
         };
     }

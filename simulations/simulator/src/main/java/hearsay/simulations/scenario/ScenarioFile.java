@@ -355,6 +355,12 @@ public final class ScenarioFile {
             addUndeclared(originOf(e), name.group(1), parameters);
             errors.throwIfAny();
             throw syntaxError(e);
+        } catch (ConfigException.BugOrBroken e) {
+            errors.add(
+                    originOf(e),
+                    "an included value cannot be extended with += or replaced by a parameter; write the whole value, or copy the included file");
+            errors.throwIfAny();
+            throw e;
         } catch (ConfigException e) {
             throw syntaxError(e);
         }

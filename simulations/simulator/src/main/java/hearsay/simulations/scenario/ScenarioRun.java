@@ -434,7 +434,7 @@ public final class ScenarioRun {
         beginSettling();
         // Healing does not stop a rolling update or a drain, so each further pod is a new fault.
         var controlPlane = world.controlPlane();
-        if (controlPlane != null) controlPlane.onPodRemoved(this::beginSettling);
+        if (controlPlane != null) controlPlane.onPodReplaced(this::beginSettling);
         long stableNanos =
                 world.plan().isCluster()
                         ? 2 * world.plan().nodeTimeout().toNanos()

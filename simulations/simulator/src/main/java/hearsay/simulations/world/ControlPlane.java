@@ -40,7 +40,7 @@ public final class ControlPlane {
     /// The ports of the evicted pods whose replacements have not become ready yet.
     private final Set<Integer> evicted = new TreeSet<>();
 
-    private Runnable removalListener = () -> {};
+    private Runnable replacementListener = () -> {};
 
     /// Takes over processes that are running and ready.
     ControlPlane(
@@ -68,9 +68,9 @@ public final class ControlPlane {
         sentinels = new StatefulSet(plan.forSentinels(), sentinelHosts, services, rng);
     }
 
-    /// Sets the action to run whenever a deleted pod is gone.
-    public void onPodRemoved(Runnable listener) {
-        removalListener = listener;
+    /// Sets the action to run whenever a deleted pod is gone, and when an evicted one is back.
+    public void onPodReplaced(Runnable listener) {
+        replacementListener = listener;
     }
 
     public void apply(Fault.OnPods request, List<Host> targets) {
@@ -218,12 +218,13 @@ public final class ControlPlane {
         @Override
         public void onReadinessChanged(Pod pod, boolean isReady) {
             handle(new StatefulSetController.Event.ReadinessChanged(pods.indexOf(pod), isReady));
-            if (controller.isHealthy(pods.indexOf(pod))) evicted.remove(pod.host().port());
+            if (controller.isHealthy(pods.indexOf(pod)) && evicted.remove(pod.host().port()))
+                replacementListener.run();
         }
 
         @Override
         public void onRemoved(Pod pod) {
-            removalListener.run();
+            replacementListener.run();
             handle(new StatefulSetController.Event.PodRemoved(pods.indexOf(pod)));
             for (var drain : List.copyOf(drains))
                 ControlPlane.this.handle(drain, new NodeDrain.Event.PodRemoved(pod.host().port()));

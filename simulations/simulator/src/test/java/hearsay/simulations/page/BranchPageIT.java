@@ -43,7 +43,10 @@ class BranchPageIT {
             assertThat(browser.text("#comparison")).contains("until 22.000 s the same history");
             assertThat(browser.texts("#pair h2"))
                     .containsExactly("Original run", "With pause = 7001, for = 8s");
-            assertThat(browser.texts("#pair .chip")).anyMatch(chip -> chip.endsWith("outage"));
+            assertThat(browser.texts("#pair .chip"))
+                    .as("only the metrics that differ")
+                    .anyMatch(chip -> chip.endsWith("operations without answer"))
+                    .noneMatch(chip -> chip.endsWith("outage"));
             assertThat(lanesAreSideBySide(browser))
                     .as("the lanes' left, top and bottom positions")
                     .isEqualTo("true");

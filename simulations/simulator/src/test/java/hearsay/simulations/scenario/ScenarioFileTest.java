@@ -1,5 +1,6 @@
 package hearsay.simulations.scenario;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -109,5 +110,17 @@ class ScenarioFileTest {
     private static void assertRejected(String file, String expected) {
         var e = assertThrows(BadStory.class, () -> ScenarioCatalogue.find(file, new TreeMap<>()));
         assertEquals(file + ": " + expected, e.text());
+    }
+
+    @Test
+    void appending_to_an_included_list_is_refused_with_the_cause() {
+        String text =
+                """
+                include classpath("scenarios/kill-master.conf")
+                faults += { at = 1s, pause = 7004, for = 1s }
+                """;
+
+        assertThatThrownBy(() -> ScenarioFile.read(text, "test.conf", new TreeMap<>()))
+                .hasMessageContaining("cannot be extended");
     }
 }
