@@ -13,3 +13,11 @@ declare module "hearsay/theme" {
 declare module "hearsay/steps" {
   export function showSteps(steps: object, box: HTMLElement): void;
 }
+
+declare module "hearsay/sweepplot" {
+  type Module = typeof import("../../simulations/simulator/src/main/resources/hearsay/simulations/page/sweepplot.js");
+  export type Axis = import("../../simulations/simulator/src/main/resources/hearsay/simulations/page/sweepplot.js").Axis;
+  export type Plot = import("../../simulations/simulator/src/main/resources/hearsay/simulations/page/sweepplot.js").Plot;
+  export const colourOf: Module["colourOf"];
+  export const plot: Module["plot"];
+}
