@@ -2,11 +2,13 @@ package hearsay.simulations.shard;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// The times in which something was wrong with one node.
@@ -32,6 +34,15 @@ final class NodeTimeline {
 
     private final List<Interval> closed = new ArrayList<>();
     private final Map<String, Interval> open = new LinkedHashMap<>();
+
+    /// The keys of the partitions that were aimed at other nodes.
+    private final Set<String> indirect = new HashSet<>();
+
+    /// Such a partition explains a failover only if no recent fault was aimed at this node.
+    void beginPartitionOfOthers(String key, long nanos) {
+        indirect.add(key);
+        begin(key, LossCause.IMPAIRED, false, nanos);
+    }
 
     void begin(String key, LossCause cause, boolean stopsServing, long nanos) {
         open.putIfAbsent(key, new Interval(key, cause, stopsServing, nanos, ShardHistory.OPEN));
@@ -67,18 +78,21 @@ final class NodeTimeline {
                         .filter(each -> each.untilNanos - each.fromNanos >= timeoutNanos / 4)
                         .max(Comparator.comparingLong(Interval::untilNanos));
         if (current.isEmpty() && order.isPresent()) return order.get();
+        long recentNanos = nowNanos - ShardTracker.failoverNanos(timeoutNanos);
         Optional<Interval> impairment =
                 all.stream()
                         .filter(each -> each.cause == LossCause.IMPAIRED)
                         .max(
-                                Comparator.comparingLong(Interval::untilNanos)
+                                Comparator.comparing((Interval each) ->
+                                                each.untilNanos >= recentNanos
+                                                        && !indirect.contains(each.key))
+                                        .thenComparingLong(Interval::untilNanos)
                                         .thenComparingLong(Interval::fromNanos));
         // A failure that has only just begun cannot have been detected.
         Optional<Interval> detected =
                 current.filter(each ->
                         order.isPresent()
                                 || nowNanos - startOfChain(each, failures) >= timeoutNanos / 4);
-        long recentNanos = nowNanos - ShardTracker.failoverNanos(timeoutNanos);
         Optional<Interval> recent =
                 failures.stream()
                         .filter(each ->

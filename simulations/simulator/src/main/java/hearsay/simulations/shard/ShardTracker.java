@@ -188,8 +188,8 @@ public final class ShardTracker {
                         LossCause.CUT_OFF,
                         cutsClients.test(Integer.parseInt(node.name), entry.nanos()),
                         entry.nanos());
-            else if (isPartition || isTarget)
-                node.timeline.begin(key, LossCause.IMPAIRED, false, entry.nanos());
+            else if (isPartition) node.timeline.beginPartitionOfOthers(key, entry.nanos());
+            else if (isTarget) node.timeline.begin(key, LossCause.IMPAIRED, false, entry.nanos());
         }
     }
 

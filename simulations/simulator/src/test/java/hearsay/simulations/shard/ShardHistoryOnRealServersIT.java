@@ -13,6 +13,7 @@ import hearsay.tiers.ExternalTools;
 import hearsay.tiers.Soak;
 import java.time.LocalTime;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -51,6 +53,11 @@ class ShardHistoryOnRealServersIT {
         compare(seed);
     }
 
+    @Test
+    void partition_of_another_node_does_not_shorten_the_failover_of_a_delayed_master() {
+        compare(1108);
+    }
+
     @Soak
     @ParameterizedTest
     @MethodSource("manySeeds")
@@ -75,7 +82,7 @@ class ShardHistoryOnRealServersIT {
         RunResult run = ScenarioRun.of(scenario, seed);
 
         long startMillis = (run.shards().endNanos() - scenario.duration().toNanos()) / 1_000_000;
-        List<Promotion> logged = readPromotions(run);
+        List<Promotion> logged = inSuccession(readPromotions(run), masters);
         var measured = run.shards().failovers();
         assertThat(measured.stream().map(each -> each.master() + " to " + each.successor()))
                 .as(text)
@@ -95,15 +102,14 @@ class ShardHistoryOnRealServersIT {
             assertThat(Math.round(failover.shard() * masters / 16384.0))
                     .as(text)
                     .isEqualTo((Integer.parseInt(failover.master()) - 7000) % masters);
-            // Sentinels sometimes replace a new master that had no fault. Such a failover has no
-            // start.
+            // A new master is sometimes replaced without a new fault. Such a failover has no start.
             var failedMillis =
                     failover.failedNanos().stream()
                             .mapToObj(nanos -> (int) (nanos / 1_000_000 - startMillis))
                             .findFirst();
             assertThat(failedMillis)
                     .as(text + failover)
-                    .isEqualTo(Optional.ofNullable(faultMillis.get(failover.master())));
+                    .isEqualTo(Optional.ofNullable(faultMillis.remove(failover.master())));
         }
     }
 
@@ -141,6 +147,20 @@ class ShardHistoryOnRealServersIT {
         faults = %s
         """
                 .formatted(masters, replicas, masters == 1 ? 3 : 0, faults);
+    }
+
+    /// A replica that missed the promotion of its sibling replaces that sibling, although its log
+    /// names the old master.
+    private static List<Promotion> inSuccession(List<Promotion> logged, int masters) {
+        Map<Integer, String> lastByShard = new TreeMap<>();
+        List<Promotion> promotions = new ArrayList<>();
+        for (var each :
+                logged.stream().sorted(Comparator.comparingLong(Promotion::millis)).toList()) {
+            String last =
+                    lastByShard.put(Integer.parseInt(each.successor) % masters, each.successor);
+            promotions.add(last == null ? each : new Promotion(each.millis, last, each.successor));
+        }
+        return promotions;
     }
 
     private static List<Promotion> readPromotions(RunResult run) {
