@@ -82,6 +82,10 @@ final class NodeTimeline {
         Optional<Interval> impairment =
                 all.stream()
                         .filter(each -> each.cause == LossCause.IMPAIRED)
+                        .filter(each ->
+                                !indirect.contains(each.key)
+                                        || nowNanos - Math.max(masterSinceNanos, each.fromNanos)
+                                                >= timeoutNanos / 4)
                         .max(
                                 Comparator.comparing((Interval each) ->
                                                 each.untilNanos >= recentNanos
