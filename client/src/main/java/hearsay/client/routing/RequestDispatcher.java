@@ -145,12 +145,18 @@ final class RequestDispatcher {
 
     void close(Endpoint placeholderEndpoint) {
         closed = true;
-        onLoop(() -> closeOnLoop(placeholderEndpoint), () -> {});
+        submitToLoop(() -> closeOnLoop(placeholderEndpoint), () -> {});
     }
 
     /// Runs `task` on the event loop, immediately if the caller is on it. Runs `ifShutDown` instead
-    /// if the loop has been shut down.
+    /// if the loop has been shut down, or may be shutting down.
     void onLoop(Runnable task, Runnable ifShutDown) {
+        // A Netty loop that is shutting down can accept a task and never run it.
+        if (closed && !loop.inLoop()) ifShutDown.run();
+        else submitToLoop(task, ifShutDown);
+    }
+
+    private void submitToLoop(Runnable task, Runnable ifShutDown) {
         if (loop.inLoop()) {
             task.run();
             return;
