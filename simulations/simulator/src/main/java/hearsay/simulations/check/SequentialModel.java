@@ -97,14 +97,14 @@ abstract class SequentialModel {
         }
 
         private static long impliedPreviousValue(Operation operation) {
-            if (replyOf(operation) instanceof Number(long value)) // The common case.
-            return operation.call() == ClientCall.INCR ? value - operation.argument() : value;
-            return switch (replyOf(operation)) {
-                case null -> ANY;
-                case Nil nil when operation.call() != ClientCall.INCR -> ABSENT;
-                case RedisReply.Done done when operation.call() == ClientCall.SET -> ANY;
-                default -> INVALID;
-            };
+            // For a pattern switch here, javac 21 generates code that fails verification.
+            RedisReply reply = replyOf(operation);
+            ClientCall call = operation.call();
+            if (reply instanceof Number(long value))
+                return call == ClientCall.INCR ? value - operation.argument() : value;
+            if (reply == null) return ANY;
+            if (reply instanceof Nil && call != ClientCall.INCR) return ABSENT;
+            return reply instanceof RedisReply.Done && call == ClientCall.SET ? ANY : INVALID;
         }
 
         @Override
