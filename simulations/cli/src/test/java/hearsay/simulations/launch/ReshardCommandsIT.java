@@ -137,7 +137,7 @@ class ReshardCommandsIT {
                 .endsWith("exit 0");
         assertThat(run("remove", "" + (PORT + 4), "--yes"))
                 .endsWith("Removed 127.0.0.1:" + (PORT + 4) + "\nexit 0");
-        assertThat(run("status")).doesNotContain("" + (PORT + 4)).endsWith("exit 0");
+        assertThat(run("status")).doesNotContain("\n" + (PORT + 4)).endsWith("exit 0");
     }
 
     @Test
@@ -146,7 +146,7 @@ class ReshardCommandsIT {
         assertThat(run("remove", "" + (PORT + 3), "--yes"))
                 .contains("Moved 93 slots with ")
                 .endsWith("Removed 127.0.0.1:" + (PORT + 3) + "\nexit 0");
-        assertThat(run("status")).doesNotContain("" + (PORT + 3)).endsWith("exit 0");
+        assertThat(run("status")).doesNotContain("\n" + (PORT + 3)).endsWith("exit 0");
         assertThat(PortInspector.isFree("127.0.0.1", PORT + 3)).isTrue();
         assertAllKeysPresent();
     }
@@ -154,7 +154,8 @@ class ReshardCommandsIT {
     @Test
     @Order(6)
     void removing_master_keeps_shared_jvm_running() throws Exception {
-        String pid = run("status").replaceAll("(?s).*" + PORT + " +(\\d+).*", "$1");
+        // A slot can have the same number as a port, but only a port begins a line.
+        String pid = run("status").replaceAll("(?s).*\n" + PORT + " +(\\d+).*", "$1");
         assertThat(run("status")).containsPattern((PORT + 2) + " +" + pid);
         assertThat(run("remove", "" + (PORT + 2), "--yes"))
                 .endsWith("Removed 127.0.0.1:" + (PORT + 2) + "\nexit 0");
