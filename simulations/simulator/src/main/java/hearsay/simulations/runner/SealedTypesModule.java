@@ -1,6 +1,5 @@
 package hearsay.simulations.runner;
 
-import hearsay.node.keyspace.Value;
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
