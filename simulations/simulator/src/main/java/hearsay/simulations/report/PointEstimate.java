@@ -12,7 +12,7 @@ import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// One metric at one point of a sweep.
+/// The estimate of a metric at one point of a sweep.
 ///
 /// @param baseline the nearest earlier point that differs in one setting
 record PointEstimate(MetricId metric, VariantResults point, Optional<VariantResults> baseline) {

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// One combination of settings that the user could choose. It meets a limit only if it does so in
-/// all its cases.
+/// A candidate configuration: a combination of settings that the user could choose. It meets a
+/// limit only if it does so in all its cases.
 ///
 /// @param cases the results for each zone, machine or master, or else just one
 public record Candidate(List<VariantResults> cases) {

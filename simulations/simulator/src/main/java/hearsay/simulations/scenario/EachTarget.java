@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 /// Resolves the targets of one scenario that need more than their text: the user's own names, and
 /// `each zone`, `each machine` and `each master`.
 ///
-/// The key `each` chooses one of the cases. Without it, the first stands in, and the scenario
-/// cannot run before a sweep has expanded it.
+/// The key `each` chooses one of the cases. Without it, the first case is a placeholder, and the
+/// scenario cannot run before a sweep has expanded it.
 final class EachTarget {
 
     private static final Pattern EACH = Pattern.compile("(?i)\\beach +(zone|machine|master)\\b");

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /// @param diagram the page data of that run, if it was asked for
 public record RuleResult(Status status, long seed, String detail, Optional<JsonObject> diagram) {
 
-    /// Of several seeds, the one with the last of these is reported.
+    /// The status of a test, in ascending priority. The seed with the highest status is reported.
     public enum Status {
         PASSED,
 
