@@ -66,6 +66,10 @@ public record Layout(
             String zone = overrides.get(i).zone();
             if (machine.isEmpty()) machine = locations.get(i).machine();
             if (zone.isEmpty()) zone = zoneByMachine.getOrDefault(machine, locations.get(i).zone());
+            else if (zones.isEmpty())
+                throw new IllegalArgumentException(
+                        "there is no zone '%s'; name the zones first, as in world { zones = a b }"
+                                .formatted(zone));
             else if (!zones.contains(zone))
                 throw new IllegalArgumentException(
                         "there is no zone '%s'; the zones are %s"
