@@ -326,11 +326,22 @@ public final class Member {
         return SetSlotHandler.toCommands(view.openSlots);
     }
 
+    /// Returns the open slots in the form in which a snapshot carries them, or "" if it has none.
+    public String openSlotsForSnapshot() {
+        return state.has(Difference.SNAPSHOT_HAS_OPEN_SLOTS)
+                ? OpenSlotsText.format(view.openSlots)
+                : "";
+    }
+
     /// Closes a replica's open slots at a full resynchronization, after which its master sends them
-    /// again. Valkey does neither.
-    public List<Effect> closeSlots(long nowMillis) {
-        if (self.isMaster() || !view.openSlots.hasAny()) return List.of();
-        if (state.has(Difference.SETSLOT_WAITS_FOR_REPLICAS)) return List.of();
+    /// again. Valkey closes none, and opens those in the snapshot.
+    public List<Effect> syncOpenSlots(String inSnapshot, long nowMillis) {
+        if (self.isMaster()) return List.of();
+        if (state.has(Difference.SNAPSHOT_HAS_OPEN_SLOTS)) {
+            if (inSnapshot.isEmpty()) return List.of();
+            return runCommand(nowMillis, () -> OpenSlotsText.apply(inSnapshot, view));
+        }
+        if (!view.openSlots.hasAny()) return List.of();
         return runCommand(nowMillis, setSlotHandler::closeAll);
     }
 

@@ -112,6 +112,8 @@ public enum Difference {
             "A replica that migrates or stops being a sub-replica announces that to all nodes at once."),
     SETSLOT_WAITS_FOR_REPLICAS("-", "8.0",
             "Every CLUSTER SETSLOT waits up to 2 s for the replicas that sent `REPLCONF version`."),
+    SNAPSHOT_HAS_OPEN_SLOTS("-", "8.0",
+            "A full sync opens the master's migrating and importing slots on the replica, and closes none."),
     OPEN_SLOTS_FOLLOW_FAILOVER("-", "8.0",
             "A slot migration continues with the replica that replaces its source or target."),
     CLAIMS_END_IMPORTS("-", "8.0",

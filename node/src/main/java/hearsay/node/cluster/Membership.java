@@ -280,10 +280,10 @@ public final class Membership {
         applyEffects(member.on(new Event.Saved(), nowMillis));
     }
 
-    /// Clears all migrating and importing slot states after a full sync, because the master's state
-    /// determines which slots are open.
-    public void closeSlots(long nowMillis) {
-        applyEffects(member.closeSlots(nowMillis));
+    /// Updates the migrating and importing slot states after a full sync, because the master's
+    /// state determines which slots are open.
+    public void syncOpenSlots(String inSnapshot, long nowMillis) {
+        applyEffects(member.syncOpenSlots(inSnapshot, nowMillis));
     }
 
     /// Returns whether a save is in progress.

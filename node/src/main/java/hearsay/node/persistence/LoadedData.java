@@ -51,6 +51,7 @@ public final class LoadedData implements RdbSink {
     private long nowMillis;
     private String replicationId = "";
     private long replicationOffset = -1;
+    private String openSlots = "";
 
     /// @param keyspaces the databases to load into
     /// @param expiryCutoffMillis keys that expired before this time are skipped
@@ -121,6 +122,11 @@ public final class LoadedData implements RdbSink {
         return declaredBytes;
     }
 
+    /// Returns the writer's migrating and importing slots, or "" if none are recorded.
+    public String openSlots() {
+        return openSlots;
+    }
+
     public int streamDatabase() {
         return streamDatabase;
     }
@@ -150,6 +156,7 @@ public final class LoadedData implements RdbSink {
             }
             case DeclaredData.AUX_FIELD -> declaredBytes += Math.max(0, parseNumber(value));
             case SlotImportRecord.AUX_NAME -> onSlotImport(SlotImportRecord.parse(value));
+            case SnapshotHeader.OPEN_SLOTS_AUX_NAME -> openSlots = value;
             case "repl-offset" -> replicationOffset = parseNumber(value);
             case "repl-stream-db" -> streamDatabase = (int) Math.max(0, parseNumber(value));
             default -> {}

@@ -12,10 +12,15 @@ public record SnapshotHeader(
         @Nullable ReplicationPosition position,
         boolean isAofBase) {
 
+    static final String OPEN_SLOTS_AUX_NAME = "cluster-slot-states";
+
     /// A position in a replication stream.
     ///
     /// @param database the database selected for the stream's next command
-    public record ReplicationPosition(String replicationId, long offset, int database) {}
+    /// @param openSlots the slots that are migrating or importing at this position, or ""; only a
+    ///   full sync applies them
+    public record ReplicationPosition(
+            String replicationId, long offset, int database, String openSlots) {}
 
     public void write(RdbWriter out) {
         out.writeHeader();
@@ -28,6 +33,8 @@ public record SnapshotHeader(
             out.writeAux("repl-stream-db", position.database());
             out.writeAux("repl-id", position.replicationId());
             out.writeAux("repl-offset", position.offset());
+            if (!position.openSlots().isEmpty())
+                out.writeAux(OPEN_SLOTS_AUX_NAME, position.openSlots());
         }
         out.writeAux("aof-base", isAofBase ? 1 : 0);
     }

@@ -106,14 +106,13 @@ final class DatasetReplacement {
         functions.replaceAll(loader.libraries());
         // The new data has not been saved yet, so count a change to trigger a save eventually.
         changes.count(1);
-        complete(id, offset);
+        complete(id, offset, loader.openSlots());
     }
 
     /// Completes the replacement: the data now matches the master's at this replication ID and
     /// offset.
-    void complete(String id, long offset) {
-        // The master will send its migrating and importing slots next.
-        if (membership != null) membership.closeSlots(clock.nowMillis());
+    void complete(String id, long offset, String openSlots) {
+        if (membership != null) membership.syncOpenSlots(openSlots, clock.nowMillis());
         replicas.stream().adopt(id, offset);
         replicas.declaredWrites().clear();
         finish();

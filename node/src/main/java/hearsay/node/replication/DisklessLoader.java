@@ -81,6 +81,10 @@ final class DisklessLoader {
         return Math.clamp(data.streamDatabase(), 0, keyspaces().count() - 1);
     }
 
+    String openSlots() {
+        return data.openSlots();
+    }
+
     /// Returns the number of snapshot bytes read so far.
     long bytesRead() {
         return bytesRead;

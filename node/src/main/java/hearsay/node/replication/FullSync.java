@@ -63,6 +63,7 @@ final class FullSync {
             EvictionPolicy policy,
             ReplicationStream stream,
             int streamDatabase,
+            String openSlots,
             long now) {
         startMillis = now;
         throttle = new KeyThrottle(now);
@@ -74,7 +75,7 @@ final class FullSync {
         sendToAll(preamble.getBytes(StandardCharsets.US_ASCII), 0, preamble.length());
         var position =
                 new SnapshotHeader.ReplicationPosition(
-                        stream.history().id(), stream.offset(), streamDatabase);
+                        stream.history().id(), stream.offset(), streamDatabase, openSlots);
         new SnapshotHeader(now, 0, position, false).write(writer);
         for (var code : libraries) writer.writeFunction(code);
         if (keyspaces != null) snapshotWriter.begin(keyspaces, policy);

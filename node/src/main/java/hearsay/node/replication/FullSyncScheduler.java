@@ -201,7 +201,14 @@ final class FullSyncScheduler {
             if (replica.isSnapshotConnection) announceEndOffset(replica, database);
         }
         var policy = server.settings().memory().policy();
-        sync.begin(libraries, keyspaces, policy, stream, database, server.nowMillis());
+        sync.begin(
+                libraries,
+                keyspaces,
+                policy,
+                stream,
+                database,
+                replicas.openSlots(),
+                server.nowMillis());
         if (keyspaces != null) sync.include(declaredData());
         server.log()
                 .notice(

@@ -251,11 +251,11 @@ final class IncomingSnapshot {
                 new SnapshotFiles.Listener() {
 
                     @Override
-                    public void onLoaded(int streamDatabase) {
+                    public void onLoaded(int streamDatabase, String openSlots) {
                         file = null;
                         endLoading();
-                        replacement.complete(id, offset);
-                        listener.onLoaded(streamDatabase);
+                        replacement.complete(id, offset, openSlots);
+                        listener.onLoaded(streamDatabase, openSlots);
                     }
 
                     @Override
@@ -286,7 +286,7 @@ final class IncomingSnapshot {
                 log.notice("MASTER <-> REPLICA sync: Swapping active DB with loaded DB");
             }
             replacement.replaceWith(target, id, offset);
-            listener.onLoaded(target.streamDatabase());
+            listener.onLoaded(target.streamDatabase(), target.openSlots());
         }
         return consumed;
     }

@@ -259,7 +259,7 @@ final class ReplicaProtocol {
     private final class SnapshotLoadListener implements SnapshotFiles.Listener {
 
         @Override
-        public void onLoaded(int streamDatabase) {
+        public void onLoaded(int streamDatabase, String openSlots) {
             if (phase instanceof Phase.DualChannel(DualChannelSync sync)) {
                 sync.onLoaded(streamDatabase);
                 return;

@@ -55,6 +55,7 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
     private final DeclaredWrites declaredWrites;
     private final PsyncWaits psyncWaits = new PsyncWaits();
     private Supplier<String> ownNodeId = () -> "";
+    private Supplier<String> openSlots = () -> "";
     private int goodCount;
 
     /// Whether the most recently attached replica supports [SetSlotReplication].
@@ -119,6 +120,15 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
 
     void setOwnNodeId(Supplier<String> nodeId) {
         ownNodeId = nodeId;
+    }
+
+    /// Returns the migrating and importing slots to put into a snapshot, or "".
+    String openSlots() {
+        return openSlots.get();
+    }
+
+    void setOpenSlots(Supplier<String> slots) {
+        openSlots = slots;
     }
 
     /// Returns the number of replicas in any state.

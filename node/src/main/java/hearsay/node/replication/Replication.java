@@ -111,6 +111,7 @@ public final class Replication implements TurnComponent.Sending {
         membership = newMembership;
         setSlotReplication.attach(newMembership);
         replicas.setOwnNodeId(() -> newMembership.member().myId().hex());
+        replicas.setOpenSlots(() -> newMembership.member().openSlotsForSnapshot());
         replacement.attach(newMembership);
     }
 
@@ -383,7 +384,10 @@ public final class Replication implements TurnComponent.Sending {
         boolean isKnown = isMaster() ? stream.backlog() != null : stream.isResumable();
         return isKnown
                 ? new SnapshotHeader.ReplicationPosition(
-                        stream.history().id(), stream.offset(), streamDatabase())
+                        stream.history().id(),
+                        stream.offset(),
+                        streamDatabase(),
+                        replicas.openSlots())
                 : null;
     }
 

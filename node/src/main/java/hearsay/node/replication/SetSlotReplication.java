@@ -125,7 +125,7 @@ public final class SetSlotReplication {
     }
 
     /// Resends the open slots for a new replica, which has the data but not the slot state. Valkey
-    /// does not.
+    /// has them in its snapshot instead.
     void resendOpenSlots() {
         resendPending = !alwaysWaits();
         resendIfPending();

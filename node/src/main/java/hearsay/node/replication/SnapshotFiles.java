@@ -32,7 +32,8 @@ public interface SnapshotFiles {
     interface Listener {
 
         /// @param streamDatabase the database selected for the first command after the snapshot
-        void onLoaded(int streamDatabase);
+        /// @param openSlots the migrating and importing slots in the snapshot, or ""
+        void onLoaded(int streamDatabase, String openSlots);
 
         void onFailed(String reason);
     }

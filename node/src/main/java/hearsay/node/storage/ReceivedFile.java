@@ -154,7 +154,9 @@ final class ReceivedFile implements SnapshotFiles.IncomingFile {
         var data = load.data();
         var callback = listener;
         removeIfNotPersistent();
-        if (callback != null) callback.onLoaded(data == null ? 0 : data.streamDatabase());
+        if (callback == null) return;
+        if (data == null) callback.onLoaded(0, "");
+        else callback.onLoaded(data.streamDatabase(), data.openSlots());
     }
 
     private void fail(String reason) {
