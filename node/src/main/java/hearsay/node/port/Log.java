@@ -44,4 +44,9 @@ public interface Log {
     default void debug(String text) {
         log(Level.DEBUG, text);
     }
+
+    /// Logs an event that was parsed from a line, which another server may word differently.
+    default void logEvent(ClusterLogEvent event, String line) {
+        logEvent(event);
+    }
 }

@@ -11,6 +11,7 @@ public enum Capability {
     CLOCKS("control of the clocks"),
     DISKS("control of the disks"),
     BACKUPS("a copy of the initial files"),
+    REPLACEMENTS("control of the address and the program of a node"),
     PARTITIONS("partitions"),
     /// Each client has an address of its own, which a partition can put on either side.
     CLIENT_MACHINES("clients on machines of their own"),

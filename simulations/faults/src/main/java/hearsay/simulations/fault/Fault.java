@@ -103,9 +103,20 @@ public sealed interface Fault {
     ///
     /// @param withDisk true to keep its files; without them it is a new node
     /// @param bySigterm true to stop it as in [Stop], false as in [Crash]
-    record Restart(boolean withDisk, boolean bySigterm) implements Fault {
+    record Restart(boolean withDisk, boolean bySigterm, Replacement replacement) implements Fault {
+        public Restart(boolean withDisk, boolean bySigterm) {
+            this(withDisk, bySigterm, Replacement.NONE);
+        }
+
         public Restart(boolean withDisk) {
             this(withDisk, false);
+        }
+
+        @Override
+        public List<Capability> requirements() {
+            return replacement.equals(Replacement.NONE)
+                    ? List.of()
+                    : List.of(Capability.REPLACEMENTS);
         }
     }
 

@@ -2,6 +2,7 @@ package hearsay.simulations.nemesis;
 
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.InvalidFaultException;
+import hearsay.simulations.fault.Replacement;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.fault.TargetSelector;
 import hearsay.simulations.fault.TargetSelectorText;
@@ -197,7 +198,7 @@ public final class Nemesis {
             case Fault.Stop f -> Effect.onEach(ports, port -> processes.stop(port, steps));
             case Fault.PowerCut f -> Effect.onEach(ports, processes::cutPower);
             case Fault.Restart restart ->
-                    Effect.onEach(ports, port -> processes.restart(port, restart, steps));
+                    Effect.onEach(ports, port -> restart(port, restart, steps));
             case Fault.Restore f ->
                     Effect.onEach(ports, port -> processes.restore(port, platform()));
             case Fault.RollingRestart rolling ->
@@ -314,5 +315,12 @@ public final class Nemesis {
     /// Starts the nodes that are down, and resumes those that are paused.
     void ensureRunning(List<Integer> ports) {
         for (int port : ports) if (processes.ensureRunning(port)) onChange.run();
+    }
+
+    private Effect restart(int port, Fault.Restart restart, Steps steps) {
+        if (!restart.replacement().equals(Replacement.NONE)
+                && !platform().replaceAtNextStart(port, restart.replacement()))
+            return Effect.none("its nodes cannot come back at another address or as that server");
+        return processes.restart(port, restart, steps);
     }
 }

@@ -7,6 +7,7 @@ import hearsay.simulations.fault.ClientFaultSyntax;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.Fault.Partition;
 import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.fault.Replacement;
 import hearsay.simulations.fault.Runbook;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.fault.TargetSelector;
@@ -163,10 +164,11 @@ public final class FaultFormatter {
     private static String formatParameters(Fault fault) {
         return switch (fault) {
             case Fault.Restart restart ->
-                    ", disk = %s%s"
+                    ", disk = %s%s%s"
                             .formatted(
                                     restart.withDisk() ? "kept" : "lost",
-                                    restart.bySigterm() ? ", signal = term" : "");
+                                    restart.bySigterm() ? ", signal = term" : "",
+                                    formatReplacement(restart.replacement()));
             case Fault.Restore restore -> ", disk = initial";
             case Fault.RollingRestart restarts ->
                     ", order = %s, step = %s, signal = %s, down = %s, gap = %s%s%s"
@@ -276,5 +278,14 @@ public final class FaultFormatter {
                                                 Quantities.of(held.length())))
                         .orElse("");
         return ", slots = " + reshard.slots() + method + hold;
+    }
+
+    private static String formatReplacement(Replacement replacement) {
+        return (replacement.hasNewAddress() ? ", address = new" : "")
+                + replacement.version().map(version -> ", version = " + version.id()).orElse("")
+                + replacement
+                        .server()
+                        .map(name -> ", server = " + ConfigUtil.quoteString(name))
+                        .orElse("");
     }
 }

@@ -12,6 +12,7 @@ import hearsay.simulations.fault.Fault.RollingRestart;
 import hearsay.simulations.fault.Latency;
 import hearsay.simulations.fault.MessageType;
 import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.fault.Replacement;
 import hearsay.simulations.fault.Runbook;
 import java.time.Duration;
 import java.util.Collections;
@@ -152,6 +153,11 @@ public final class FaultKeywords {
         INITIAL
     }
 
+    private enum Address {
+        KEPT,
+        NEW
+    }
+
     private enum Volume {
         KEPT,
         LOST
@@ -210,9 +216,17 @@ public final class FaultKeywords {
             throw new IllegalArgumentException(
                     "disk = %s cannot be combined with signal = term; expected signal = kill"
                             .formatted(ScenarioSection.keyword(disk)));
+        var replacement =
+                new Replacement(
+                        section.enumValue("address", Address.KEPT) == Address.NEW,
+                        section.read("version", Optional.empty(), VersionParser::parse),
+                        section.read("server", Optional.empty(), Optional::of));
+        if (disk == Disk.INITIAL && !replacement.equals(Replacement.NONE))
+            throw new IllegalArgumentException(
+                    "disk = initial cannot be combined with address, version or server; expected two restarts");
         return disk == Disk.INITIAL
                 ? new Fault.Restore()
-                : new Fault.Restart(disk == Disk.KEPT, bySigterm);
+                : new Fault.Restart(disk == Disk.KEPT, bySigterm, replacement);
     }
 
     /// A plain restart with a fixed gap is one that does not look at the nodes.

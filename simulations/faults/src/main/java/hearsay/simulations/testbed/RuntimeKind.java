@@ -30,6 +30,7 @@ public enum RuntimeKind {
             "in-process nodes (the test kit and serve)",
             allExcept(
                     BACKUPS,
+                    Capability.REPLACEMENTS,
                     LONG_COMMANDS,
                     WORKERS,
                     KUBERNETES,
@@ -49,6 +50,7 @@ public enum RuntimeKind {
             "situations (check clients)",
             allExcept(
                     BACKUPS,
+                    Capability.REPLACEMENTS,
                     LONG_COMMANDS,
                     WORKERS,
                     KUBERNETES,

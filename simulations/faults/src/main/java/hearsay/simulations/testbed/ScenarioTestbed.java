@@ -2,6 +2,7 @@ package hearsay.simulations.testbed;
 
 import hearsay.gossip.migration.MigrationState;
 import hearsay.simulations.fault.Fault;
+import hearsay.simulations.fault.Replacement;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +28,10 @@ public interface ScenarioTestbed extends Testbed {
 
         /// Gives a node that is down the files with which it first started, and no others.
         void restoreInitialFiles(int port);
+
+        /// Prepares the next start of a node, and returns false if it cannot be replaced in this
+        /// way.
+        boolean replaceAtNextStart(int port, Replacement replacement);
 
         Effect requestOfKubernetes(Fault.OnPods request, List<Integer> ports);
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.simulations.fault.Fault;
+import hearsay.simulations.fault.Replacement;
 import hearsay.simulations.syntax.FaultRequest;
 import hearsay.simulations.syntax.ImmediateFault;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -50,6 +52,11 @@ class RuntimeKindTest {
         Map<List<RuntimeKind>, List<String>> rows = new LinkedHashMap<>();
         for (String keyword : ImmediateFault.keywords()) addRow(rows, keyword, example(keyword));
         addRow(rows, "restart` with `disk = initial", new Fault.Restore());
+        addRow(
+                rows,
+                "restart` with `address`, `version` or `server",
+                new Fault.Restart(
+                        true, false, new Replacement(true, Optional.empty(), Optional.empty())));
         addRow(
                 rows,
                 "rolling-restart` with `version",

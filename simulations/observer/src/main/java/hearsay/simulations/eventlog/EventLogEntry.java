@@ -1,5 +1,6 @@
 package hearsay.simulations.eventlog;
 
+import hearsay.gossip.eventlog.Level;
 import hearsay.gossip.model.NodeId;
 import hearsay.node.port.Log;
 import hearsay.simulations.serverlog.ServerEvent;
@@ -14,10 +15,27 @@ import java.util.Optional;
 /// @param source a node name such as `7000`, a client name such as `client-3`, or [#WORLD]
 /// @param level the importance; routine node messages are below `NOTICE`
 /// @param content the event, which is formatted on demand
-public record EventLogEntry(long nanos, String source, Log.Level level, EntryContent content) {
+/// @param parsedLine the line of a real server from which a [MemberEvent] was read
+public record EventLogEntry(
+        long nanos,
+        String source,
+        Log.Level level,
+        EntryContent content,
+        Optional<String> parsedLine) {
 
     /// The source of events that concern more than one node.
     public static final String WORLD = "world";
+
+    public EventLogEntry(long nanos, String source, Log.Level level, EntryContent content) {
+        this(nanos, source, level, content, Optional.empty());
+    }
+
+    /// Returns the line in the server's own log; empty if servers do not log this entry.
+    public Optional<String> serverLine() {
+        if (content instanceof MemberEvent(var event) && event.level() != Level.UNLOGGED)
+            return Optional.of(parsedLine.orElseGet(event::line));
+        return is(LogLine.TYPE) ? Optional.of(text()) : parsedLine;
+    }
 
     public String type() {
         return content.type();

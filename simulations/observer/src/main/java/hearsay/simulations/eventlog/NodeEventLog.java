@@ -3,6 +3,7 @@ package hearsay.simulations.eventlog;
 import hearsay.gossip.eventlog.ClusterLogEvent;
 import hearsay.node.port.Log;
 import hearsay.simulations.testbed.Fact;
+import java.util.Optional;
 
 /// A node's log, which writes to the world's event log.
 final class NodeEventLog implements Log {
@@ -28,6 +29,19 @@ final class NodeEventLog implements Log {
     public void logEvent(ClusterLogEvent event) {
         Level level = MemberEvent.level(event);
         if (eventLog.isEnabled(level)) eventLog.note(node, level, new MemberEvent(event));
+    }
+
+    @Override
+    public void logEvent(ClusterLogEvent event, String line) {
+        Level level = MemberEvent.level(event);
+        if (eventLog.isEnabled(level))
+            eventLog.add(
+                    new EventLogEntry(
+                            eventLog.now(),
+                            node,
+                            level,
+                            new MemberEvent(event),
+                            Optional.of(line)));
     }
 
     /// Logs role changes and the initial role. A replica also starts as a master, for the 100 ms

@@ -52,6 +52,7 @@ public enum FieldType {
         return switch (field) {
             case "role" -> List.of("master", "replica");
             case "state" -> List.of("ok", "fail");
+            case "probe" -> List.of("startup", "liveness", "readiness");
             case "connection" -> List.of("outbound", "inbound");
             case "flags" ->
                     List.of(

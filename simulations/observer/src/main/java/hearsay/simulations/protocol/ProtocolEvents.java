@@ -2,6 +2,7 @@ package hearsay.simulations.protocol;
 
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.LogLine;
+import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.fault.Topology;
 import hearsay.simulations.serverlog.SentinelLine;
 import hearsay.simulations.status.Observer;
@@ -14,13 +15,14 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The events that a protocol test can wait for. An event is listed only for the runtimes that are
 /// known to report it, because it would otherwise seem never to occur.
 public final class ProtocolEvents {
 
-    /// Any other line of a server's log.
+    /// Any line of a server's log.
     public static final String LOG = LogLine.TYPE;
 
     /// @param lastObserver it and all before it see the event
@@ -31,7 +33,23 @@ public final class ProtocolEvents {
 
     private static final SortedMap<String, Definition> DEFINITIONS = new TreeMap<>();
 
+    /// The events of Kubernetes, with the names of their first details.
+    private static final SortedMap<String, List<String>> POD_EVENTS = new TreeMap<>();
+
     static {
+        for (String name :
+                List.of(
+                        PlatformEvents.POD_DELETED,
+                        PlatformEvents.POD_READY,
+                        PlatformEvents.POD_UNREADY,
+                        PlatformEvents.CONTAINER_RESTARTED,
+                        PlatformEvents.BACK_OFF,
+                        PlatformEvents.GRACE_PERIOD_OVER,
+                        PlatformEvents.EVICTION_REFUSED)) POD_EVENTS.put(name, List.of());
+        POD_EVENTS.put(PlatformEvents.POD_CREATED, List.of(PlatformEvents.ADDRESS));
+        POD_EVENTS.put(PlatformEvents.PROBE_FAILED, List.of(PlatformEvents.PROBE));
+        POD_EVENTS.put(PlatformEvents.PROBE_KILL, List.of(PlatformEvents.PROBE));
+
         var cluster = Optional.of(Topology.Kind.CLUSTER);
         var sentinel = Optional.of(Topology.Kind.SENTINEL);
         define(
@@ -95,13 +113,37 @@ public final class ProtocolEvents {
                 .toList();
     }
 
+    /// Returns the names of the events that the pods of a StatefulSet can have.
+    public static List<String> podNames(boolean hasProbes, boolean hasBudget) {
+        return POD_EVENTS.keySet().stream()
+                .filter(name -> hasProbes || !fieldsOf(name).contains(PlatformEvents.PROBE))
+                .filter(name -> hasBudget || !name.equals(PlatformEvents.EVICTION_REFUSED))
+                .toList();
+    }
+
+    /// Returns whether Kubernetes reports an event, so that it can occur while the node is down.
+    public static boolean isPodEvent(String name) {
+        return POD_EVENTS.containsKey(name);
+    }
+
     public static List<String> fieldsOf(String name) {
-        return Objects.requireNonNull(DEFINITIONS.get(name)).fields;
+        List<String> fields = POD_EVENTS.get(name);
+        return fields != null ? fields : Objects.requireNonNull(DEFINITIONS.get(name)).fields;
+    }
+
+    /// Returns the event of a log entry, and then the line that the server has logged for it.
+    public static List<Occurrence> allOf(EventLogEntry entry) {
+        if (!entry.source().matches("\\d{1,5}")) return List.of();
+        Optional<String> line = entry.serverLine();
+        return Stream.concat(
+                        of(entry).filter(event -> !event.name().equals(LOG)).stream(),
+                        line.map(text -> create(entry, LOG, (field, index) -> text)).stream())
+                .toList();
     }
 
     /// Returns the event of a log entry; empty if tests cannot wait for it.
     public static Optional<Occurrence> of(EventLogEntry entry) {
-        if (!DEFINITIONS.containsKey(entry.type())
+        if (!(DEFINITIONS.containsKey(entry.type()) || isPodEvent(entry.type()))
                 || entry.is(Fact.Kind.INITIAL_ROLE)
                 || !entry.source().matches("\\d{1,5}")) return Optional.empty();
         if (!entry.is(LOG))

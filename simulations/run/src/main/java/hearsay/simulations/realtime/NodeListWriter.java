@@ -20,6 +20,7 @@ final class NodeListWriter {
         var masters = nodes.stream().filter(ObservedNode::isMaster).toList();
         var masterIds = masters.stream().map(ObservedNode::id).toList();
         return plan.isCluster()
+                && plan.servers().named().isEmpty()
                 && masters.stream().mapToInt(node -> node.slots().size()).sum() == Slot.COUNT
                 && nodes.stream()
                         .allMatch(node -> node.isMaster() || masterIds.contains(node.master()))

@@ -29,13 +29,15 @@ final class ServerLog {
 
     private static final int TAIL_LINES = 8;
 
+    private record LoggedVote(ClusterLogEvent.VoteGranted event, String line) {}
+
     private final Log log;
     private final StringBuilder file;
 
     private final Consumer<String> onMessage;
     private final Consumer<ClusterLogEvent> onEvent;
     private final List<String> crashCauses = new ArrayList<>();
-    private final List<ClusterLogEvent.VoteGranted> unsentVotes = new ArrayList<>();
+    private final List<LoggedVote> unsentVotes = new ArrayList<>();
     private final int startOffset;
     private String partialLine = "";
     private boolean isVoteSaved;
@@ -104,9 +106,9 @@ final class ServerLog {
         if (event.isPresent()) {
             onEvent.accept(event.get());
             if (event.get() instanceof ClusterLogEvent.VoteGranted vote) {
-                unsentVotes.add(vote);
+                unsentVotes.add(new LoggedVote(vote, line.text()));
                 isVoteSaved = false;
-            } else log.logEvent(event.get());
+            } else log.logEvent(event.get(), line.text());
         } else {
             log.log(line.level(), line.text());
             onMessage.accept(line.text());
@@ -125,8 +127,10 @@ final class ServerLog {
         long votedEpoch =
                 message instanceof BusMessage.Vote(var header) ? header.currentEpoch() : -1;
         while (!unsentVotes.isEmpty()
-                && (isVoteSaved || unsentVotes.getFirst().epoch() <= votedEpoch))
-            log.logEvent(unsentVotes.removeFirst());
+                && (isVoteSaved || unsentVotes.getFirst().event.epoch() <= votedEpoch)) {
+            LoggedVote vote = unsentVotes.removeFirst();
+            log.logEvent(vote.event, vote.line);
+        }
     }
 
     /// Returns whether the server or its child has begun a bug report.

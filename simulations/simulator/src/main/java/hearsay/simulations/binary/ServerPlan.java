@@ -1,8 +1,11 @@
 package hearsay.simulations.binary;
 
 import hearsay.node.version.ServerVersion;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// The real servers that the processes of a world run.
@@ -10,7 +13,11 @@ import java.util.stream.Stream;
 /// @param initial the programs that the nodes and Sentinels take in turn, in the order of their
 ///   ports; an empty one stands for the model
 /// @param upgrades the programs that a node runs after it has been upgraded
-public record ServerPlan(List<Optional<ServerProgram>> initial, List<ServerProgram> upgrades) {
+/// @param named the programs that the scenario itself gives to single nodes, by their names there
+public record ServerPlan(
+        List<Optional<ServerProgram>> initial,
+        List<ServerProgram> upgrades,
+        SortedMap<String, ServerProgram> named) {
 
     /// The plan of a world in which every process is modelled.
     public static final ServerPlan MODEL = new ServerPlan(List.of(Optional.empty()), List.of());
@@ -18,10 +25,19 @@ public record ServerPlan(List<Optional<ServerProgram>> initial, List<ServerProgr
     public ServerPlan {
         initial = List.copyOf(initial);
         upgrades = List.copyOf(upgrades);
+        named = Collections.unmodifiableSortedMap(new TreeMap<>(named));
+    }
+
+    public ServerPlan(List<Optional<ServerProgram>> initial, List<ServerProgram> upgrades) {
+        this(initial, upgrades, new TreeMap<>());
+    }
+
+    public ServerPlan withNamed(SortedMap<String, ServerProgram> programs) {
+        return new ServerPlan(initial, upgrades, programs);
     }
 
     public boolean hasRealServers() {
-        return initial.stream().anyMatch(Optional::isPresent);
+        return initial.stream().anyMatch(Optional::isPresent) || !named.isEmpty();
     }
 
     /// Returns the program of the process with this 0-based index; empty for the model.
@@ -38,7 +54,11 @@ public record ServerPlan(List<Optional<ServerProgram>> initial, List<ServerProgr
 
     /// Returns all programs, the upgrades last.
     public List<ServerProgram> programs() {
-        return Stream.concat(initial.stream().flatMap(Optional::stream), upgrades.stream())
+        return Stream.of(
+                        named.values().stream(),
+                        initial.stream().flatMap(Optional::stream),
+                        upgrades.stream())
+                .flatMap(programs -> programs)
                 .toList();
     }
 

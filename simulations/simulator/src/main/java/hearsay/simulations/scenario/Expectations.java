@@ -3,7 +3,6 @@ package hearsay.simulations.scenario;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.fault.When;
 import hearsay.simulations.limit.Criteria;
-import hearsay.simulations.protocol.ProtocolEvents;
 import hearsay.simulations.status.Observation;
 import hearsay.simulations.status.Observer;
 import hearsay.simulations.step.Step;
@@ -62,9 +61,7 @@ public record Expectations(List<Step> steps, Criteria criteria) {
                                         !pattern.isView()
                                                 && !(pattern.isMessage()
                                                         ? seesMessages
-                                                        : ProtocolEvents.names(
-                                                                        world.topology().kind(),
-                                                                        observer)
+                                                        : world.eventNames(observer)
                                                                 .contains(pattern.name())))
                                 .map(pattern ->
                                         "the %s %s in line %s"

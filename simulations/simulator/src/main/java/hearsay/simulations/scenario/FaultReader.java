@@ -165,6 +165,8 @@ final class FaultReader {
                                             "the nodes of this world never send " + type.keyword());
                                 });
                     if (parsed instanceof Fault.OnPods request) checkPods(request);
+                    if (parsed instanceof Fault.Restart restart
+                            && restart.replacement().hasNewAddress()) checkNewAddress();
                     return world.managed()
                             .map(plan -> adaptToManaged(parsed, target, section, plan))
                             .orElse(parsed);
@@ -176,6 +178,15 @@ final class FaultReader {
         return fault instanceof Fault.Order(String command)
                 ? new Fault.Order(world.platform().original().resolveInCommand(command))
                 : fault;
+    }
+
+    private void checkNewAddress() {
+        if (world.platform().kubernetes().isPresent())
+            throw new IllegalArgumentException(
+                    "a pod keeps its address when its container restarts; expected delete-pod with address = new");
+        if (!world.allowsNewAddresses())
+            throw new IllegalArgumentException(
+                    "address = new does not work with nat, managed, fast heartbeats or the test kit, whose addresses are fixed; remove one of them");
     }
 
     private void checkPods(Fault.OnPods request) {

@@ -7,6 +7,7 @@ import hearsay.gossip.topology.ClusterPlan;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.syntax.ScenarioSection;
+import hearsay.simulations.syntax.VersionParser;
 import hearsay.simulations.world.NodeOverrides;
 import hearsay.simulations.world.ObservedNode;
 import hearsay.simulations.world.Original;
@@ -26,6 +27,7 @@ import java.util.random.RandomGeneratorFactory;
 /// nodes {
 ///   7000 { slots = 0-9999 }                  the other masters share the rest
 ///   7003 { machine = db1, zone = b, redis-conf { repl-backlog-size = 1mb } }
+///   7004 { version = valkey-8.0.1 }          or server = valkey-server
 ///   7006 { replica-of = 7000 }               an extra replica; may also follow a replica
 ///   7007 {}                                  an extra master, without slots
 /// }
@@ -124,7 +126,7 @@ final class NodesReader {
                 nodes.errors()
                         .add(
                                 nodes.originOf(key),
-                                "%s changes the topology, but with sentinels a node can have only machine, zone and redis-conf; set masters and replicas instead"
+                                "%s changes the topology, but with sentinels a node can have only machine, zone, version, server and redis-conf; set masters and replicas instead"
                                         .formatted(key));
         }
     }
@@ -166,13 +168,25 @@ final class NodesReader {
             builder.master = Optional.of(readMaster(node));
             builder.sharesRemainingSlots = false;
         }
-        var own = DirectiveReader.readRedisConf(node.section("redis-conf"), version);
+        Optional<ServerVersion> ownVersion =
+                node.read("version", Optional.empty(), VersionParser::parse);
+        Optional<String> server = node.read("server", Optional.empty(), Optional::of);
+        var own =
+                DirectiveReader.readRedisConf(
+                        node.section("redis-conf"), ownVersion.or(() -> version));
+        ownVersion.ifPresent(each -> own.put(NodeOverrides.VERSION_DIRECTIVE, each.id()));
+        if (server.isPresent() && own.containsKey(NodeOverrides.VERSION_DIRECTIVE))
+            node.errors()
+                    .add(
+                            node.originOf("server"),
+                            "version cannot be combined with server; remove one of them");
         own.putAll(ClusterModelReader.override(builder.overrides.directives(), own.keySet()));
         builder.overrides =
                 new NodeOverrides(
                         node.text("machine", builder.overrides.machine()),
                         node.text("zone", builder.overrides.zone()),
-                        own);
+                        own,
+                        server);
         node.close();
     }
 

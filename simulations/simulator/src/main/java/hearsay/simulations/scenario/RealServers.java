@@ -1,10 +1,13 @@
 package hearsay.simulations.scenario;
 
 import hearsay.node.version.ServerVersion;
+import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.fault.Fault;
+import hearsay.simulations.fault.TargetSelector;
+import hearsay.simulations.preload.PreloadedProgram;
 import hearsay.simulations.status.Observer;
 import hearsay.simulations.story.BadStory;
 import hearsay.simulations.testbed.RuntimeKind;
@@ -14,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -35,9 +40,79 @@ public final class RealServers {
     /// @throws BadStory listing everything in the scenario that real servers cannot do
     public static Scenario apply(Scenario scenario, List<Optional<ServerProgram>> programs) {
         List<ServerVersion> targets = upgradeTargets(scenario);
-        ServerPlan servers = assign(programs, targets);
+        ServerPlan servers =
+                (programs.isEmpty() ? ServerPlan.MODEL : assign(programs, targets))
+                        .withNamed(scenario.world().servers().named());
         if (!servers.hasRealServers()) return scenario;
+        WorldPlan world = scenario.world().withServers(servers);
+        List<String> problems = findProblems(scenario, servers);
+        scenario.allFaults()
+                .forEach(each -> checkRestart(each.fault(), each.target(), world, problems));
+        if (programs.stream().anyMatch(Optional::isPresent)
+                && world.allPorts().stream()
+                        .allMatch(port -> world.overridesOf(port).choosesServer()))
+            problems.add(
+                    "every node has its own version or server, so none would run this program");
+        throwIfAny(OPTION, problems);
+        return scenario.withWorld(world);
+    }
 
+    /// Returns the scenario with the programs that its nodes and restarts name with `server`.
+    ///
+    /// @throws BadStory if one is missing, or if the scenario cannot run on real servers
+    static Scenario findNamed(Scenario scenario, String file) {
+        var names = new TreeSet<String>();
+        for (var node : scenario.world().observedNodes())
+            node.overrides().server().ifPresent(names::add);
+        scenario.allFaults().flatMap(each -> serverNames(each.fault())).forEach(names::add);
+        if (names.isEmpty()) return scenario;
+        var programs = new TreeMap<String, ServerProgram>();
+        var problems = new ArrayList<String>();
+        for (String name : names) {
+            try {
+                ServerProgram program = PreloadedProgram.find(name);
+                var unused = program.release();
+                programs.put(name, program);
+            } catch (ServerException e) {
+                problems.add("server: " + e.getMessage());
+            }
+        }
+        ServerPlan servers = ServerPlan.MODEL.withNamed(programs);
+        problems.addAll(findProblems(scenario, servers));
+        throwIfAny(file, problems);
+        return scenario.withWorld(scenario.world().withServers(servers));
+    }
+
+    private static Stream<String> serverNames(Fault fault) {
+        return switch (fault) {
+            case Fault.Restart restart -> restart.replacement().server().stream();
+            case Fault.Random(var choices) ->
+                    choices.stream().flatMap(choice -> serverNames(choice.fault()));
+            default -> Stream.empty();
+        };
+    }
+
+    /// A real server must come back as a real server, and a modelled node as a modelled one.
+    private static void checkRestart(
+            Fault fault, TargetSelector target, WorldPlan world, List<String> problems) {
+        List<Integer> ports =
+                target instanceof TargetSelector.Port one ? List.of(one.port()) : world.allPorts();
+        if (ports.stream().anyMatch(port -> world.programOf(port).isPresent()))
+            upgradeTargets(fault)
+                    .filter(version -> world.servers().find(version).isEmpty())
+                    .forEach(version ->
+                            problems.add(
+                                    "the scenario upgrades to %s; name such a server with another %s of sim, or with server in a restart"
+                                            .formatted(version, OPTION)));
+        else
+            serverNames(fault)
+                    .forEach(name ->
+                            problems.add(
+                                    "a modelled node cannot come back as %s; start it on a real server, or restart it with a version"
+                                            .formatted(name)));
+    }
+
+    private static List<String> findProblems(Scenario scenario, ServerPlan servers) {
         var problems = new ArrayList<>(findProblems(scenario.world()));
         for (String missing :
                 scenario.expectations()
@@ -48,25 +123,21 @@ public final class RealServers {
                             + missing
                             + "; expected a message or a view in its place");
         if (scenario.expectations().mentions(EventNames.SUSPECTS)
-                && programs.stream()
-                        .flatMap(Optional::stream)
-                        .anyMatch(program -> program.release().isValkey()))
+                && servers.programs().stream().anyMatch(program -> program.release().isValkey()))
             problems.add(
                     "Valkey's masters do not report the event suspects; expected a view with { flags = pfail } in its place");
         for (var scheduled : scenario.allFaults().toList())
             RuntimeKind.SIMULATED_BINARIES.refusal(scheduled.fault()).ifPresent(problems::add);
-        for (var target : targets)
-            if (servers.find(target).isEmpty())
-                problems.add(
-                        "the scenario upgrades to %s; name such a server with another %s"
-                                .formatted(target, OPTION));
+        return problems;
+    }
+
+    private static void throwIfAny(String source, List<String> problems) {
         if (!problems.isEmpty())
             throw new BadStory(
                     problems.stream()
                             .distinct()
-                            .map(text -> new BadStory.Mistake(OPTION, 0, text))
+                            .map(text -> new BadStory.Mistake(source, 0, text))
                             .toList());
-        return scenario.withWorld(scenario.world().withServers(servers));
     }
 
     /// Chooses the programs that a scenario's model imitates: the one of its version's release
@@ -108,6 +179,7 @@ public final class RealServers {
     private static Stream<ServerVersion> upgradeTargets(Fault fault) {
         return switch (fault) {
             case Fault.RollingRestart restart -> restart.version().stream();
+            case Fault.Restart restart -> restart.replacement().version().stream();
             case Fault.Random(var choices) ->
                     choices.stream().flatMap(choice -> upgradeTargets(choice.fault()));
             default -> Stream.empty();

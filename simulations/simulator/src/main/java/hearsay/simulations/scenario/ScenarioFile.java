@@ -182,14 +182,14 @@ public final class ScenarioFile {
                                 new Expectations(steps, criteria),
                                 schedule));
         errors.throwIfAny();
-        if (isFixed || values.entrySet().containsAll(fixSettings.entrySet()))
-            return scenario.orElseThrow();
+        Scenario complete = RealServers.findNamed(scenario.orElseThrow(), file);
+        if (isFixed || values.entrySet().containsAll(fixSettings.entrySet())) return complete;
 
         SortedMap<String, String> combined = new TreeMap<>(settings);
         combined.putAll(fixSettings);
         isFixed = true;
         Scenario fixed = read(text, combined);
-        return scenario.orElseThrow().withFix(new Fix(fixDescription, fixSettings, fixed));
+        return complete.withFix(new Fix(fixDescription, fixSettings, fixed));
     }
 
     private Criteria readCriteria(ScenarioSection root) {

@@ -10,6 +10,7 @@ import hearsay.simulations.workload.Workload;
 import hearsay.simulations.world.Layout;
 import hearsay.simulations.world.Location;
 import hearsay.simulations.world.ManagedPlan;
+import hearsay.simulations.world.NodeOverrides;
 import hearsay.simulations.world.SentinelPlan;
 import hearsay.simulations.world.WorldPlan;
 import java.time.Duration;
@@ -152,8 +153,11 @@ public final class ScenarioFormatter {
                 fields.add("machine = " + quote(node.overrides().machine()));
             if (!node.overrides().zone().isEmpty())
                 fields.add("zone = " + quote(node.overrides().zone()));
+            node.overrides().server().ifPresent(name -> fields.add("server = " + quote(name)));
+            node.overrides().version().ifPresent(name -> fields.add("version = " + quote(name)));
             String directives =
                     node.overrides().directives().entrySet().stream()
+                            .filter(item -> !item.getKey().equals(NodeOverrides.VERSION_DIRECTIVE))
                             .map(item ->
                                     quote(item.getKey())
                                             + " = "

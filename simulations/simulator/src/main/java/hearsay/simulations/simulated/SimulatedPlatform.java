@@ -1,8 +1,10 @@
 package hearsay.simulations.simulated;
 
 import hearsay.gossip.migration.MigrationState;
+import hearsay.node.version.ServerVersion;
 import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.fault.Fault;
+import hearsay.simulations.fault.Replacement;
 import hearsay.simulations.testbed.Effect;
 import hearsay.simulations.testbed.Fact;
 import hearsay.simulations.testbed.FaultEvent;
@@ -66,6 +68,34 @@ record SimulatedPlatform(World world, Testbed testbed) implements ScenarioTestbe
     @Override
     public void restoreInitialFiles(int port) {
         world.host(port).restoreInitialFiles();
+    }
+
+    @Override
+    public boolean replaceAtNextStart(int port, Replacement replacement) {
+        var host = world.host(port);
+        var plan = world.plan();
+        var program =
+                replacement
+                        .server()
+                        .map(plan.servers().named()::get)
+                        .or(() -> replacement.version().flatMap(plan.servers()::find));
+        boolean isReal = plan.programOf(port).isPresent();
+        boolean needsProgram =
+                replacement.server().isPresent() || (isReal && replacement.version().isPresent());
+        if (needsProgram && (!isReal || program.isEmpty())) return false;
+        if (replacement.hasNewAddress() && !plan.allowsNewAddresses()) return false;
+
+        if (replacement.hasNewAddress()) world.moveAtNextStart(host);
+        if (needsProgram) host.setProgram(program.orElseThrow());
+        else if (replacement.version().isPresent()) host.setVersion(replacement.version());
+        replacement
+                .server()
+                .or(() -> replacement.version().map(ServerVersion::id))
+                .ifPresent(name ->
+                        testbed.log(
+                                FaultEvent.of(
+                                        port, FaultEvent.Type.FAULT, "will come back as " + name)));
+        return true;
     }
 
     @Override

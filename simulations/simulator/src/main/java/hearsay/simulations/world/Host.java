@@ -12,6 +12,7 @@ import hearsay.node.port.Log;
 import hearsay.node.version.ServerVersion;
 import hearsay.sentinel.member.Sentinel;
 import hearsay.simulations.binary.BinaryServer;
+import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.disk.SimulatedDisk;
 import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.PlatformEvents;
@@ -86,6 +87,8 @@ public final class Host {
     private final SimulatedDisk disk;
     private final Set<String> improvementNotices = new TreeSet<>();
     private Optional<ServerVersion> version = Optional.empty();
+    private Optional<ServerProgram> program = Optional.empty();
+    private Runnable beforeNextStart = () -> {};
 
     Host(
             Address address,
@@ -181,6 +184,25 @@ public final class Host {
         return version;
     }
 
+    /// Returns the line of configuration for [#version], or an empty string.
+    String versionDirective() {
+        return version.map(each -> "hearsay-version " + each.id() + "\n").orElse("");
+    }
+
+    /// Sets the real server that future processes run, until a version is set.
+    public void setProgram(ServerProgram newProgram) {
+        program = Optional.of(newProgram);
+        version = Optional.empty();
+    }
+
+    Optional<ServerProgram> program() {
+        return program;
+    }
+
+    void beforeNextStart(Runnable action) {
+        beforeNextStart = action;
+    }
+
     /// Returns the number of times a process was started on this host.
     public int startCount() {
         return startCount;
@@ -216,6 +238,8 @@ public final class Host {
     /// Starts the process unless it is already running.
     public void start() {
         if (process != null) return;
+        beforeNextStart.run();
+        beforeNextStart = () -> {};
         startCount++;
         try {
             process = launcher.begin(this);

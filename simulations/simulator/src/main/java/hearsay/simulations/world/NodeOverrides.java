@@ -1,6 +1,7 @@
 package hearsay.simulations.world;
 
 import java.util.Collections;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -9,11 +10,32 @@ import java.util.TreeMap;
 /// @param machine the node's machine; empty to let the [Layout] choose
 /// @param zone the machine's zone; empty to let the layout choose
 /// @param directives the node's redis.conf directives, in addition to the common ones
-public record NodeOverrides(String machine, String zone, SortedMap<String, String> directives) {
+/// @param server the name or path of the node's own real server
+public record NodeOverrides(
+        String machine,
+        String zone,
+        SortedMap<String, String> directives,
+        Optional<String> server) {
+
+    public static final String VERSION_DIRECTIVE = "hearsay-version";
 
     public static final NodeOverrides NONE = new NodeOverrides("", "", new TreeMap<>());
 
     public NodeOverrides {
         directives = Collections.unmodifiableSortedMap(new TreeMap<>(directives));
+    }
+
+    public NodeOverrides(String machine, String zone, SortedMap<String, String> directives) {
+        this(machine, zone, directives, Optional.empty());
+    }
+
+    /// Returns the node's own version. Such a node is modelled, whatever the others run.
+    public Optional<String> version() {
+        return Optional.ofNullable(directives.get(VERSION_DIRECTIVE));
+    }
+
+    /// Returns whether the node has its own version or server.
+    public boolean choosesServer() {
+        return server.isPresent() || version().isPresent();
     }
 }

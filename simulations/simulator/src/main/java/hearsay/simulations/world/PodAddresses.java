@@ -49,14 +49,12 @@ final class PodAddresses {
     }
 
     void assignFresh(Host host) {
-        freshCount++;
-        assign(
-                host,
-                "10.%s.%s.%s"
-                        .formatted(
-                                128 + (freshCount >> 16),
-                                (freshCount >> 8) & 0xff,
-                                freshCount & 0xff));
+        assign(host, freshAddress(++freshCount));
+    }
+
+    /// Returns the nth of the addresses that no host has at first.
+    static String freshAddress(int n) {
+        return "10.%s.%s.%s".formatted(128 + (n >> 16), (n >> 8) & 0xff, n & 0xff);
     }
 
     private void assign(Host host, String address) {

@@ -169,10 +169,7 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
     }
 
     private LoadedConfig loadConfig(@Nullable String directives) {
-        var version =
-                host.version()
-                        .map(serverVersion -> "hearsay-version " + serverVersion.id() + "\n")
-                        .orElse("");
+        String version = host.versionDirective();
         var line =
                 directives == null
                         ? new CommandLine(Optional.of(Host.REDIS_CONF), false, version)

@@ -79,7 +79,8 @@ final class SimulatedSentinel implements SimulatedProcess, SentinelListener {
         var file = new AtomicFile(disk, Host.SENTINEL_CONF);
         var config =
                 RedisConf.readSentinel(
-                        new CommandLine(Optional.of(Host.SENTINEL_CONF), false, ""),
+                        new CommandLine(
+                                Optional.of(Host.SENTINEL_CONF), false, host.versionDirective()),
                         new SimulatedConfigFiles(disk),
                         command -> true);
         var machine = dns == null ? SentinelMachine.NONE : new ResolvingMachine(host, dns);

@@ -13,6 +13,7 @@ import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.binary.ServerLaunch;
 import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.SentinelMilestoneEvent;
+import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.network.Dns;
 import hearsay.simulations.network.Network;
 import hearsay.simulations.protocol.Wiretap;
@@ -71,6 +72,7 @@ public final class World implements AutoCloseable {
     private final @Nullable ManagedService managedService;
     private final @Nullable Dns dns;
     private @Nullable ControlPlane controlPlane;
+    private int movedCount;
 
     /// Whether [#beginScenario] has been called.
     private boolean hasBegun;
@@ -170,6 +172,18 @@ public final class World implements AutoCloseable {
         Map<String, Location> byIp = new LinkedHashMap<>();
         for (var host : processes()) byIp.put(host.ip(), locationOf(host));
         return byIp;
+    }
+
+    /// Gives a host an unused address when its process next starts. Connections to the old one then
+    /// time out.
+    public void moveAtNextStart(Host host) {
+        host.beforeNextStart(() -> {
+            String address = PodAddresses.freshAddress(++movedCount);
+            network.releaseAddress(host.address().ip());
+            network.assignAddress(host.ip(), address, port -> port);
+            host.setAddress(address);
+            host.logEvent(WorldEvent.of(WorldEvent.FAULT, "has the new address " + address));
+        });
     }
 
     /// Returns the machine and zone of a host.
@@ -313,7 +327,10 @@ public final class World implements AutoCloseable {
                         host,
                         context,
                         new ServerLaunch(
-                                host.version().flatMap(servers::find).orElse(initial.get()),
+                                host.version()
+                                        .flatMap(servers::find)
+                                        .or(host::program)
+                                        .orElse(initial.get()),
                                 host.name(),
                                 SimulatedConfigFiles.DATA_DIR,
                                 isCluster() ? Optional.of(directives(host)) : Optional.empty(),
@@ -481,6 +498,7 @@ public final class World implements AutoCloseable {
             caveats.add(
                     "The servers were "
                             + String.join(" and ", plan.servers().describe())
+                            + plan.describeOwnServers()
                             + ", in virtual time.");
         if (plan.heartbeatMode() == HeartbeatMode.FAST) caveats.add(HeartbeatMode.FAST_NOTICE);
         if (plan.heartbeatMode() == HeartbeatMode.FAST

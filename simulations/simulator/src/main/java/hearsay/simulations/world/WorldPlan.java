@@ -10,6 +10,7 @@ import hearsay.simulations.disk.FileSystemModel;
 import hearsay.simulations.fault.ArgumentChecks;
 import hearsay.simulations.fault.Latency;
 import hearsay.simulations.fault.Topology;
+import hearsay.simulations.protocol.ProtocolEvents;
 import hearsay.simulations.status.Durability;
 import hearsay.simulations.status.Observation;
 import hearsay.simulations.status.Observer;
@@ -21,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
@@ -205,7 +207,48 @@ public record WorldPlan(
     /// Names what the nodes run, such as `the model of redis-7.2` or `Valkey 9.1.0`.
     public String describeServers() {
         return String.join(" and ", servers().describe())
-                .replace("the model", "the model of " + modelVersion());
+                        .replace("the model", "the model of " + modelVersion())
+                + describeOwnServers();
+    }
+
+    /// Names the nodes that have their own version or server, as in ` (7003: Redis 7.2.11)`.
+    String describeOwnServers() {
+        var text = new StringJoiner(", ", " (", ")").setEmptyValue("");
+        for (int port : allPorts()) {
+            NodeOverrides own = overridesOf(port);
+            own.version().ifPresent(version -> text.add(port + ": the model of " + version));
+            if (own.server().isPresent())
+                text.add(port + ": " + programOf(port).orElseThrow().describe());
+        }
+        return text.toString();
+    }
+
+    /// Returns the settings that only this node or Sentinel has.
+    public NodeOverrides overridesOf(int port) {
+        int index = port - firstPort;
+        return index >= 0 && index < observedNodes.size()
+                ? observedNodes.get(index).overrides()
+                : NodeOverrides.NONE;
+    }
+
+    /// Returns whether a restart can change an address, because nothing else manages or assumes it.
+    public boolean allowsNewAddresses() {
+        return !nat
+                && managed.isEmpty()
+                && platform.kubernetes().isEmpty()
+                && platform.loopback().isEmpty()
+                && heartbeatMode() == HeartbeatMode.EXACT;
+    }
+
+    /// Returns the names of the events that can occur in this world and that an observer sees.
+    public List<String> eventNames(Observer observer) {
+        var names = new ArrayList<>(ProtocolEvents.names(topology().kind(), observer));
+        platform.kubernetes()
+                .ifPresent(pods ->
+                        names.addAll(
+                                ProtocolEvents.podNames(
+                                        !pods.probes().isEmpty(), pods.budget().isPresent())));
+        return names;
     }
 
     /// Returns the time after which a silent master counts as failed.
@@ -333,6 +376,10 @@ public record WorldPlan(
 
     /// Returns the real server with which a node or Sentinel starts; empty if it is modelled.
     public Optional<ServerProgram> programOf(int port) {
+        NodeOverrides own = overridesOf(port);
+        if (own.choosesServer())
+            return own.server()
+                    .map(name -> Objects.requireNonNull(servers().named().get(name), name));
         boolean isSentinel = port < firstPort || port > lastPort();
         return servers().programOf(port - (isSentinel ? SentinelPlan.FIRST_PORT : firstPort));
     }

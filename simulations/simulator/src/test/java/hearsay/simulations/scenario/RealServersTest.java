@@ -42,6 +42,8 @@ class RealServersTest {
             value = {
                 "world { redis-conf { io-threads = 4 } }          | io-threads must be 1",
                 "world { redis-conf { hearsay-rules = masters-in-turn } } | is a setting of the model",
+                "faults = [{ at = 1s, restart = 7000, version = valkey-9.0 }] | upgrades to valkey-9.0",
+                "world { masters = 1, replicas = 0, nodes.7000.version = valkey-9.0 } | none would run this program",
                 "world { heartbeats = fast }                      | send every heartbeat",
                 "faults = [{ at = 1s, busy = 7000, for = 1s }]    | because it needs long commands",
                 "faults = [{ at = 1s, rolling-restart = all, version = valkey-9.0 }] | upgrades to valkey-9.0"
@@ -54,6 +56,17 @@ class RealServersTest {
         assertThatThrownBy(() -> on(scenario, REDIS))
                 .isInstanceOf(BadStory.class)
                 .hasMessageContaining(reason);
+    }
+
+    @Test
+    void program_does_not_override_the_version_of_one_node() {
+        var world =
+                on(ScenarioFixture.parse("world.nodes { 7003 { version = valkey-8.0.1 } }"), REDIS)
+                        .world();
+
+        assertThat(world.programOf(7003)).isEmpty();
+        assertThat(world.describeServers())
+                .isEqualTo("Redis 7.2.11 (7003: the model of valkey-8.0.1)");
     }
 
     @Test
