@@ -95,6 +95,10 @@ final class Replica {
                 && (snapshotOnly || !other.snapshotOnly);
     }
 
+    /// Whether a tick has passed since the replica's diskless snapshot was sent. Only then does a
+    /// real server notice that the child process has exited.
+    boolean isSnapshotEndNoticed;
+
     long acknowledgedOffset;
     long acknowledgedAofOffset;
     long acknowledgedMillis;

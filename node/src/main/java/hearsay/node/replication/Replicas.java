@@ -153,8 +153,17 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
     /// Returns the number of online replicas that support [SetSlotReplication].
     int countOnlineWithSetSlot() {
         int count = 0;
-        for (var replica : attached) if (replica.isOnline() && replica.supportsSetSlot) count++;
+        for (var replica : attached)
+            if (isOnlineForSetSlot(replica) && replica.supportsSetSlot) count++;
         return count;
+    }
+
+    /// Valkey does not replicate a SETSLOT that directly follows the snapshot of its only replica,
+    /// which therefore keeps the slot open (valkey#998).
+    private boolean isOnlineForSetSlot(Replica replica) {
+        if (!(replica.state() instanceof State.Loading)) return replica.isOnline();
+        return replica.isSnapshotEndNoticed
+                || !server.settings().server().version().has(Difference.SETSLOT_WAITS_FOR_REPLICAS);
     }
 
     /// Returns whether all replicas support [SetSlotReplication] or, if there are none, whether the
@@ -532,6 +541,8 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
     }
 
     void everyTick() {
+        for (var replica : attached)
+            replica.isSnapshotEndNoticed = replica.state() instanceof State.Loading;
         syncs.begin(false);
         if (attached.isEmpty()) return;
         for (var replica : List.copyOf(attached)) {
