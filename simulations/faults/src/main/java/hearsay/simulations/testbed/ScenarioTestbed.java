@@ -55,6 +55,9 @@ public interface ScenarioTestbed extends Testbed {
     /// Listens to the entries of one type, and returns the action that ends the subscription.
     Runnable subscribe(String eventType, Consumer<Trigger> listener);
 
+    /// Connects to a node, past the client faults.
+    void connect(int port, ClientConnection.Listener listener);
+
     /// Returns the node that was promoted last.
     Optional<Integer> lastWinner();
 

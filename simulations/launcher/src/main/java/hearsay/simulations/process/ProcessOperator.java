@@ -76,7 +76,7 @@ public class ProcessOperator implements Operator {
                 .orElseThrow();
     }
 
-    private RespConnection connect(int port) throws IOException {
+    protected RespConnection connect(int port) throws IOException {
 
         return member(port).connect(directory, replyTimeoutMillis);
     }

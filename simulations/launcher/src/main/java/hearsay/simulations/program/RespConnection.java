@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLSocket;
 
 /// A blocking connection to a node, for the launcher's queries and for benchmarks that pipeline
@@ -130,9 +131,7 @@ public final class RespConnection implements AutoCloseable {
 
     /// Returns empty if the reply has more than `maxBytes`. The connection must then be closed.
     public Optional<Reply> exchange(List<byte[]> command, long maxBytes) throws IOException {
-        writeHeader('*', command.size());
-        for (byte[] arg : command) writeBulk(arg);
-        out.flush();
+        tell(command);
         var parser = new ReplyParser();
         var replies = new ArrayList<Reply>();
         var buffer = new byte[1024];
@@ -148,6 +147,26 @@ public final class RespConnection implements AutoCloseable {
             }
         }
         return Optional.of(replies.getFirst());
+    }
+
+    /// Sends a command without waiting for a reply.
+    public void tell(List<byte[]> command) throws IOException {
+        writeHeader('*', command.size());
+        for (byte[] arg : command) writeBulk(arg);
+        out.flush();
+    }
+
+    /// Passes on all replies until the connection is closed. Another thread may [#tell] meanwhile.
+    public void listen(Consumer<Reply> listener) throws IOException {
+        if (transport instanceof Socket socket) socket.setSoTimeout(0);
+        var parser = new ReplyParser();
+        var buffer = new byte[BUFFER_BYTES];
+        try {
+            for (int count = in.read(buffer); count >= 0; count = in.read(buffer))
+                parser.feed(buffer, 0, count, listener::accept);
+        } catch (MalformedReply e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 
     /// Buffers the marker that exempts a new connection from client faults. It has no reply.

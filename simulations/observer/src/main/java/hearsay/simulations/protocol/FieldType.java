@@ -47,6 +47,11 @@ public enum FieldType {
         };
     }
 
+    /// Returns whether a field of nodes or words can have several elements at once.
+    public static boolean hasSeveralValues(String field) {
+        return field.matches("flags|gossip|suspected|failed|forgotten");
+    }
+
     /// Returns the words that a field can have; none unless its type is [#WORDS].
     public static List<String> wordsOf(String field) {
         return switch (field) {
@@ -79,7 +84,7 @@ public enum FieldType {
         return text.isEmpty() ? NONE : text;
     }
 
-    static String format(SlotSet slots) {
+    public static String format(SlotSet slots) {
         return format(slots.ranges().stream());
     }
 }

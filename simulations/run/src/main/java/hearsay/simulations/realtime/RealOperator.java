@@ -3,7 +3,10 @@ package hearsay.simulations.realtime;
 import hearsay.client.connection.Reply;
 import hearsay.gossip.migration.OtherDatabases;
 import hearsay.simulations.process.ProcessOperator;
+import hearsay.simulations.program.RespConnection;
+import hearsay.simulations.testbed.ClientConnection;
 import hearsay.simulations.world.WorldPlan;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -43,6 +46,43 @@ final class RealOperator extends ProcessOperator implements AutoCloseable {
         var session = new BackgroundSession(super.open());
         openSessions.add(session);
         return session;
+    }
+
+    /// Opens a connection with a thread of its own, because its reply may take any time.
+    void connect(int port, ClientConnection.Listener listener) {
+        Thread.ofPlatform().name("client of " + port).daemon().start(() -> listen(port, listener));
+    }
+
+    private void listen(int port, ClientConnection.Listener listener) {
+        try (var connection = connect(port)) {
+            tasks.after(0, () -> listener.onOpened(new Client(connection)));
+            connection.listen(reply ->
+                    tasks.after(
+                            0,
+                            () -> {
+                                afterCommand.run();
+                                listener.onReply(reply);
+                            }));
+        } catch (IOException e) {
+            // To a client, a refused or reset connection is a closed one.
+        }
+        tasks.after(0, listener::onClosed);
+    }
+
+    private record Client(RespConnection connection) implements ClientConnection {
+        @Override
+        public void send(List<byte[]> command) {
+            try {
+                connection.tell(command);
+            } catch (IOException e) {
+                close();
+            }
+        }
+
+        @Override
+        public void close() {
+            connection.close();
+        }
     }
 
     /// A scenario goes on if the source does not answer, and retries the migration.

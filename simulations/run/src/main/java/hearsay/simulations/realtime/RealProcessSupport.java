@@ -114,6 +114,8 @@ public final class RealProcessSupport {
                                 && VIRTUAL_ONLY.matcher(command).find()))
             unsupported.add("commands with IP addresses");
         if (!scenario.programs().isEmpty()) unsupported.add("workers that run user code");
+        if (!scenario.expectations().requirements().isEmpty())
+            unsupported.add("the step 'requires'");
         WorldPlan world = scenario.world();
         unsupported.addAll(scenario.expectations().findUnobservable(world, Observer.REAL_SERVERS));
         boolean hasSentinels = !world.sentinelPlan().isNone();

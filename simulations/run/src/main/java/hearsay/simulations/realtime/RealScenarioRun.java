@@ -202,7 +202,10 @@ public final class RealScenarioRun {
                             Stream.concat(coverage.findGaps().stream(), steps.gaps().stream())
                                     .toList(),
                             coverage.findUnobservedFault(),
-                            scenario.world().platform().original().notes(),
+                            Stream.concat(
+                                            scenario.world().platform().original().notes().stream(),
+                                            steps.warnings().stream())
+                                    .toList(),
                             steps,
                             shards,
                             OperationResult.of(scheduler));
@@ -265,7 +268,12 @@ public final class RealScenarioRun {
             ScenarioProcesses testbed, FaultScheduler scheduler, ProcessLogs logs, EventLog faults)
             throws InterruptedException {
         var runner =
-                new StepRunner(scenario.expectations().steps(), testbed, scheduler, faults.names());
+                new StepRunner(
+                        scenario.expectations().steps(),
+                        testbed,
+                        scheduler,
+                        faults.names(),
+                        requires -> false);
         logs.subscribe(runner::onLogEntry);
         runner.begin();
         while (!runner.isOver()) {

@@ -7,6 +7,7 @@ import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.fault.Capability;
 import hearsay.simulations.fault.Topology;
+import hearsay.simulations.testbed.ClientConnection;
 import hearsay.simulations.testbed.Effect;
 import hearsay.simulations.testbed.FaultEvent;
 import hearsay.simulations.testbed.LinkCondition;
@@ -106,6 +107,11 @@ final class ScenarioProcesses implements ScenarioTestbed, AutoCloseable {
     @Override
     public Processes processes() {
         return processes;
+    }
+
+    @Override
+    public void connect(int port, ClientConnection.Listener listener) {
+        operator.connect(port, listener);
     }
 
     @Override

@@ -39,6 +39,14 @@ public record Expectations(List<Step> steps, Criteria criteria) {
                         });
     }
 
+    public List<Step.Requires> requirements() {
+        return steps.stream()
+                .map(Step::action)
+                .filter(Step.Requires.class::isInstance)
+                .map(Step.Requires.class::cast)
+                .toList();
+    }
+
     Expectations shiftPorts(int offset, WorldPlan world) {
         return new Expectations(
                 steps.stream()

@@ -93,6 +93,7 @@ public record RunResult(
         gaps.addAll(steps.gaps());
         RunCoverageCheck.describeRejectedClientFaults(testbed).ifPresent(gaps::add);
         List<String> caveats = new ArrayList<>(world.caveats());
+        caveats.addAll(steps.warnings());
         if (!scenario.uncheckedInvariants().isEmpty())
             caveats.add(
                     "Not checked on real servers: "

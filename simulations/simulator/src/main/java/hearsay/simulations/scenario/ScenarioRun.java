@@ -2,9 +2,11 @@ package hearsay.simulations.scenario;
 
 import hearsay.client.demonstration.OneAtATime;
 import hearsay.client.demonstration.Promise;
+import hearsay.node.version.ServerVersion;
 import hearsay.simulations.belief.BeliefLog;
 import hearsay.simulations.belief.BeliefRecorder;
 import hearsay.simulations.binary.ServerException;
+import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.check.CheckResults;
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.Invariant;
@@ -18,6 +20,7 @@ import hearsay.simulations.eventlog.RecordedMessage;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.nemesis.FaultScheduler;
 import hearsay.simulations.simulated.SimulatedTestbed;
+import hearsay.simulations.step.Step;
 import hearsay.simulations.step.StepReport;
 import hearsay.simulations.step.StepRunner;
 import hearsay.simulations.trace.BusRecorder;
@@ -333,11 +336,21 @@ public final class ScenarioRun {
                         scenario.expectations().steps(),
                         testbed,
                         nemesis,
-                        world.eventLog().names());
+                        world.eventLog().names(),
+                        this::meets);
         world.eventLog().subscribe(runner::onLogEntry);
         world.wiretap().subscribe(runner::onOccurrence);
         runner.begin();
         return runner;
+    }
+
+    private boolean meets(Step.Requires requires) {
+        var model = ServerVersion.fromId(world.plan().modelVersion()).orElseThrow();
+        return world.plan().servers().initial().stream()
+                .anyMatch(program ->
+                        requires.isMetBy(
+                                program.map(ServerProgram::release).orElse(model.release()),
+                                program.isPresent()));
     }
 
     private static boolean isLockGuarantee(Promise promise) {
@@ -364,6 +377,7 @@ public final class ScenarioRun {
             passCheckpoint(checkpointNanos);
             while (!steps.isOver()) world.runFor(STEP_NANOS);
             if (!scenario.settles()) return;
+            if (hasClients()) awaitService();
             workloadRunner.stop();
         }
         nemesis.heal();
@@ -374,6 +388,16 @@ public final class ScenarioRun {
         if (workerGroup != null) workerGroup.stop();
         if (lockKeyRecorder != null) lockKeyRecorder.finish();
         runUntil(world, this::collectFinalStatuses);
+    }
+
+    /// Keeps the clients running after the last step until they are served. Otherwise an outage
+    /// that is about to end would seem to last for ever.
+    private void awaitService() {
+        long deadline =
+                world.nanos() + Math.min(TIMEOUT.toNanos(), scenario.settleTime().toNanos());
+        while (!workloadRunner.takeIsServed()
+                && !workloadRunner.isFinished()
+                && world.nanos() < deadline) world.runFor(SETTLE_POLL_NANOS);
     }
 
     /// Runs for the scenario's duration, and returns whether it could end earlier.

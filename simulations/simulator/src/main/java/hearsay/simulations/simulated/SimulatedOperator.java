@@ -13,6 +13,7 @@ import hearsay.node.link.Links;
 import hearsay.node.proxy.OldConnections;
 import hearsay.simulations.network.NetworkEndpoint;
 import hearsay.simulations.network.TcpLink;
+import hearsay.simulations.testbed.ClientConnection;
 import hearsay.simulations.testbed.Operator;
 import hearsay.simulations.workload.SimulatedEventLoop;
 import hearsay.simulations.world.Login;
@@ -67,6 +68,44 @@ final class SimulatedOperator implements Operator {
     @Override
     public Session open() {
         return new Connections();
+    }
+
+    void connect(int port, ClientConnection.Listener listener) {
+        var ports = new Ports(links(), new SimulatedEventLoop(world.eventQueue()));
+        var unused =
+                Connection.openListening(
+                                Endpoint.of(world.host(port).address()),
+                                settingsFor(port),
+                                ports,
+                                listener::onReply)
+                        .whenComplete((opened, failure) -> {
+                            if (opened == null) {
+                                listener.onClosed();
+                                return;
+                            }
+                            var unusedStage = opened.closed().thenRun(listener::onClosed);
+                            listener.onOpened(new Client(opened));
+                        });
+    }
+
+    private ConnectionSettings settingsFor(int port) {
+        return loginAt(port)
+                .applyTo(
+                        ConnectionSettings.DEFAULT
+                                .withProtocol(2)
+                                .withTimeouts(SESSION_TIMEOUT_MILLIS, SESSION_TIMEOUT_MILLIS));
+    }
+
+    private record Client(Connection connection) implements ClientConnection {
+        @Override
+        public void send(List<byte[]> command) {
+            connection.tell(command.toArray(byte[][]::new));
+        }
+
+        @Override
+        public void close() {
+            connection.close();
+        }
     }
 
     @Override
@@ -204,14 +243,11 @@ final class SimulatedOperator implements Operator {
         }
 
         private void connect(int port, Runnable onOpened, Consumer<String> onFailure) {
-            var settings =
-                    ConnectionSettings.DEFAULT
-                            .withProtocol(2)
-                            .withTimeouts(SESSION_TIMEOUT_MILLIS, SESSION_TIMEOUT_MILLIS);
+
             var unused =
                     Connection.open(
                                     Endpoint.of(world.host(port).address()),
-                                    loginAt(port).applyTo(settings),
+                                    settingsFor(port),
                                     ports)
                             .whenComplete((opened, failure) -> {
                                 if (opened == null) {

@@ -5,6 +5,7 @@ import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.fault.Topology;
 import hearsay.simulations.nemesis.FaultScheduler;
+import hearsay.simulations.testbed.ClientConnection;
 import hearsay.simulations.testbed.Effect;
 import hearsay.simulations.testbed.FaultEvent;
 import hearsay.simulations.testbed.Machines;
@@ -84,6 +85,11 @@ public final class SimulatedTestbed implements ScenarioTestbed {
     @Override
     public Processes processes() {
         return hosts;
+    }
+
+    @Override
+    public void connect(int port, ClientConnection.Listener listener) {
+        operator.connect(port, listener);
     }
 
     @Override

@@ -44,7 +44,8 @@ final class JUnitXml {
                 "errors",
                 table.count(server, Status.CANNOT_TELL),
                 "skipped",
-                table.count(server, Status.KNOWN_BUG)
+                table.count(server, Status.NOT_APPLICABLE)
+                        + table.count(server, Status.KNOWN_BUG)
                         + table.count(server, Status.KNOWN_DIFFERENCE));
         for (var row : table.rows()) {
             RuleTable.Cell cell = row.cells().get(server);

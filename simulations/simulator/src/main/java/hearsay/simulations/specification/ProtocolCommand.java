@@ -1,6 +1,7 @@
 package hearsay.simulations.specification;
 
 import hearsay.simulations.answer.Outcome;
+import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.OutputPath;
@@ -209,7 +210,11 @@ public final class ProtocolCommand implements Callable<Integer> {
         if (firstSeed != null) arguments.addAll(List.of("--seed", firstSeed.toString()));
         arguments.addAll(criteria.criteria().toArguments());
         arguments.addAll(List.of("--seeds", Integer.toString(seedCount), "--report"));
-        return new RuleTable(servers, rows, results.verdict(), command(arguments.stream()));
+        Verdict verdict =
+                RuleTable.hasNoRun(rows)
+                        ? Verdict.of(List.of(), List.of(RuleTable.NO_RUN))
+                        : results.verdict();
+        return new RuleTable(servers, rows, verdict, command(arguments.stream()));
     }
 
     private RuleTable.Cell cellOf(

@@ -29,6 +29,8 @@ public record RuleResult(Status status, long seed, String detail, Optional<JsonO
 
         /// The test is marked as failing on this release, but has passed.
         PASSED_DESPITE_MARK,
+        /// The test requires another server, so it has not run.
+        NOT_APPLICABLE,
         KNOWN_DIFFERENCE,
         KNOWN_BUG,
         CANNOT_TELL,
@@ -69,7 +71,7 @@ public record RuleResult(Status status, long seed, String detail, Optional<JsonO
             return new RuleResult(
                     known.get().isBug() ? Status.KNOWN_BUG : Status.KNOWN_DIFFERENCE,
                     run.seed(),
-                    known.get().reason());
+                    known.get().explanation());
         if (verdict.outcome() != Outcome.PASSED) {
             var failures =
                     verdict.failures().stream()
@@ -86,7 +88,11 @@ public record RuleResult(Status status, long seed, String detail, Optional<JsonO
                 .findFirst()
                 .map(mark ->
                         new RuleResult(Status.PASSED_DESPITE_MARK, run.seed(), mark.describe()))
-                .orElseGet(() -> new RuleResult(Status.PASSED, run.seed(), ""));
+                .orElseGet(() ->
+                        new RuleResult(
+                                Status.PASSED,
+                                run.seed(),
+                                String.join("\n", run.steps().warnings())));
     }
 
     private static String describe(InvariantResult failure) {

@@ -14,10 +14,12 @@ import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.specification.RuleResult.Status;
+import hearsay.simulations.step.Step;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
@@ -26,6 +28,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 public final class RuleRuns {
 
     private final Scenario scenario;
+    private final Optional<Step.Requires> unmet;
     private final TestedServer server;
     private final SeedRange seeds;
     private final boolean needsDiagram;
@@ -33,7 +36,16 @@ public final class RuleRuns {
 
     /// @throws hearsay.simulations.story.BadStory if the test cannot run on the server
     public RuleRuns(Scenario test, TestedServer server, SeedRange seeds, boolean needsDiagram) {
-        scenario = server.apply(test).withCriteria(Criteria.ALL_CONCLUSIVE.with(test.criteria()));
+        unmet =
+                test.expectations().requirements().stream()
+                        .filter(each ->
+                                !each.isMetBy(server.releaseIn(test), server.program().isPresent()))
+                        .findFirst();
+        scenario =
+                unmet.isPresent()
+                        ? test.withoutCriteria()
+                        : server.apply(test)
+                                .withCriteria(Criteria.ALL_CONCLUSIVE.with(test.criteria()));
         this.server = server;
         this.seeds = seeds;
         this.needsDiagram = needsDiagram;
@@ -44,6 +56,8 @@ public final class RuleRuns {
     }
 
     private SeedResult simulate(long seed) {
+        if (unmet.isPresent())
+            return new SeedResult(seed, List.of(), List.of(), 0, 0, Optional.empty());
         try {
             RunResult run = ScenarioRun.of(scenario, seed);
             SeedResult summary = SeedResult.of(run);
@@ -61,6 +75,8 @@ public final class RuleRuns {
 
     /// Presents the verdict on the [#variant], with the first of its worst runs.
     public RuleResult resultOf(VariantResults results) {
+        if (unmet.isPresent())
+            return new RuleResult(Status.NOT_APPLICABLE, seeds.from(), unmet.get().describe());
         Verdict verdict = results.verdict();
         RuleResult worst = worstRunOf(results);
         List<String> lines = new ArrayList<>();

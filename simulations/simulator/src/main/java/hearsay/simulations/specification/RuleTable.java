@@ -51,13 +51,23 @@ record RuleTable(List<TestedServer> servers, List<Row> rows, Verdict verdict, St
         }
     }
 
+    static final String NO_RUN = "No test applies to these servers. Choose another with --server.";
+
+    static boolean hasNoRun(List<Row> rows) {
+        return rows.stream()
+                .flatMap(row -> row.cells.stream())
+                .allMatch(cell -> cell.result.status() == Status.NOT_APPLICABLE);
+    }
+
     long count(int server, Status status) {
         return rows.stream().filter(row -> row.cells.get(server).result.status() == status).count();
     }
 
     String describeServers() {
+        if (hasNoRun(rows)) return NO_RUN;
         return rows.stream()
                 .flatMap(row -> row.cells.stream())
+                .filter(cell -> cell.result.status() != Status.NOT_APPLICABLE)
                 .map(Cell::ranOn)
                 .distinct()
                 .collect(Collectors.joining(", ", "The tests ran on ", "."));

@@ -7,11 +7,13 @@ import hearsay.simulations.protocol.FieldType;
 import hearsay.simulations.protocol.Occurrence;
 import hearsay.simulations.syntax.SpellingSuggester;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /// A condition on one field, from `with { … }`.
@@ -48,7 +50,7 @@ public record FieldCondition(String field, String text) {
     ///
     /// @param saved the type of each value that earlier steps save
     /// @param words the words that the field can have in this world
-    public void validate(Map<String, FieldType> saved, List<String> ports, List<String> words) {
+    public void validate(Map<String, FieldType> saved, List<String> nodes, List<String> words) {
         FieldType type = FieldType.of(field);
         List<String> names =
                 saved.keySet().stream().filter(name -> saved.get(name) == type).toList();
@@ -67,10 +69,7 @@ public record FieldCondition(String field, String text) {
                     }
                     case NODES ->
                             requireOneOf(
-                                    term,
-                                    Stream.of(ports, names, List.of(FieldType.NONE))
-                                            .flatMap(List::stream)
-                                            .toList());
+                                    term, Stream.concat(nodes.stream(), names.stream()).toList());
                     case WORDS -> requireOneOf(term, words);
                     case SLOTS -> {
                         var unused = parseSlots(term);
@@ -90,17 +89,71 @@ public record FieldCondition(String field, String text) {
     /// A field that is absent, as for a node that is unknown, meets no condition.
     boolean holdsFor(Occurrence occurrence, Map<String, String> saved) {
         String actual = occurrence.fields().get(field);
-        return actual != null
-                && clauses().stream()
-                        .allMatch(clause ->
-                                clause.isNegated
-                                        != clause.alternatives.stream()
-                                                .anyMatch(term ->
-                                                        matches(
-                                                                term,
-                                                                actual,
-                                                                saved,
-                                                                clause.isNegated)));
+        return actual != null && holdsFor(actual, saved);
+    }
+
+    /// Returns the values and comparisons that the condition has.
+    public List<String> terms() {
+        return clauses().stream()
+                .flatMap(clause -> clause.alternatives.stream())
+                .distinct()
+                .toList();
+    }
+
+    /// Returns whether some value meets the condition. It is enough to try those near its terms.
+    public boolean canHold(Map<String, String> saved) {
+        Stream<String> values =
+                switch (FieldType.of(field)) {
+                    case NUMBER ->
+                            terms().stream()
+                                    .mapToLong(term -> boundOf(parseComparison(term), saved))
+                                    .flatMap(bound -> LongStream.of(0, bound - 1, bound, bound + 1))
+                                    .filter(number -> number >= 0 || field.equals("offset"))
+                                    .mapToObj(Long::toString);
+                    case NODES, WORDS -> elementsToTry(saved);
+                    case SLOTS -> Stream.of(FieldType.NONE, allowedSlots(saved));
+                    case TEXT -> Stream.empty();
+                };
+        return FieldType.of(field) == FieldType.TEXT
+                ? !text.equals(NOT + "*")
+                : values.anyMatch(value -> holdsFor(value, saved));
+    }
+
+    private Stream<String> elementsToTry(Map<String, String> saved) {
+        List<String> elements =
+                new ArrayList<>(
+                        FieldType.of(field) == FieldType.WORDS
+                                ? FieldType.wordsOf(field)
+                                : List.of("another-node"));
+        terms().forEach(term ->
+                elements.addAll(List.of(saved.getOrDefault(term, term).split(" "))));
+        if (!FieldType.hasSeveralValues(field)) return elements.stream();
+        elements.removeAll(negatedTerms(saved));
+        elements.removeIf(FieldType.NONE::equals);
+        return Stream.of(FieldType.NONE, String.join(" ", elements));
+    }
+
+    private String allowedSlots(Map<String, String> saved) {
+        SlotSet allowed = SlotSet.ALL;
+        for (String term : negatedTerms(saved)) allowed = allowed.minus(parseSlots(term));
+        return FieldType.format(allowed);
+    }
+
+    private List<String> negatedTerms(Map<String, String> saved) {
+        return clauses().stream()
+                .filter(Clause::isNegated)
+                .flatMap(clause -> clause.alternatives.stream())
+                .map(term -> saved.getOrDefault(term, term))
+                .toList();
+    }
+
+    private boolean holdsFor(String actual, Map<String, String> saved) {
+        return clauses().stream()
+                .allMatch(clause ->
+                        clause.isNegated
+                                != clause.alternatives.stream()
+                                        .anyMatch(term ->
+                                                matches(term, actual, saved, clause.isNegated)));
     }
 
     private boolean matches(
@@ -121,20 +174,27 @@ public record FieldCondition(String field, String text) {
         };
     }
 
-    static boolean matchesGlob(String pattern, String actual) {
+    public static boolean matchesGlob(String pattern, String actual) {
         return pattern.equals("*")
                 || Glob.matches(
                         pattern.getBytes(StandardCharsets.UTF_8),
                         actual.getBytes(StandardCharsets.UTF_8));
     }
 
+    private static MatchResult parseComparison(String term) {
+        return COMPARISON.matcher(term).results().findFirst().orElseThrow();
+    }
+
+    private static long boundOf(MatchResult comparison, Map<String, String> saved) {
+        long base = Long.parseLong(saved.getOrDefault(comparison.group(2), comparison.group(2)));
+        return comparison.group(3) == null
+                ? base
+                : base + Long.parseLong(comparison.group(3) + comparison.group(4));
+    }
+
     private static boolean compare(long actual, String term, Map<String, String> saved) {
-        MatchResult parts = COMPARISON.matcher(term).results().findFirst().orElseThrow();
-        long expected =
-                Long.parseLong(saved.getOrDefault(parts.group(2), parts.group(2)))
-                        + (parts.group(3) == null
-                                ? 0
-                                : Long.parseLong(parts.group(3) + parts.group(4)));
+        MatchResult parts = parseComparison(term);
+        long expected = boundOf(parts, saved);
         String operator = parts.group(1);
         if (actual == expected) return operator.isEmpty() || operator.endsWith("=");
         return operator.startsWith(actual < expected ? "<" : ">");

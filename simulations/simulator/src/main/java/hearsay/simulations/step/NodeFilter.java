@@ -1,46 +1,147 @@
 package hearsay.simulations.step;
 
 import hearsay.simulations.fault.TargetSelector;
+import hearsay.simulations.fault.TargetSelector.ReplicaOf.Rank;
 import hearsay.simulations.fault.TargetSelectorText;
 import hearsay.simulations.testbed.ScenarioTestbed;
 import java.util.List;
-import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 
 /// The nodes that a step is about: a target or a saved name, or all nodes but those.
 ///
 /// @param savedName "" if the target applies
-public record NodeFilter(boolean isNegated, String savedName, TargetSelector target) {
+/// @param join how the members of the target are joined, if it is a list
+public record NodeFilter(boolean isNegated, String savedName, TargetSelector target, Join join) {
+    /// The filter of a step that names no nodes.
+    public static final NodeFilter ANY =
+            new NodeFilter(
+                    false, "", new TargetSelector.Any(1, TargetSelector.Role.NODE), Join.COMMA);
 
-    public static final NodeFilter ANY = new NodeFilter(false, "", TargetSelector.EVERYONE);
+    public enum Join {
+        COMMA(", "),
+        AND(" and "),
+        OR(" or ");
 
-    NodeFilter shiftPorts(int offset) {
-        return new NodeFilter(isNegated, savedName, target.shiftPorts(offset));
+        private final String text;
+
+        Join(String text) {
+            this.text = text;
+        }
     }
 
-    /// Returns the ports by the current roles.
-    List<Integer> resolve(ScenarioTestbed testbed, Map<String, String> saved, List<Integer> it) {
-        if (equals(ANY)) return testbed.ports();
-        List<String> names =
-                savedName.isEmpty()
-                        ? testbed
-                                .roles()
-                                .resolve(
-                                        target,
-                                        it,
-                                        testbed.lastWinner().stream().toList(),
-                                        new SplittableRandom(0))
-                                .stream()
-                                .map(String::valueOf)
-                                .toList()
-                        : List.of(saved.getOrDefault(savedName, "").split(" "));
+    public NodeFilter {
+        for (TargetSelector member : target.members())
+            if ((join == Join.AND && !widen(member).equals(member))
+                    || (join == Join.OR && (isAll(member) || countOf(member) > 1)))
+                throw new IllegalArgumentException(
+                        "'%s' cannot be joined with '%s'; expected single nodes, or a step for each part"
+                                .formatted(TargetSelectorText.of(member), join.text.strip()));
+    }
+
+    NodeFilter shiftPorts(int offset) {
+        return new NodeFilter(isNegated, savedName, target.shiftPorts(offset), join);
+    }
+
+    /// Returns the receivers of a command. Here, `any` is a random choice, as in a fault.
+    List<Integer> resolve(StepContext context) {
+        return resolve(target, context);
+    }
+
+    /// Returns the nodes that a pattern looks at. Here, `any` stands for each candidate.
+    ///
+    /// @param defaultQuorum applies unless the filter [says][#hasQuantifier] how many nodes it
+    ///   needs
+    NodeSelection select(StepContext context, int defaultQuorum) {
+        List<Integer> ports = resolve(widen(target), context);
+        if (!hasQuantifier()) return new NodeSelection(ports, defaultQuorum);
+        if (needsEach()) return new NodeSelection(ports, NodeSelection.EACH);
+        int quorum =
+                switch (target) {
+                    case TargetSelector.Majority majority -> ports.size() / 2 + 1;
+                    case TargetSelector.Minority minority -> Math.max(1, (ports.size() - 1) / 2);
+                    default -> countOf(target);
+                };
+        return new NodeSelection(ports, quorum);
+    }
+
+    /// Returns whether the filter says how many of its nodes must match.
+    boolean hasQuantifier() {
+        return !isNegated
+                && savedName.isEmpty()
+                && (needsEach()
+                        || join == Join.OR
+                        || target.members().stream()
+                                .noneMatch(member -> widen(member).equals(member)));
+    }
+
+    private boolean needsEach() {
+        return join == Join.AND
+                || (widen(target).equals(target)
+                        && target.members().stream().anyMatch(NodeFilter::isAll));
+    }
+
+    private static boolean isAll(TargetSelector target) {
+        return switch (target) {
+            case TargetSelector.All all -> true;
+            case TargetSelector.ReplicaOf replica -> replica.rank() == Rank.EVERY;
+            case TargetSelector.WithReplicas shards -> isAll(shards.masters());
+            default -> false;
+        };
+    }
+
+    private static int countOf(TargetSelector target) {
+        return target instanceof TargetSelector.Any any ? any.count() : 1;
+    }
+
+    /// Replaces each random choice by its candidates.
+    private static TargetSelector widen(TargetSelector target) {
+        return switch (target) {
+            case TargetSelector.Any any -> new TargetSelector.All(any.role());
+            case TargetSelector.AnyPlace place -> TargetSelector.EVERYONE;
+            case TargetSelector.Majority majority ->
+                    new TargetSelector.All(TargetSelector.Role.MASTER);
+            case TargetSelector.Minority minority ->
+                    new TargetSelector.All(TargetSelector.Role.MASTER);
+            case TargetSelector.ReplicaOf replica ->
+                    replica.rank() == Rank.ANY
+                            ? new TargetSelector.ReplicaOf(replica.slot(), Rank.EVERY)
+                            : replica;
+            case TargetSelector.WithReplicas shards ->
+                    new TargetSelector.WithReplicas(widen(shards.masters()));
+            case TargetSelector.PlaceOf place ->
+                    new TargetSelector.PlaceOf(place.area(), widen(place.nodes()));
+            case TargetSelector.Union union ->
+                    TargetSelector.union(
+                            union.selectors().stream().map(NodeFilter::widen).toList());
+            default -> target;
+        };
+    }
+
+    private List<Integer> resolve(TargetSelector selector, StepContext context) {
+        ScenarioTestbed testbed = context.testbed;
+        List<String> names;
+        if (!savedName.isEmpty()) {
+            names = List.of(context.saved.getOrDefault(savedName, "").split(" "));
+        } else if (!isNegated && selector.equals(TargetSelector.EVERYONE)) {
+            return testbed.ports();
+        } else {
+            List<Integer> winner = testbed.lastWinner().stream().toList();
+            List<Integer> ports =
+                    testbed.roles()
+                            .resolve(selector, context.it(), winner, new SplittableRandom(0));
+            names = ports.stream().map(String::valueOf).toList();
+        }
         return testbed.ports().stream()
                 .filter(port -> names.contains(port.toString()) != isNegated)
                 .toList();
     }
 
     String format() {
-        return (isNegated ? "not " : "")
-                + (savedName.isEmpty() ? TargetSelectorText.of(target) : savedName);
+        String members =
+                target.members().stream()
+                        .map(TargetSelectorText::of)
+                        .collect(Collectors.joining(join.text));
+        return (isNegated ? "not " : "") + (savedName.isEmpty() ? members : savedName);
     }
 }

@@ -1,5 +1,6 @@
 package hearsay.simulations.step;
 
+import hearsay.gossip.version.Release;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.ScheduledFault;
 import java.time.Duration;
@@ -25,10 +26,40 @@ public record Step(int line, Action action, Optional<KnownFailure> knownFailure)
     /// Sends a command to each selected node.
     ///
     /// @param reply a glob pattern; if empty, any reply but an error will do
-    /// @param within for how long the command is repeated until its reply matches
+    /// @param within for how long the reply may take, and the command is repeated until it matches
+    /// @param client the name of a connection of its own; "" for the shared one
+    /// @param isPending whether the reply is left to a later step
     public record Send(
-            NodeFilter nodes, Fault.Order command, Optional<String> reply, Duration within)
+            NodeFilter nodes,
+            Fault.Order command,
+            Optional<String> reply,
+            Duration within,
+            String client,
+            boolean isPending)
             implements Action {}
+
+    /// Takes the next reply of a named client, which must match as that of a [Send].
+    public record ExpectReply(String client, Optional<String> reply, Duration within)
+            implements Action {}
+
+    /// Checks that a named client receives nothing, and stays connected.
+    public record NeverReply(String client, Duration duration) implements Action {}
+
+    /// Limits a test to some servers.
+    ///
+    /// @param releases empty for any real server
+    public record Requires(Optional<ReleaseRanges> releases, String reason) implements Action {
+        public static final String REAL_SERVER = "real-server";
+
+        public boolean isMetBy(Release release, boolean isRealServer) {
+            return releases.map(ranges -> ranges.contains(release)).orElse(isRealServer);
+        }
+
+        public String describe() {
+            return "The test needs %s. %s"
+                    .formatted(releases.map(ReleaseRanges::text).orElse("a real server"), reason);
+        }
+    }
 
     /// @param saves the field whose value each name receives
     public record Expect(
@@ -57,14 +88,20 @@ public record Step(int line, Action action, Optional<KnownFailure> knownFailure)
 
     /// Returns whether the step states something about the servers.
     public boolean isCheck() {
-        return pattern().isPresent() || (action instanceof Send send && send.reply().isPresent());
+        return pattern().isPresent()
+                || action instanceof ExpectReply
+                || action instanceof NeverReply
+                || (action instanceof Send send && send.reply().isPresent());
     }
 
     /// Returns the longest time that the step waits.
     public Duration timeLimit() {
         return switch (action) {
             case Inject inject -> Duration.ZERO;
+            case Requires requires -> Duration.ZERO;
             case Send send -> send.within();
+            case ExpectReply expect -> expect.within();
+            case NeverReply never -> never.duration();
             case Expect expect -> expect.within();
             case Never never -> never.duration();
             case Wait(var duration) -> duration;
@@ -92,12 +129,24 @@ public record Step(int line, Action action, Optional<KnownFailure> knownFailure)
                 switch (action) {
                     case Inject(var fault, var isOptional) ->
                             new Inject(fault.shiftPorts(offset), isOptional);
-                    case Send(var nodes, var command, var reply, var within) ->
+                    case Send(
+                                    var nodes,
+                                    var command,
+                                    var reply,
+                                    var within,
+                                    var client,
+                                    var isPending) ->
                             new Send(
                                     nodes.shiftPorts(offset),
                                     command.shiftPorts(offset),
                                     reply.map(shift),
-                                    within);
+                                    within,
+                                    client,
+                                    isPending);
+                    case ExpectReply(var client, var reply, var within) ->
+                            new ExpectReply(client, reply.map(shift), within);
+                    case NeverReply never -> never;
+                    case Requires requires -> requires;
                     case Expect(var pattern, var within, var saves) ->
                             new Expect(pattern.shiftPorts(offset, shift), within, saves);
                     case Never(var pattern, var duration) ->

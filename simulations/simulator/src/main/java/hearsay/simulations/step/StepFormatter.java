@@ -5,6 +5,7 @@ import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.syntax.FaultFormatter;
 import hearsay.simulations.text.CommandRedactor;
 import java.util.Map;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -15,16 +16,18 @@ public final class StepFormatter {
     private StepFormatter() {}
 
     public static String of(Step step) {
-        String mark =
-                step.knownFailure()
-                        .map(known ->
-                                ", fails-on = %s, %s = %s"
-                                        .formatted(
-                                                quote(known.releases()),
-                                                known.isBug() ? "bug" : "because",
-                                                quote(known.reason())))
-                        .orElse("");
+        String mark = step.knownFailure().map(StepFormatter::of).orElse("");
         return "{ " + of(step.action(), UnaryOperator.identity()) + mark + " }";
+    }
+
+    private static String of(KnownFailure known) {
+        return option("fails-on", Optional.of(known.releases().text()))
+                + option(known.isBug() ? "bug" : "because", Optional.of(known.reason()))
+                + option("instead", known.instead());
+    }
+
+    private static String option(String key, Optional<String> value) {
+        return value.map(text -> ", " + key + " = " + quote(text)).orElse("");
     }
 
     /// Returns the form for reports, which has no passwords.
@@ -40,13 +43,34 @@ public final class StepFormatter {
                                     .map(time -> ", for = " + Quantities.of(time))
                                     .orElse("")
                             + (isOptional ? ", optional = yes" : "");
-            case Step.Send(var nodes, var order, var reply, var within) ->
+            case Step.Send(
+                            var nodes,
+                            var order,
+                            var reply,
+                            var within,
+                            var client,
+                            var isPending) ->
                     "send = "
                             + quote(nodes.format())
+                            + (client.isEmpty() ? "" : ", client = " + quote(client))
                             + ", command = "
                             + quote(formatCommand.apply(order.command()))
-                            + reply.map(text -> ", reply = " + quote(text)).orElse("")
+                            + (isPending ? ", pending = yes" : "")
+                            + option("reply", reply)
                             + (within.isZero() ? "" : ", within = " + Quantities.of(within));
+            case Step.ExpectReply(var client, var reply, var within) ->
+                    "expect = reply, client = %s%s, within = %s"
+                            .formatted(
+                                    quote(client), option("reply", reply), Quantities.of(within));
+            case Step.NeverReply(var client, var duration) ->
+                    "never = reply, client = %s, for = %s"
+                            .formatted(quote(client), Quantities.of(duration));
+            case Step.Requires(var releases, var reason) ->
+                    "requires = "
+                            + quote(
+                                    releases.map(ReleaseRanges::text)
+                                            .orElse(Step.Requires.REAL_SERVER))
+                            + option("because", Optional.of(reason));
             case Step.Expect(var pattern, var within, var saves) ->
                     "expect = "
                             + of(pattern)

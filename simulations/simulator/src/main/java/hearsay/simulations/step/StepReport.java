@@ -13,9 +13,12 @@ import java.util.stream.Stream;
 /// @param results one for each step, with groups flattened
 /// @param trace the messages and events for a sequence diagram
 /// @param gaps one sentence for each fault that had no effect
-public record StepReport(List<Result> results, List<Occurrence> trace, List<String> gaps) {
+/// @param warnings one sentence for each step that may check less than it seems to
+public record StepReport(
+        List<Result> results, List<Occurrence> trace, List<String> gaps, List<String> warnings) {
 
-    public static final StepReport NONE = new StepReport(List.of(), List.of(), List.of());
+    public static final StepReport NONE =
+            new StepReport(List.of(), List.of(), List.of(), List.of());
 
     public enum Status {
         PASSED,

@@ -1,6 +1,5 @@
 package hearsay.simulations.step;
 
-import hearsay.client.connection.Reply;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.NodeNames;
 import hearsay.simulations.nemesis.FaultScheduler;
@@ -12,7 +11,6 @@ import hearsay.simulations.step.StepReport.Result;
 import hearsay.simulations.step.StepReport.Status;
 import hearsay.simulations.testbed.Operator;
 import hearsay.simulations.testbed.ScenarioTestbed;
-import hearsay.simulations.text.CommandRedactor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,19 +18,14 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 
 /// Runs the steps of a scenario in order, until one fails. It never blocks, so it works in virtual
 /// and in real time.
 public final class StepRunner {
 
-    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-
     /// Longer than any timeout of a connection.
     private static final Duration GRACE_PERIOD = Duration.ofMinutes(1);
-
-    private static final String NO_REPLY = "(no reply)";
 
     private record Injected(Step step, Injection injection) {}
 
@@ -41,8 +34,8 @@ public final class StepRunner {
     private final FaultScheduler scheduler;
     private final StepContext context;
 
-    /// Stays open, so that commands such as ASKING and MULTI affect later ones.
-    private final Operator.Session session;
+    private final CommandSteps commands;
+    private final Predicate<Step.Requires> isMet;
 
     private final Map<Step, Result> results = new IdentityHashMap<>(); // never iterated
     private final List<Injected> injected = new ArrayList<>();
@@ -54,19 +47,37 @@ public final class StepRunner {
 
     /// @param names learns the IDs of the nodes
     public StepRunner(
-            List<Step> steps, ScenarioTestbed testbed, FaultScheduler scheduler, NodeNames names) {
+            List<Step> steps,
+            ScenarioTestbed testbed,
+            FaultScheduler scheduler,
+            NodeNames names,
+            Predicate<Step.Requires> isMet) {
+        this.isMet = isMet;
         this.steps = steps;
         this.testbed = testbed;
         this.scheduler = scheduler;
         context = new StepContext(testbed, names);
-        session = testbed.operator().open();
+        commands = new CommandSteps(context, scheduler, this::end);
     }
 
     public void begin() {
         pendingCount = testbed.ports().size();
-        for (int port : testbed.ports())
+        long startNanos = testbed.nanos();
+        for (int port : testbed.ports()) {
+            Operator.Session session = testbed.operator().open();
             ViewQuery.learnId(
-                    session, port, context.isSentinel(port), context.names, this::onPartDone);
+                    session,
+                    port,
+                    context.isSentinel(port),
+                    context.names,
+                    () -> {
+                        session.close();
+                        long takenNanos = testbed.nanos() - startNanos;
+                        if (takenNanos < CommandSteps.REPLY_TIMEOUT_NANOS)
+                            context.exchangeNanos = takenNanos;
+                        onPartDone();
+                    });
+        }
     }
 
     public boolean isOver() {
@@ -80,7 +91,7 @@ public final class StepRunner {
     /// Is called in the middle of a node's turn, so the steps go on only after it.
     public void onOccurrence(Occurrence occurrence) {
         if (isOver) return;
-        context.add(occurrence);
+        context.log.add(occurrence);
         if (isScanScheduled || watches.isEmpty()) return;
         isScanScheduled = true;
         context.after(
@@ -92,7 +103,7 @@ public final class StepRunner {
     }
 
     private void beginNext() {
-        watches.forEach(watch -> context.advanceTo(watch.unmetUntilNanos()));
+        watches.forEach(watch -> context.log.hideBefore(watch.metNanos()));
         watches = List.of();
         if (++current == steps.size()) {
             finish();
@@ -108,18 +119,18 @@ public final class StepRunner {
                 });
         switch (step.action()) {
             case Step.Inject inject -> inject(step, inject);
-            case Step.Send send -> {
-                List<Integer> ports = context.resolve(send.nodes());
-                context.forgetPast();
-                pendingCount = ports.size();
-                if (ports.isEmpty()) end(step, Status.UNDECIDED, "It selects no node.");
-                for (int port : ports) send(step, send, port, testbed.nanos());
+            case Step.Requires requires -> {
+                if (isMet.test(requires)) end(step, Status.PASSED, "");
+                else end(step, Status.UNDECIDED, requires.describe());
             }
+            case Step.Send send -> send(step, send);
+            case Step.ExpectReply expect -> commands.expectReply(step, expect);
+            case Step.NeverReply never -> commands.neverReply(step, never);
             case Step.Wait(var duration) ->
                     context.after(
                             duration.toNanos(),
                             () -> {
-                                context.forgetPast();
+                                context.log.hideAll(testbed.nanos());
                                 end(step, Status.PASSED, "");
                             });
             default -> {
@@ -129,7 +140,7 @@ public final class StepRunner {
                                 .sorted(
                                         Comparator.comparing(
                                                 each -> each.action() instanceof Step.Expect))
-                                .map(each -> new Watch(context, each, this::end))
+                                .map(each -> Watch.of(context, each, this::end))
                                 .toList();
                 pendingCount = watches.size();
                 watches.forEach(Watch::begin);
@@ -138,7 +149,7 @@ public final class StepRunner {
     }
 
     private void inject(Step step, Step.Inject inject) {
-        context.forgetPast();
+        context.log.hideAll(testbed.nanos());
         long startNanos = testbed.nanos();
         var cause =
                 Optional.of(context.it())
@@ -156,50 +167,17 @@ public final class StepRunner {
         else end(new Result(step, Status.PASSED, startNanos, ""));
     }
 
-    private void send(Step step, Step.Send send, int port, long startNanos) {
-        if (isOver) return;
-        String command = send.command().command();
-        scheduler.call(
-                session,
-                port,
-                command,
-                reply -> {
-                    String text = reply.map(StepRunner::textOf).orElse(NO_REPLY);
-                    boolean isAccepted =
-                            reply.map(each -> !(each instanceof Reply.Failure))
-                                    .orElse(command.strip().matches("(?i)shutdown.*"));
-                    boolean isMet =
-                            send.reply()
-                                    .map(pattern ->
-                                            reply.isEmpty()
-                                                    ? pattern.equals(NO_REPLY)
-                                                    : FieldCondition.matchesGlob(
-                                                            pattern,
-                                                            context.names.replaceIds(text)))
-                                    .orElse(isAccepted);
-                    // An error may quote a password.
-                    String detail =
-                            port
-                                    + " answered: "
-                                    + (isAccepted || CommandRedactor.ofLine(command).equals(command)
-                                            ? context.names.replaceIds(text)
-                                            : text.split(" ", 2)[0]);
-                    if (isMet) end(new Result(step, Status.PASSED, startNanos, detail));
-                    else if (testbed.nanos() - startNanos < send.within().toNanos())
-                        context.after(RETRY_NANOS, () -> send(step, send, port, startNanos));
-                    else end(step, Status.FAILED, detail);
-                });
-    }
-
-    private static String textOf(Reply reply) {
-        return switch (reply) {
-            case Reply.Array(var items) ->
-                    items.stream().map(StepRunner::textOf).collect(Collectors.joining(" "));
-            case Reply.Bulk bulk -> bulk.text();
-            case Reply.Failure(var text) -> text;
-            case Reply.Int number -> number.text();
-            default -> reply.pretty();
-        };
+    private void send(Step step, Step.Send send) {
+        List<Integer> ports = commands.receiversOf(send);
+        pendingCount = ports.size();
+        if (ports.isEmpty()) end(step, Status.UNDECIDED, "It selects no node.");
+        else if (ports.size() > 1 && !send.client().isEmpty())
+            end(
+                    step,
+                    Status.UNDECIDED,
+                    "A named client connects to one node, but the step selects %s."
+                            .formatted(ports.size()));
+        else for (int port : ports) commands.send(step, send, port);
     }
 
     private void end(Step step, Status status, String detail) {
@@ -220,7 +198,7 @@ public final class StepRunner {
     private void finish() {
         isOver = true;
         watches.forEach(Watch::cancel);
-        session.close();
+        commands.close();
     }
 
     private void giveUp(String reason) {
@@ -247,8 +225,12 @@ public final class StepRunner {
                                 results.getOrDefault(
                                         step, new Result(step, Status.NOT_REACHED, 0, "")))
                         .toList(),
-                context.trace(occurrence ->
-                        watches.stream().anyMatch(watch -> watch.isAbout(occurrence))),
-                gaps);
+                context.log.trace(this::isWatched).stream().map(context::withPorts).toList(),
+                gaps,
+                List.copyOf(context.warnings));
+    }
+
+    private boolean isWatched(Occurrence occurrence) {
+        return watches.stream().anyMatch(watch -> watch.isAbout(occurrence));
     }
 }

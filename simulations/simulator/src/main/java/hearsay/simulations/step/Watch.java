@@ -2,39 +2,28 @@ package hearsay.simulations.step;
 
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.protocol.Occurrence;
-import hearsay.simulations.protocol.ViewQuery;
+import hearsay.simulations.protocol.Participants;
 import hearsay.simulations.step.StepReport.Status;
-import hearsay.simulations.testbed.Operator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /// An `expect` or a `never` in progress.
-final class Watch {
+abstract sealed class Watch permits OccurrenceWatch, ViewWatch {
+    static final int MAX_LISTED = 10;
 
-    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
-
-    /// The logs of real processes are read with a delay.
-    private static final long LOG_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-
-    private static final int MAX_LISTED = 10;
-
-    private final StepContext context;
-    private final Step step;
-    private final OccurrencePattern pattern;
+    final StepContext context;
+    final Step step;
+    final OccurrencePattern pattern;
+    final NodeSelection nodes;
+    final NodeSelection others;
+    final long deadlineNanos;
+    private final Matches matches;
     private final Consumer<StepReport.Result> onEnd;
-    private final List<Integer> nodes;
-    private final List<Integer> others;
-    private final long deadlineNanos;
-    private final List<Poller> pollers = new ArrayList<>();
-    private int nextIndex;
-    private long unmetUntilNanos;
+    private long metNanos;
     private boolean isOver;
 
     Watch(StepContext context, Step step, Consumer<StepReport.Result> onEnd) {
@@ -42,76 +31,102 @@ final class Watch {
         this.step = step;
         this.onEnd = onEnd;
         pattern = step.pattern().orElseThrow();
-        nodes = context.resolve(pattern.nodes());
-        others = context.resolve(pattern.others().orElse(NodeFilter.ANY));
+        String name = pattern.name();
+        nodes =
+                select(pattern.nodes())
+                        .filter(port -> Participants.canCause(name, context.isSentinel(port)));
+        others =
+                pattern.isMessage()
+                        ? select(pattern.others().orElse(NodeFilter.ANY))
+                                .filter(port ->
+                                        Participants.canReceive(name, context.isSentinel(port)))
+                        : pattern.others()
+                                .map(this::select)
+                                .orElse(new NodeSelection(List.of(Matches.NO_NODE), 1));
+        matches = new Matches(nodes, others, pattern.isMessage());
         deadlineNanos = context.testbed.nanos() + step.timeLimit().toNanos();
-        nextIndex = context.firstVisible();
     }
 
-    void begin() {
+    static Watch of(StepContext context, Step step, Consumer<StepReport.Result> onEnd) {
+        return step.pattern().orElseThrow().isView()
+                ? new ViewWatch(context, step, onEnd)
+                : new OccurrenceWatch(context, step, onEnd);
+    }
+
+    private NodeSelection select(NodeFilter filter) {
+        NodeSelection selection = filter.select(context, pattern.isView() ? NodeSelection.EACH : 1);
+        if (!isNever()
+                && !selection.needsEach()
+                && selection.ports().size() > 1
+                && !filter.hasQuantifier()
+                && !filter.isNegated())
+            context.warn(
+                    step,
+                    "is met by any one node of '%s'. Join the nodes with 'or' if you mean that, or with 'and' if each must match."
+                            .formatted(filter.format()));
+        return selection;
+    }
+
+    final void begin() {
         if (isOver) return;
-        if (nodes.isEmpty() || others.isEmpty()) {
-            end(Status.UNDECIDED, "It selects no node.");
-            return;
-        }
-        if (!pattern.isView()) {
-            context.testbed.at(
-                    deadlineNanos + (context.testbed.runtime().isSimulated() ? 0 : LOG_DELAY_NANOS),
-                    () -> {
-                        scan();
-                        expire();
-                    });
-            scan();
-            return;
-        }
-        for (int node : nodes)
-            for (int subject : pattern.others().isPresent() ? others : List.of(node))
-                pollers.add(new Poller(node, subject));
-        pollers.forEach(Poller::poll);
+        if (nodes.ports().isEmpty() || others.ports().isEmpty())
+            end(
+                    Status.UNDECIDED,
+                    pattern.isView()
+                            ? "It selects no node."
+                            : "It selects no node at which %s can occur."
+                                    .formatted(pattern.name()));
+        else if (isNever()
+                && !pattern.conditions().stream().allMatch(each -> each.canHold(context.saved)))
+            end(Status.UNDECIDED, "Its conditions contradict each other." + describeSaved());
+        else start();
+    }
+
+    abstract void start();
+
+    /// Examines the messages and events that are new.
+    abstract void scan();
+
+    final boolean isNever() {
+        return step.action() instanceof Step.Never;
+    }
+
+    final boolean isOver() {
+        return isOver;
     }
 
     /// Returns the time from which the next step looks.
-    long unmetUntilNanos() {
-        return unmetUntilNanos;
+    final long metNanos() {
+        return metNanos;
     }
 
-    boolean isAbout(Occurrence occurrence) {
+    final boolean isAbout(Occurrence occurrence) {
         return occurrence.name().equals(pattern.name())
-                && nodes.contains(occurrence.node())
-                && (!occurrence.isMessage() || others.contains(occurrence.receiver()));
+                && nodes.ports().contains(occurrence.node())
+                && (!occurrence.isMessage() || others.ports().contains(occurrence.receiver()));
     }
 
-    private boolean matches(Occurrence occurrence) {
-        return isAbout(occurrence)
-                && pattern.conditions().stream()
-                        .allMatch(each -> each.holdsFor(occurrence, context.saved));
+    final boolean meetsConditions(Occurrence occurrence) {
+        return pattern.conditions().stream()
+                .allMatch(each -> each.holdsFor(occurrence, context.saved));
     }
 
-    /// Examines the messages and events that are new.
-    void scan() {
-        for (; !isOver && nextIndex < context.size(); nextIndex++) {
-            var found =
-                    context.get(nextIndex, pattern.name()::equals)
-                            .filter(each -> each.nanos() <= deadlineNanos && matches(each));
-            if (found.isEmpty()) continue;
-            context.markMatched(nextIndex);
-            unmetUntilNanos = found.get().nanos();
-            onMatch(found.get());
-        }
-    }
-
-    private void onMatch(Occurrence match) {
+    /// Counts a match, and returns whether the step needed it.
+    ///
+    /// @param other the receiver, the subject of a view, or [Matches#NO_NODE]
+    /// @param sinceNanos the earliest time at which it can have become true
+    final boolean onMatch(Occurrence match, int other, long sinceNanos) {
         if (!(step.action() instanceof Step.Expect expect)) {
-            end(
-                    Status.FAILED,
-                    "It occurred:\n"
-                            + format(match)
-                            + describeSaved()
-                            + list(
-                                    "Since the previous step:",
-                                    recent(name -> !StepContext.isRoutine(name))));
-            return;
+            end(Status.FAILED, "It occurred:\n" + format(match) + describeSaved() + listRecent());
+            return true;
         }
+        if (!matches.add(match.node(), other)) return false;
+        metNanos = Math.max(metNanos, sinceNanos);
+        if (matches.isComplete()) pass(expect, match);
+        return true;
+    }
+
+    private void pass(Step.Expect expect, Occurrence match) {
         for (var save : expect.saves().entrySet()) {
             String value =
                     switch (save.getValue()) {
@@ -131,65 +146,45 @@ final class Watch {
         end(Status.PASSED, format(match).strip());
     }
 
-    private void expire() {
-        if (isOver) return;
-        unmetUntilNanos = deadlineNanos;
-        if (step.action() instanceof Step.Never) {
-            end(Status.PASSED, "");
-            return;
-        }
-        var text =
-                new StringBuilder(
-                        "It did not occur within "
-                                + Quantities.of(step.timeLimit())
-                                + "."
-                                + describeSaved());
-        if (pattern.isView()) text.append(" The last answer:");
-        pollers.stream()
-                .filter(poller -> !poller.isMet)
-                .limit(MAX_LISTED)
-                .forEach(poller -> text.append('\n').append(poller.lastAnswer));
-        List<Occurrence> similar = recent(pattern.name()::equals);
-        if (similar.stream().anyMatch(this::isAbout))
-            similar = similar.stream().filter(this::isAbout).toList();
-        String evidence =
-                similar.isEmpty()
-                        ? list(
-                                "Since the previous step:",
-                                recent(name -> !StepContext.isRoutine(name)))
-                        : list("These came instead:", similar);
-        if (evidence.isEmpty() && !pattern.isView())
-            evidence =
-                    list(
-                            "Nothing came since the previous step. Before it:",
-                            context.trace(each -> false).stream()
-                                    .filter(this::involvesNodes)
-                                    .toList());
-        end(Status.FAILED, text + evidence);
+    final void passNever() {
+        metNanos = deadlineNanos;
+        end(Status.PASSED, "");
     }
 
-    private List<Occurrence> recent(Predicate<String> hasName) {
-        return IntStream.range(context.firstVisible(), context.size())
-                .boxed()
-                .flatMap(index -> context.get(index, hasName).stream())
-                .filter(each -> each.name().equals(pattern.name()) || involvesNodes(each))
+    final void failExpect(String evidence) {
+        end(
+                Status.FAILED,
+                "It did not occur within %s.".formatted(Quantities.of(step.timeLimit()))
+                        + matches.describeMissing()
+                        + describeSaved()
+                        + evidence);
+    }
+
+    final String listRecent() {
+        return list(
+                "Since the previous step:",
+                recent(each -> !context.log.isRoutine(each) && involvesNodes(each)));
+    }
+
+    final List<Occurrence> recent(Predicate<Occurrence> isWanted) {
+        return context.log.visibleFrom(0).stream()
+                .map(entry -> entry.occurrence)
+                .filter(isWanted)
                 .toList();
     }
 
-    private String list(String heading, List<Occurrence> occurrences) {
+    final String list(String heading, List<Occurrence> occurrences) {
         if (occurrences.isEmpty()) return "";
         int omitted = Math.max(0, occurrences.size() - MAX_LISTED);
-        return "\n"
-                + heading
-                + (omitted == 0 ? "" : "\n  … " + omitted + " earlier")
-                + occurrences.stream()
-                        .skip(omitted)
-                        .map(each -> "\n" + format(each))
-                        .collect(Collectors.joining());
+        var text = new StringBuilder("\n" + heading + (omitted == 0 ? "" : "\n  …"));
+        for (Occurrence each : occurrences.subList(omitted, occurrences.size()))
+            text.append('\n').append(format(context.withPorts(each)));
+        return text.toString();
     }
 
-    private boolean involvesNodes(Occurrence occurrence) {
-        return nodes.contains(occurrence.node()) || nodes.contains(occurrence.receiver());
+    final boolean involvesNodes(Occurrence occurrence) {
+        return nodes.ports().contains(occurrence.node())
+                || nodes.ports().contains(occurrence.receiver());
     }
 
     private String describeSaved() {
@@ -199,7 +194,7 @@ final class Watch {
     }
 
     /// Of a message, shows the first field, those that the step is about, and that it is held.
-    private String format(Occurrence occurrence) {
+    final String format(Occurrence occurrence) {
         var shown = new ArrayList<>(pattern.fields());
         occurrence.fields().keySet().stream().findFirst().ifPresent(shown::add);
         if ("yes".equals(occurrence.fields().get("held"))) shown.add("held");
@@ -210,89 +205,13 @@ final class Watch {
                 occurrence.describe(field -> !occurrence.isMessage() || shown.contains(field)));
     }
 
-    private void end(Status status, String detail) {
+    final void end(Status status, String detail) {
         if (isOver) return;
         cancel();
         onEnd.accept(new StepReport.Result(step, status, context.testbed.nanos(), detail));
     }
 
     void cancel() {
-        if (isOver) return;
         isOver = true;
-        pollers.forEach(poller -> poller.session.close());
-    }
-
-    /// Reads one view until the step ends. An `expect` needs all its views to match, and a `never`
-    /// fails if one does.
-    private final class Poller {
-        final Operator.Session session = context.testbed.operator().open();
-        final ViewQuery query;
-        String lastAnswer = "";
-        boolean isMet;
-        boolean hasFailed;
-        boolean isFinished;
-
-        Poller(int node, int subject) {
-            var wanted = new ArrayList<>(pattern.fields());
-            if (step.action() instanceof Step.Expect expect) wanted.addAll(expect.saves().values());
-            query = new ViewQuery(context.testbed, context.names, node, subject, wanted);
-        }
-
-        void poll() {
-            if (isOver) return;
-            boolean isSentinel = context.isSentinel(query.node());
-            if (!ViewQuery.fieldsOf(
-                            context.testbed.topology(), isSentinel, pattern.others().isEmpty())
-                    .containsAll(pattern.fields())) {
-                end(
-                        Status.UNDECIDED,
-                        "The view of %s does not have these fields.".formatted(query.node()));
-                return;
-            }
-            long askedNanos = context.testbed.nanos();
-            query.ask(
-                    session,
-                    isSentinel,
-                    fields ->
-                            onView(
-                                    new Occurrence(
-                                            context.testbed.nanos(),
-                                            ViewQuery.VIEW,
-                                            query.node(),
-                                            0,
-                                            fields),
-                                    askedNanos),
-                    this::onFailure);
-        }
-
-        private void onView(Occurrence view, long askedNanos) {
-            if (isOver) return;
-            hasFailed = false;
-            lastAnswer = format(view);
-            isMet = matches(view);
-            if (!isMet) unmetUntilNanos = Math.max(unmetUntilNanos, askedNanos);
-            if (isMet
-                    && (step.action() instanceof Step.Never
-                            || pollers.stream().allMatch(poller -> poller.isMet))) onMatch(view);
-            else next();
-        }
-
-        /// One failure is normal, because a Sentinel closes the clients of a node that it
-        /// reconfigures.
-        private void onFailure(String reason) {
-            isMet = false;
-            lastAnswer = "  %s did not give its view: %s".formatted(query.node(), reason);
-            if (step.action() instanceof Step.Expect) next();
-            else if (hasFailed) end(Status.UNDECIDED, lastAnswer.strip());
-            else context.after(0, this::poll);
-            hasFailed = true;
-        }
-
-        private void next() {
-            long remainingNanos = deadlineNanos - context.testbed.nanos();
-            isFinished = remainingNanos <= 0;
-            if (!isFinished) context.after(Math.min(POLL_NANOS, remainingNanos), this::poll);
-            else if (pollers.stream().allMatch(poller -> poller.isFinished)) expire();
-        }
     }
 }

@@ -7,9 +7,11 @@ import hearsay.gossip.version.Release;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.status.Observer;
 import hearsay.simulations.step.KnownFailure;
+import hearsay.simulations.step.ReleaseRanges;
 import hearsay.simulations.step.Step;
 import hearsay.simulations.story.BadStory;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -33,7 +35,7 @@ class StepsTest {
             textBlock =
                     """
                     0 | { expect = pong, from = master of slot 0, to = any replica }
-                    0 | { crash = 7000 }, { expect = VOTE }, { crash = it }, { never = pong, from = it, for = 1s }
+                    2 | { crash = 7000 }, { expect = VOTE }, { crash = it }, { never = pong, from = it, for = 1s }
                     1 | { never = ping, for = 2s }
                     1 | { expect = elected, within = 1s }
                     1 | { expect = ping, save { old = epoch } }, { expect = ping, with { epoch = "> old" }, within = 2s }
@@ -155,7 +157,12 @@ class StepsTest {
 
     @Test
     void mark_applies_only_within_its_ranges() {
-        var mark = new KnownFailure("redis, valkey >= 8.0 < 8.1.2", true, "a reason");
+        var mark =
+                new KnownFailure(
+                        new ReleaseRanges("redis, valkey >= 8.0 < 8.1.2"),
+                        true,
+                        "a reason",
+                        Optional.empty());
 
         assertThat(
                         Stream.of("7.2.9", "8.0.0", "8.1.1", "8.1.2")

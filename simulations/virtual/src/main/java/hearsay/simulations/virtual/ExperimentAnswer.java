@@ -115,7 +115,9 @@ record ExperimentAnswer(
 
     @Override
     public Optional<String> knownFailure() {
-        return rule.filter(result -> result.status().isKnownFailure())
+        return rule.filter(result ->
+                        result.status().isKnownFailure()
+                                || result.status() == RuleResult.Status.NOT_APPLICABLE)
                 .map(result -> result.status().label() + ": " + result.detail());
     }
 

@@ -1,0 +1,239 @@
+package hearsay.simulations.step;
+
+import hearsay.client.connection.Reply;
+import hearsay.simulations.nemesis.FaultScheduler;
+import hearsay.simulations.step.StepReport.Result;
+import hearsay.simulations.step.StepReport.Status;
+import hearsay.simulations.testbed.Processes;
+import hearsay.simulations.text.CommandRedactor;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/// Runs the steps that send commands and check replies.
+final class CommandSteps {
+    /// The time after which a command has `(no reply)`, unless its step allows more.
+    static final long REPLY_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long MIN_ARRIVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final String NO_REPLY = "(no reply)";
+    private static final String CLOSED = "(closed)";
+
+    private final StepContext context;
+    private final FaultScheduler scheduler;
+    private final Consumer<Result> onEnd;
+
+    /// The connections stay open, so that commands such as ASKING and MULTI affect later ones.
+    private final Map<Integer, StepClient> shared = new TreeMap<>();
+
+    private final Map<String, StepClient> named = new TreeMap<>();
+    private boolean isOver;
+
+    CommandSteps(StepContext context, FaultScheduler scheduler, Consumer<Result> onEnd) {
+        this.context = context;
+        this.scheduler = scheduler;
+        this.onEnd = onEnd;
+    }
+
+    /// Returns the nodes that a command goes to. A named client stays with its first node.
+    List<Integer> receiversOf(Step.Send send) {
+        StepClient client = named.get(send.client());
+        return client == null ? send.nodes().resolve(context) : List.of(client.port);
+    }
+
+    void send(Step step, Step.Send send, int port) {
+        new Exchange(step, send, port).begin();
+    }
+
+    void expectReply(Step step, Step.ExpectReply expect) {
+        StepClient client = Objects.requireNonNull(named.get(expect.client()));
+        client.await(
+                client::hasReply,
+                expect.within().toNanos(),
+                () -> {
+                    Answer answer = take(client, CLOSED);
+                    context.log.hideBefore(context.replyWrittenNanos());
+                    end(
+                            step,
+                            answer.matches(expect.reply()) ? Status.PASSED : Status.FAILED,
+                            answer.detail);
+                });
+    }
+
+    void neverReply(Step step, Step.NeverReply never) {
+        StepClient client = Objects.requireNonNull(named.get(never.client()));
+        client.await(
+                client::hasReply,
+                never.duration().toNanos(),
+                () -> {
+                    context.log.hideBefore(context.testbed.nanos());
+                    Processes processes = context.testbed.processes();
+                    if (client.hasReply() || client.isClosed())
+                        end(step, Status.FAILED, take(client, CLOSED).detail);
+                    else if (processes.isUp(client.port)
+                            && !processes.isPaused(client.port)
+                            && !client.isOutdated()) end(step, Status.PASSED, "");
+                    else
+                        end(
+                                step,
+                                Status.UNDECIDED,
+                                "No reply could have come, because %s was down or paused."
+                                        .formatted(client.port));
+                });
+    }
+
+    void close() {
+        isOver = true;
+        shared.values().forEach(StepClient::close);
+        named.values().forEach(StepClient::close);
+    }
+
+    private void end(Step step, Status status, String detail) {
+        onEnd.accept(new Result(step, status, context.testbed.nanos(), detail));
+    }
+
+    /// A reply, or the reason why there is none.
+    ///
+    /// @param detail the form for reports
+    private record Answer(boolean isReply, boolean isSuccess, String text, String detail) {
+        boolean matches(Optional<String> expected) {
+            return expected.map(glob ->
+                            isReply ? FieldCondition.matchesGlob(glob, text) : glob.equals(text))
+                    .orElse(isSuccess);
+        }
+    }
+
+    private Answer take(StepClient client, String textIfClosed) {
+        Optional<Reply> reply = client.takeReply();
+        String absence = client.isClosed() && client.wasOpened() ? textIfClosed : NO_REPLY;
+        String text =
+                reply.map(CommandSteps::textOf).map(context.names::replaceIds).orElse(absence);
+        boolean isError = reply.orElse(null) instanceof Reply.Failure;
+        String shown = isError && client.hasSentSecret ? text.split(" ", 2)[0] : text;
+        if (client.isIdle()) client.hasSentSecret = false;
+        return new Answer(
+                reply.isPresent(),
+                reply.isPresent() && !isError,
+                text,
+                client.port + " answered: " + shown);
+    }
+
+    private static String textOf(Reply reply) {
+        return switch (reply) {
+            case Reply.Array(var items) ->
+                    items.stream().map(CommandSteps::textOf).collect(Collectors.joining(" "));
+            case Reply.Bulk bulk -> bulk.text();
+            case Reply.Failure(var text) -> text;
+            case Reply.Int number -> number.text();
+            default -> reply.pretty();
+        };
+    }
+
+    /// A `send` to one node, with its repetitions.
+    private final class Exchange {
+        final Step step;
+        final Step.Send send;
+        final int port;
+        final String command;
+        final boolean isNamed;
+        final long startNanos = context.testbed.nanos();
+
+        Exchange(Step step, Step.Send send, int port) {
+            this.step = step;
+            this.send = send;
+            this.port = port;
+            command = send.command().command();
+            isNamed = !send.client().isEmpty();
+        }
+
+        void begin() {
+            if (isOver) return;
+            StepClient client =
+                    isNamed
+                            ? named.computeIfAbsent(
+                                    send.client(), name -> new StepClient(context.testbed, port))
+                            : sharedClient();
+            if (!client.isIdle() && !send.isPending()) {
+                end(
+                        step,
+                        Status.UNDECIDED,
+                        "The client has an earlier reply to read. Add { expect = reply, client = %s } before this step."
+                                .formatted(send.client()));
+                return;
+            }
+            context.log.hideAll(context.testbed.nanos());
+            client.hasSentSecret |= !CommandRedactor.ofLine(command).equals(command);
+            scheduler.call(client, port, command, reply -> {});
+            if (send.isPending())
+                client.await(client::wasOpened, REPLY_TIMEOUT_NANOS, () -> awaitArrival(client));
+            else client.await(client::hasReply, REPLY_TIMEOUT_NANOS, () -> onWaited(client));
+        }
+
+        private StepClient sharedClient() {
+            StepClient client = shared.get(port);
+            if (client != null && !client.isClosed() && !client.isOutdated() && client.isIdle())
+                return client;
+            if (client != null) client.close();
+            client = new StepClient(context.testbed, port);
+            shared.put(port, client);
+            return client;
+        }
+
+        /// The next step must not overtake a pending command.
+        private void awaitArrival(StepClient client) {
+            if (client.isClosed() || !client.wasOpened())
+                end(step, Status.FAILED, "The client has no connection to %s.".formatted(port));
+            else
+                context.after(
+                        Math.max(MIN_ARRIVAL_NANOS, 2 * context.exchangeNanos), () -> pass(""));
+        }
+
+        private void onWaited(StepClient client) {
+            boolean mayStillCome =
+                    !client.hasReply() && !client.isClosed() && (isNamed || !client.isOutdated());
+            if (mayStillCome
+                    && remainingNanos() > 0
+                    && !send.reply().equals(Optional.of(NO_REPLY))) {
+                client.await(
+                        client::hasReply,
+                        Math.min(RETRY_NANOS, remainingNanos()),
+                        () -> onWaited(client));
+                return;
+            }
+            Answer answer = take(client, isNamed ? CLOSED : NO_REPLY);
+            // A late reply must not be matched to a later command.
+            if (!answer.isReply && !isNamed) client.close();
+            boolean hasShutDown =
+                    !answer.isReply && send.reply().isEmpty() && command.matches("(?i)shutdown.*");
+            if (hasShutDown || answer.matches(send.reply())) onMatch(answer);
+            else if (remainingNanos() > 0) context.after(RETRY_NANOS, this::begin);
+            else end(step, Status.FAILED, answer.detail);
+        }
+
+        private void onMatch(Answer answer) {
+            context.log.hideBefore(context.replyWrittenNanos());
+            long takenNanos = context.replyWrittenNanos() - startNanos;
+            if (answer.isReply
+                    && send.within().isPositive()
+                    && takenNanos > send.within().toNanos() + RETRY_NANOS)
+                context.warn(
+                        step,
+                        "got its reply later than 'within' says, because a send waits at least 2s. To limit that time, use pending = yes and expect = reply.");
+            pass(answer.detail);
+        }
+
+        private long remainingNanos() {
+            return startNanos + send.within().toNanos() - context.testbed.nanos();
+        }
+
+        private void pass(String detail) {
+            onEnd.accept(new Result(step, Status.PASSED, startNanos, detail));
+        }
+    }
+}

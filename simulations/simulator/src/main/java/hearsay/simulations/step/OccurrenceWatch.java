@@ -1,0 +1,84 @@
+package hearsay.simulations.step;
+
+import hearsay.simulations.protocol.Occurrence;
+import hearsay.simulations.protocol.Participants;
+import hearsay.simulations.step.StepReport.Status;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/// Watches for a message or an event.
+final class OccurrenceWatch extends Watch {
+    /// The logs of real processes are read with a delay.
+    private static final long LOG_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final List<Boolean> runningSamples = new ArrayList<>();
+    private long nextNumber;
+
+    OccurrenceWatch(StepContext context, Step step, Consumer<StepReport.Result> onEnd) {
+        super(context, step, onEnd);
+    }
+
+    @Override
+    void start() {
+        if (isNever()) {
+            long intervalNanos = step.timeLimit().toNanos() / Participants.SAMPLE_COUNT;
+            // A sample at the deadline could count a node whose fault ends at that very moment.
+            for (int i = 0; i < Participants.SAMPLE_COUNT; i++)
+                context.after(i * intervalNanos + intervalNanos / 2, this::sample);
+            if (pattern.fields().contains("reason"))
+                context.warn(step, "also passes if a server words its reason differently.");
+        }
+        context.testbed.at(
+                deadlineNanos + (context.testbed.runtime().isSimulated() ? 0 : LOG_DELAY_NANOS),
+                this::expire);
+        scan();
+    }
+
+    private void sample() {
+        if (!isOver())
+            runningSamples.add(
+                    Participants.areRunning(
+                            pattern.name(),
+                            nodes.ports(),
+                            others.ports(),
+                            context.testbed.processes()));
+    }
+
+    @Override
+    void scan() {
+        if (isOver()) return;
+        for (var entry : context.log.visibleFrom(nextNumber)) {
+            if (isOver() || entry.occurrence.nanos() > deadlineNanos || !isAbout(entry.occurrence))
+                continue;
+            Occurrence found = context.withPorts(entry.occurrence);
+            if (meetsConditions(found) && onMatch(found, found.receiver(), found.nanos()))
+                entry.take();
+        }
+        nextNumber = context.log.count();
+    }
+
+    private void expire() {
+        scan();
+        if (isOver()) return;
+        if (!isNever()) failExpect(listOthers());
+        else if (Participants.haveRun(runningSamples)) passNever();
+        else
+            end(
+                    Status.UNDECIDED,
+                    pattern.isMessage()
+                            ? "It could not have occurred, because the step selects no running sender with a running receiver."
+                            : "It could not have occurred, because each selected node was down or paused. 'node' selects the node that reports an event, and 'with' its subject.");
+    }
+
+    private String listOthers() {
+        List<Occurrence> similar = recent(this::isAbout);
+        if (similar.isEmpty()) similar = recent(each -> each.name().equals(pattern.name()));
+        String evidence = similar.isEmpty() ? listRecent() : list("These came instead:", similar);
+        if (!evidence.isEmpty()) return evidence;
+        return list(
+                "Nothing else came since the previous step. Earlier:",
+                context.log.trace(each -> false).stream().filter(this::involvesNodes).toList());
+    }
+}

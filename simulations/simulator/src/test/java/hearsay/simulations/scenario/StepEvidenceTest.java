@@ -1,0 +1,159 @@
+package hearsay.simulations.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import hearsay.simulations.answer.Verdict;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// A step passes only on evidence.
+class StepEvidenceTest {
+    static Scenario read(String world, String steps) {
+        return ScenarioFile.read(
+                "include classpath(\"scenarios/protocol/%s.conf\")\nabout = test\nsteps = [%s]"
+                        .formatted(world, steps),
+                "test.conf",
+                new TreeMap<>());
+    }
+
+    private static void assertExitCode(int exitCode, String world, String steps) {
+        var saved =
+                ScenarioFile.read(
+                        ScenarioFormatter.of(read(world, steps)), "saved.conf", new TreeMap<>());
+        var run = ScenarioRun.of(saved, 1);
+        assertThat(Verdict.of(run).exitCode())
+                .as("%s", run.steps().failure().map(each -> each.describe()))
+                .isEqualTo(exitCode);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    0 | { pause = 7001 }, { expect = "+sdown", node = all, within = 4s }
+                    1 | { pause = "7001, 26381" }, { expect = "+sdown", node = all sentinels, within = 4s }
+                    0 | { pause = "7001, 26381" }, { expect = "+sdown", node = any 2 sentinels, within = 4s }
+                    1 | { pause = "26380, 26381" }, { expect = "+sdown", node = any 2 sentinels, within = 4s }
+                    0 | { pause = 26381 }, { expect = hello, from = 26380 or 26381, within = 3s }
+                    1 | { pause = 26381 }, { expect = hello, from = 26380 and 26381, within = 3s }
+                    0 | { expect = hello, from = all sentinels, to = all, within = 3s }
+                    1 | { crash = 7002 }, { wait = 1s }, { expect = hello, to = all replicas, within = 3s }
+                    0 | { crash = 7002 }, { expect = view, node = any replica, with { synced = yes }, within = 1s }
+                    """)
+    void quantifier_says_how_many_nodes_must_match(int exitCode, String steps) {
+        assertExitCode(exitCode, "sentinel", steps);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    2 | { crash = 7000 }, { never = failed, node = 7000, for = 1s }
+                    2 | { stop = 7003 }, { never = failed, node = 7003, for = 3s }
+                    2 | { pause = 7000, for = 1s }, { never = failed, node = 7000, for = 1s }
+                    0 | { pause = 7000, for = 1s }, { never = failed, node = 7000, for = 1500ms }
+                    2 | { crash = 7003 }, { never = auth-ack, to = 7003, for = 1s }
+                    2 | { never = ping, from = 7000, to = master of slot 0, for = 1s }
+                    0 | { crash = 7000 }, { never = elected, node = all, for = 1s }
+                    2 | { expect = ping, save { old = epoch } }, { never = ping, with { epoch = "> old, < 2" }, for = 1s }
+                    """)
+    void never_needs_a_chance_to_match(int exitCode, String steps) {
+        assertExitCode(exitCode, "cluster", steps);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    1 | { crash = 7000 }, { send = 7003, command = "SET b 1", within = 9s }, { expect = failed, within = 1s }
+                    0 | { crash = 7000 }, { send = 7003, command = "SET b 1", within = 9s }, { never = failed, for = 1s }
+                    1 | { crash = 7000 }, { send = 7001, command = "WAIT 2 7000", within = 9s }, { expect = elected, within = 1s }
+                    1 | { crash = 7000, for = 7s }, { expect = view, node = 7000, with { known = yes } }, { expect = elected, within = 1s }
+                    1 | { crash = 7000 }, { expect = view, node = 7003, with { role = master } }, { expect = auth-req, within = 1s }
+                    1 | { pause = 7000, for = 1500ms }, { expect = view, node = 7000, with { role = master }, within = 1s }
+                    0 | { send = 7000, command = "WAIT 2 3000", reply = 1, within = 20s }
+                    """)
+    void step_sees_only_what_follows_the_previous_one(int exitCode, String steps) {
+        assertExitCode(exitCode, "cluster", steps);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    0 | { send = 7000, client = a, command = "BLPOP b 0", pending = yes }, { never = reply, client = a, for = 3s }, { send = 7000, command = "RPUSH b x" }, { expect = reply, client = a, reply = "b x" }
+                    1 | { send = 7000, client = a, command = "BLPOP b 0", pending = yes }, { expect = reply, client = a, reply = "*", within = 1s }
+                    1 | { send = 7000, client = a, command = PING, pending = yes }, { never = reply, client = a, for = 1s }
+                    2 | { send = 7000, client = a, command = PING, pending = yes }, { send = 7000, client = a, command = PING }
+                    0 | { send = 7000, client = a, command = "SUBSCRIBE c" }, { send = 7001, command = "PUBLISH c x" }, { expect = reply, client = a, reply = "message c x" }
+                    0 | { send = 7000, client = a, command = PING }, { restart = 7000 }, { send = 7000, client = a, command = PING, reply = "(closed)" }
+                    1 | { crash = 7000 }, { send = 7000, client = a, command = PING, reply = "(closed)" }
+                    2 | { send = 7000, client = a, command = PING }, { pause = 7000 }, { never = reply, client = a, for = 1s }
+                    2 | { send = all masters, client = a, command = PING }
+                    """)
+    void named_client_keeps_its_connection_and_its_replies(int exitCode, String steps) {
+        assertExitCode(exitCode, "cluster", steps);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    0 | { requires = "redis >= 7.0", because = text }, { expect = ping }
+                    2 | { requires = valkey, because = text }, { expect = ping }
+                    2 | { requires = real-server, because = text }, { expect = ping }
+                    """)
+    void unmet_requirement_is_no_pass(int exitCode, String steps) {
+        assertExitCode(exitCode, "cluster", steps);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    cluster  | votes, with { candidate = "7003, 7004" }         | can never hold
+                    cluster  | ping, with { role = "not master, not replica" }  | can never hold
+                    cluster  | ping, with { epoch = "> 5, < 6" }                | can never hold
+                    cluster  | ping, with { slots = "0-99, not 50" }            | can never hold
+                    cluster  | view, node = 7000, with { flags = "fail, none" } | can never hold
+                    cluster  | reply, client = a                                | has sent nothing
+                    sentinel | "+sdown", node = master                          | comes only from Sentinels
+                    sentinel | leader-req, to = any replica                     | goes only to Sentinels
+                    sentinel | hello, with { name = mymastr }                   | expected mymaster
+                    sentinel | leader-ack, with { leader = 7001 }               | unknown value
+                    """)
+    void never_that_cannot_match_is_refused(String world, String pattern, String message) {
+        assertThatThrownBy(() -> read(world, "{ never = " + pattern + ", for = 1s }"))
+                .hasMessageContaining(message);
+    }
+
+    @Test
+    void list_with_commas_keeps_its_meaning_and_warns() {
+        var run =
+                ScenarioRun.of(
+                        read(
+                                "cluster",
+                                "{ crash = 7000 }, { expect = elected, node = \"7003, 7004\" }"),
+                        1);
+        assertThat(Verdict.of(run).exitCode()).isZero();
+        assertThat(run.caveats()).anyMatch(text -> text.contains("any one node of '7003, 7004'"));
+    }
+
+    @Test
+    void last_step_does_not_cut_an_outage_off() {
+        var scenario =
+                read(
+                        "cluster",
+                        "{ wait = 1s }, { crash = 7000 }, { expect = elected }]\nworkloads = [{ kind = counters, rate = 20 }");
+        assertThat(Verdict.of(ScenarioRun.of(scenario, 1)).endsInOutage()).isFalse();
+    }
+}
