@@ -15,7 +15,7 @@ public final class Participants {
 
     /// Returns whether a Sentinel, or another node, can have an event or send a message.
     public static boolean canCause(String name, boolean isSentinel) {
-        if (name.matches("view|log|ended|gave-up") || isOfPod(name)) return true;
+        if (name.matches("view|log|ended|gave-up") || ProtocolEvents.isPodEvent(name)) return true;
         return isSentinel
                 == MessageType.find(name)
                         .map(MessageType::isOfSentinel)
@@ -33,7 +33,7 @@ public final class Participants {
     /// @param receivers ignored for an event
     public static boolean areRunning(
             String name, List<Integer> nodes, List<Integer> receivers, Processes processes) {
-        if (isOfPod(name)) return true;
+        if (ProtocolEvents.isPodEvent(name)) return true;
         boolean isEvent = MessageType.find(name).isEmpty();
         for (int node : nodes)
             if (processes.isUp(node)
@@ -53,8 +53,5 @@ public final class Participants {
         return samples.getLast() || 2 * Collections.frequency(samples, true) >= samples.size();
     }
 
-    /// Kubernetes reports these events, also for a process that is down.
-    private static boolean isOfPod(String name) {
-        return name.matches("(pod|probe|container)-.*");
-    }
+
 }

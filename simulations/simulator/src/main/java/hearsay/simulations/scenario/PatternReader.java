@@ -152,7 +152,7 @@ final class PatternReader {
                 .filter(type -> type.occursIn(topology))
                 .map(MessageType::keyword)
                 .forEach(names::add);
-        names.addAll(ProtocolEvents.names(topology, Observer.MODEL));
+        names.addAll(world.eventNames(Observer.MODEL));
         String name =
                 MessageType.find(text)
                         .map(MessageType::keyword)

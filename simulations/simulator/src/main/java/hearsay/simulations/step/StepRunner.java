@@ -85,7 +85,7 @@ public final class StepRunner {
     }
 
     public void onLogEntry(EventLogEntry entry) {
-        if (!isOver) ProtocolEvents.of(entry).ifPresent(this::onOccurrence);
+        if (!isOver) ProtocolEvents.allOf(entry).forEach(this::onOccurrence);
     }
 
     /// Is called in the middle of a node's turn, so the steps go on only after it.
