@@ -30,9 +30,16 @@ public enum MessageType {
     /// A Sentinel changes the role of a node.
     REPLICAOF,
     PSYNC,
+    /// A master begins a full sync, on one connection or on two.
     FULLRESYNC,
     CONTINUE,
-    REPL_ACK;
+    REPL_ACK,
+    /// A master tells a replica to fetch a snapshot on a second connection.
+    DUAL_CHANNEL,
+    /// The first bytes of a snapshot.
+    SNAPSHOT,
+    /// The last bytes of a snapshot, which follow all its keys.
+    SNAPSHOT_END;
 
     public static MessageType of(BusMessage.Type type) {
         return values()[type.code()];

@@ -69,7 +69,7 @@ public enum FieldType {
                             "sdown",
                             "odown",
                             NONE);
-            case "held", "paused", "forced", "down", "known", "connected", "synced" ->
+            case "held", "paused", "forced", "down", "known", "connected", "synced", "diskless" ->
                     List.of("yes", "no");
             default -> List.of();
         };

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +29,6 @@ public record ProtocolMessage(MessageType type, Map<String, String> fields) {
                     "(?i)\\*\\d\r\n\\$\\d\r\n(publish|sentinel|psync|replconf|slaveof|replicaof)((?:"
                             + ARGUMENT
                             + "){2,5})");
-    private static final Pattern SYNC_REPLY =
-            Pattern.compile("\n*\\+(FULLRESYNC|CONTINUE) (\\w{40}) ?(\\d*)\r");
     private static final Pattern DOWN_REPLY =
             Pattern.compile("\\*3\r\n:([01])" + ARGUMENT + "\r\n:(\\d+)\r");
     private static final int HELLO_FIELD_COUNT = 8;
@@ -59,12 +56,14 @@ public record ProtocolMessage(MessageType type, Map<String, String> fields) {
                     case PSYNC, FULLRESYNC -> "offset replication-id";
                     case CONTINUE -> "replication-id";
                     case REPL_ACK -> "offset";
+                    case SNAPSHOT -> "diskless";
+                    case DUAL_CHANNEL, SNAPSHOT_END -> "";
                 };
-        return List.of((names + " connection held").split(" "));
+        return List.of((names + " connection held").strip().split(" "));
     }
 
     /// @param values in the order of [#fieldsOf]
-    private static ProtocolMessage create(MessageType type, Object... values) {
+    static ProtocolMessage create(MessageType type, Object... values) {
         List<String> names = fieldsOf(type);
         Map<String, String> fields = new LinkedHashMap<>();
         for (int i = 0; i < values.length; i++) fields.put(names.get(i), values[i].toString());
@@ -154,11 +153,10 @@ public record ProtocolMessage(MessageType type, Map<String, String> fields) {
     }
 
     /// Finds the messages in one write to a stream. Servers write each of them in one piece, so a
-    /// tap can begin in the middle of a connection.
+    /// tap can begin in the middle of a connection. [SyncDecoder] finds the replies to PSYNC.
     ///
     /// @param isOutbound whether the writer has opened the connection
-    public static List<ProtocolMessage> findIn(byte[] bytes, int length, boolean isOutbound) {
-        String text = new String(bytes, 0, length, StandardCharsets.ISO_8859_1);
+    static List<ProtocolMessage> findIn(String text, boolean isOutbound) {
         if (isOutbound)
             return COMMAND.matcher(text)
                     .results()
@@ -168,12 +166,6 @@ public record ProtocolMessage(MessageType type, Map<String, String> fields) {
                                             (match.group(1) + match.group(2))
                                                     .split("\r\n\\$\\d+\r\n", -1))))
                     .toList();
-        Matcher sync = SYNC_REPLY.matcher(text);
-        if (sync.lookingAt())
-            return List.of(
-                    sync.group(1).equals("CONTINUE")
-                            ? create(MessageType.CONTINUE, sync.group(2))
-                            : create(MessageType.FULLRESYNC, sync.group(3), sync.group(2)));
         return DOWN_REPLY.matcher(text).results().map(ProtocolMessage::ofDownReply).toList();
     }
 

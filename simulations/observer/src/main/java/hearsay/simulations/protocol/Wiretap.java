@@ -1,14 +1,17 @@
 package hearsay.simulations.protocol;
 
 import hearsay.simulations.fault.Fault;
+import hearsay.simulations.fault.MessageType;
 import hearsay.simulations.testbed.Effect;
 import hearsay.simulations.testbed.Route;
 import hearsay.simulations.testbed.Target;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -35,6 +38,9 @@ public final class Wiretap {
     /// The packets that a hold has caught, oldest first.
     private final List<Packet> caught = new ArrayList<>();
 
+    /// Counts the times that tapping has begun. A channel has missed the writes in between.
+    private final AtomicInteger period = new AtomicInteger();
+
     /// @param lock the lock under which the network sends
     /// @param timer runs a task after some nanoseconds
     public Wiretap(Object lock, LongSupplier nanos, BiConsumer<Long, Runnable> timer) {
@@ -45,6 +51,7 @@ public final class Wiretap {
 
     /// Returns the action that ends the subscription.
     public Runnable subscribe(Consumer<Occurrence> listener) {
+        if (isIdle()) period.incrementAndGet();
         listeners.add(listener);
         return () -> listeners.remove(listener);
     }
@@ -65,17 +72,28 @@ public final class Wiretap {
                                                 || connection.equals(
                                                         message.fields().get("connection"))),
                         fault.count() == 0 ? Integer.MAX_VALUE : fault.count(),
-                        OptionalLong.empty()));
+                        OptionalLong.empty(),
+                        fault.type()));
     }
 
     /// Holds each selected message for a time. The selector sees each message once.
     public Hold delay(Predicate<Occurrence> selector, long delayNanos) {
-        return begin(new Hold(selector, Integer.MAX_VALUE, OptionalLong.of(delayNanos)));
+        return begin(
+                new Hold(
+                        selector,
+                        Integer.MAX_VALUE,
+                        OptionalLong.of(delayNanos),
+                        Optional.empty()));
     }
 
     private Hold begin(Hold hold) {
+        if (isIdle()) period.incrementAndGet();
         holds.add(hold);
         return hold;
+    }
+
+    private boolean isIdle() {
+        return listeners.isEmpty() && holds.isEmpty();
     }
 
     /// Delivers up to `count` of the caught messages on a route, oldest first, and returns their
@@ -115,12 +133,18 @@ public final class Wiretap {
         private final Predicate<Occurrence> selector;
         private final int maxCount;
         private final OptionalLong delayNanos;
+        private final Optional<MessageType> type;
         private final AtomicInteger count = new AtomicInteger();
 
-        private Hold(Predicate<Occurrence> selector, int maxCount, OptionalLong delayNanos) {
+        private Hold(
+                Predicate<Occurrence> selector,
+                int maxCount,
+                OptionalLong delayNanos,
+                Optional<MessageType> type) {
             this.selector = selector;
             this.maxCount = maxCount;
             this.delayNanos = delayNanos;
+            this.type = type;
         }
 
         private void examine(Occurrence message, Packet packet) {
@@ -166,6 +190,9 @@ public final class Wiretap {
         }
     }
 
+    /// The bytes of a write from `start` to before `end`, and the messages that begin in them.
+    public record Part(int start, int end, List<ProtocolMessage> messages) {}
+
     /// One direction of one connection.
     public final class Channel {
         private final int from;
@@ -173,6 +200,8 @@ public final class Wiretap {
         private final boolean isOutbound;
         private final ArrayDeque<Packet> queue = new ArrayDeque<>();
         private volatile boolean isBlocked;
+        private SyncDecoder syncDecoder = new SyncDecoder();
+        private int decodedPeriod;
 
         /// @param isOutbound whether the sender has opened the connection
         public Channel(int from, int to, boolean isOutbound) {
@@ -187,7 +216,40 @@ public final class Wiretap {
 
         /// Returns whether a sender may transmit at once, without decoding anything.
         public boolean canBeBypassed() {
-            return !isBlocked && listeners.isEmpty() && holds.isEmpty();
+            return !isBlocked && isIdle();
+        }
+
+        /// Decodes the next write to a stream. The caller must [#send] each part.
+        ///
+        /// A small snapshot is a single write. It is split where a hold asks for its start or its
+        /// end, so that the replica receives all that comes before.
+        public List<Part> decode(byte[] bytes, int length) {
+            var text = new String(bytes, 0, length, StandardCharsets.ISO_8859_1);
+            var ofSync = isOutbound ? List.<SyncDecoder.Found>of() : decodeSync(text);
+            if (ofSync.isEmpty())
+                return List.of(new Part(0, length, ProtocolMessage.findIn(text, isOutbound)));
+            List<Part> parts = new ArrayList<>();
+            List<ProtocolMessage> messages = new ArrayList<>();
+            int start = 0;
+            for (var found : ofSync) {
+                var type = Optional.of(found.message().type());
+                if (found.position() > start
+                        && holds.stream().anyMatch(hold -> hold.type.equals(type))) {
+                    parts.add(new Part(start, found.position(), List.copyOf(messages)));
+                    messages.clear();
+                    start = found.position();
+                }
+                messages.add(found.message());
+            }
+            parts.add(new Part(start, length, messages));
+            return parts;
+        }
+
+        private List<SyncDecoder.Found> decodeSync(String write) {
+            int current = period.get();
+            if (decodedPeriod != current) syncDecoder = new SyncDecoder();
+            decodedPeriod = current;
+            return syncDecoder.decode(write);
         }
 
         /// Runs a transmission, now or when neither it nor an earlier one is held.

@@ -1,7 +1,6 @@
 package hearsay.simulations.network;
 
 import hearsay.node.link.LinkListener;
-import hearsay.simulations.protocol.ProtocolMessage;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -101,10 +100,10 @@ final class Stream extends Socket implements TcpLink {
         var tapped = tappedChannel();
         if (tapped == null) send(segment);
         else
-            tapped.send(
-                    ProtocolMessage.findIn(segment.bytes, segment.length, isOutbound()),
-                    segment.length,
-                    () -> send(segment));
+            for (var part : tapped.decode(segment.bytes, segment.length)) {
+                var slice = segment.slice(part.start(), part.end());
+                tapped.send(part.messages(), slice.length, () -> send(slice));
+            }
     }
 
     @Override
@@ -212,6 +211,12 @@ final class Stream extends Socket implements TcpLink {
             super(from);
             this.bytes = bytes;
             this.length = length;
+        }
+
+        DataSegment slice(int start, int end) {
+            if (end - start == length) return this;
+            return new DataSegment(
+                    (Stream) from, Arrays.copyOfRange(bytes, start, end), end - start);
         }
 
         @Override

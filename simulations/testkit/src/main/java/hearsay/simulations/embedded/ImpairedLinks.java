@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// A process's outbound links, with [LinkConditions] applied in both directions. Everything runs on
@@ -78,21 +79,29 @@ final class ImpairedLinks implements Links {
             return segments.isEmpty() && !pacer.isImpaired() && channel.canBeBypassed();
         }
 
-        void add(byte[] data, Runnable delivery) {
+        void add(byte[] data, Consumer<byte[]> delivery) {
+            if (channel.canBeBypassed()) {
+                addSegment(data, List.of(), delivery);
+                return;
+            }
+            for (var part : channel.decode(data, data.length))
+                addSegment(
+                        Arrays.copyOfRange(data, part.start(), part.end()),
+                        part.messages(),
+                        delivery);
+        }
+
+        private void addSegment(
+                byte[] data, List<ProtocolMessage> messages, Consumer<byte[]> delivery) {
             var segment =
                     new Segment(
                             System.nanoTime() + pacer.sampleLatencyNanos(),
                             data.length,
                             new AtomicBoolean(),
-                            delivery);
+                            () -> delivery.accept(data));
             segments.add(segment);
             bytes += data.length;
-            channel.send(
-                    channel.canBeBypassed()
-                            ? List.of()
-                            : ProtocolMessage.findIn(data, data.length, channel.isOutbound()),
-                    data.length,
-                    () -> release(segment));
+            channel.send(messages, data.length, () -> release(segment));
         }
 
         /// Runs on any thread, possibly after the process has ended.
@@ -174,9 +183,9 @@ final class ImpairedLinks implements Links {
             bytes.copyTo(copy, 0);
             inbound.add(
                     copy,
-                    () -> {
+                    part -> {
                         read(isReading);
-                        listener.received(this, new DelayedBytes(copy));
+                        listener.received(this, new DelayedBytes(part));
                     });
             read(isReading);
         }
@@ -189,7 +198,7 @@ final class ImpairedLinks implements Links {
                 return;
             }
             isClosePending = true;
-            inbound.add(new byte[0], this::notifyClosed);
+            inbound.add(new byte[0], part -> notifyClosed());
         }
 
         private void notifyClosed() {
@@ -208,8 +217,8 @@ final class ImpairedLinks implements Links {
             var copy = Arrays.copyOfRange(bytes, offset, offset + length);
             outbound.add(
                     copy,
-                    () -> {
-                        socket().write(copy, 0, length);
+                    part -> {
+                        socket().write(part, 0, part.length);
                         socket().flush();
                     });
         }
@@ -230,7 +239,7 @@ final class ImpairedLinks implements Links {
             inbound.clear();
             if (isClosePending) notifyClosed();
             else if (immediately || outbound.canBeBypassed()) socket().close(immediately);
-            else outbound.add(new byte[0], () -> socket().close(false));
+            else outbound.add(new byte[0], part -> socket().close(false));
         }
 
         @Override

@@ -27,9 +27,16 @@ public enum MessageType {
     LEADER_ACK,
     REPLICAOF,
     PSYNC,
+    /// A master begins a full sync, on one connection or on two.
     FULLRESYNC,
     CONTINUE,
-    REPL_ACK;
+    REPL_ACK,
+    /// A master tells a replica to fetch a snapshot on a second connection.
+    DUAL_CHANNEL,
+    /// The first bytes of a snapshot.
+    SNAPSHOT,
+    /// The last bytes of a snapshot, which follow all its keys.
+    SNAPSHOT_END;
 
     String keyword() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
