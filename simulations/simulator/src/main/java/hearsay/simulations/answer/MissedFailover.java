@@ -176,6 +176,7 @@ record MissedFailover(String reason, String remedy) {
         private String describeObstacle() {
             var world = result.scenario().world();
             if (!obstacle.isEmpty()) return obstacle;
+            if (world.platform().isStandalone()) return "nothing replaces a standalone master";
             if (world.managed().isPresent())
                 return "the managed service did not replace " + firstDown;
             if (!isDetected)

@@ -41,6 +41,7 @@ final class ClientHosts {
         var clientHosts = new ClientHosts(world);
         var service = world.managedService();
         if (service != null) return clientHosts.behind(service);
+        if (world.plan().platform().isStandalone()) return clientHosts.atFirstMaster();
         return new ClientEnvironment(
                 clientHosts.endpoints(world.hosts()),
                 world.sentinels().isEmpty()
@@ -53,6 +54,20 @@ final class ClientHosts {
                 clientHosts::nodeName,
                 0,
                 Login.ofClients(world.plan()).applyTo(ConnectionSettings.DEFAULT));
+    }
+
+    /// Nothing tells the clients of a standalone master about other nodes.
+    private ClientEnvironment atFirstMaster() {
+        Endpoint master = endpoints(world.hosts()).getFirst();
+        return new ClientEnvironment(
+                List.of(master),
+                null,
+                this::ports,
+                this::nodeName,
+                0,
+                Login.ofClients(world.plan()).applyTo(ConnectionSettings.DEFAULT),
+                master,
+                ConnectionOptions.DEFAULT);
     }
 
     private ClientEnvironment behind(ManagedService service) {

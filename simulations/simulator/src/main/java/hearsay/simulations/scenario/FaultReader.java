@@ -164,6 +164,9 @@ final class FaultReader {
                                     throw new IllegalArgumentException(
                                             "the nodes of this world never send " + type.keyword());
                                 });
+                    if (parsed instanceof Fault.ManualFailover && world.platform().isStandalone())
+                        throw new IllegalArgumentException(
+                                "nothing replaces a standalone master; send it the command FAILOVER instead");
                     if (parsed instanceof Fault.OnPods request) checkPods(request);
                     if (parsed instanceof Fault.Restart restart
                             && restart.replacement().hasNewAddress()) checkNewAddress();

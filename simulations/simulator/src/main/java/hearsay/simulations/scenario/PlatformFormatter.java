@@ -22,6 +22,7 @@ final class PlatformFormatter {
     /// Returns the lines within `world {}`, without its indentation.
     static List<String> lines(Platform platform) {
         List<String> lines = new ArrayList<>();
+        if (platform.isStandalone()) lines.add("standalone = yes");
         platform.data().ifPresent(data -> lines.add(format(data)));
         List<String> notes = platform.original().notes();
         if (!notes.isEmpty())

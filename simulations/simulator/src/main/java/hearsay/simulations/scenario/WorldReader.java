@@ -56,7 +56,10 @@ final class WorldReader {
     /// @param clusterReader reads the real cluster that `like` refers to
     static WorldPlan read(ScenarioSection world, String scenario, ClusterReader clusterReader) {
         var defaults = WorldPlan.DEFAULT;
-        int statedMasters = world.integer("masters", world.has("managed") ? 1 : defaults.masters());
+        boolean isStandalone = world.flag("standalone", false);
+        int statedMasters =
+                world.integer(
+                        "masters", isStandalone || world.has("managed") ? 1 : defaults.masters());
         int statedReplicas = world.integer("replicas", defaults.replicas());
         int firstPort = world.integer("first-port", defaults.firstPort());
         boolean nat = world.flag("nat", defaults.nat());
@@ -176,6 +179,7 @@ final class WorldReader {
         }
         var platform =
                 PlatformReader.read(world, sentinelCount == 0 && !world.has("managed"))
+                        .withStandalone(isStandalone)
                         .copying(
                                 ClusterModelReader.originalOf(
                                         model, world, nodeTimeout, statedDirectives));

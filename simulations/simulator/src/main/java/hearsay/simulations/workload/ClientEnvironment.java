@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param originNanos the loop time that corresponds to time 0 in the history
 /// @param settings the connection settings, including credentials
 /// @param readerAddress the reader address of a managed primary, whose primary address is the only
-///   seed; null in other deployments
+///   seed; that seed itself for a standalone master; null in other deployments
 /// @param options the options of the workload, which `ports` and `settings` already reflect
 public record ClientEnvironment(
         List<Endpoint> seeds,

@@ -10,28 +10,34 @@ import java.util.Optional;
 ///
 /// @param loopback present if the world simulates a group of the test kit
 /// @param servers the real servers that run in place of the model
+/// @param isStandalone true for a master with replicas, which nothing replaces if it fails
 public record Platform(
         Optional<DataPlan> data,
         Optional<KubernetesPlan> kubernetes,
         DnsPlan dns,
         Optional<LoopbackPlan> loopback,
         ServerPlan servers,
-        Original original) {
+        Original original,
+        boolean isStandalone) {
 
     /// Data weighs nothing, and nothing supervises the processes.
     public static final Platform NONE =
             new Platform(Optional.empty(), Optional.empty(), DnsPlan.DEFAULT);
 
     public Platform(Optional<DataPlan> data, Optional<KubernetesPlan> kubernetes, DnsPlan dns) {
-        this(data, kubernetes, dns, Optional.empty(), ServerPlan.MODEL, Original.NONE);
+        this(data, kubernetes, dns, Optional.empty(), ServerPlan.MODEL, Original.NONE, false);
     }
 
     Platform withServers(ServerPlan newServers) {
-        return new Platform(data, kubernetes, dns, loopback, newServers, original);
+        return new Platform(data, kubernetes, dns, loopback, newServers, original, isStandalone);
     }
 
     public Platform copying(Original newOriginal) {
-        return new Platform(data, kubernetes, dns, loopback, servers, newOriginal);
+        return new Platform(data, kubernetes, dns, loopback, servers, newOriginal, isStandalone);
+    }
+
+    public Platform withStandalone(boolean newIsStandalone) {
+        return new Platform(data, kubernetes, dns, loopback, servers, original, newIsStandalone);
     }
 
     public boolean hasDataOrKubernetes() {

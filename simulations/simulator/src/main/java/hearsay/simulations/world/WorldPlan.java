@@ -103,6 +103,17 @@ public record WorldPlan(
         if (platform.kubernetes().isPresent() && (managed.isPresent() || nat))
             throw new IllegalArgumentException(
                     "kubernetes cannot be combined with managed or nat; remove one of them");
+        if (platform.isStandalone() && masters != 1)
+            throw new IllegalArgumentException(
+                    "a standalone world has one master, but masters is " + masters);
+        if (platform.isStandalone()
+                && (!sentinelPlan.isNone()
+                        || managed.isPresent()
+                        || platform.kubernetes().isPresent()
+                        || !observedNodes.isEmpty()
+                        || nat))
+            throw new IllegalArgumentException(
+                    "standalone cannot be combined with sentinels, managed, kubernetes, nodes, like or nat; remove one of them");
         if (replicas < 0) throw new IllegalArgumentException("replicas cannot be negative");
         if (nodeTimeout.toMillis() < 1)
             throw new IllegalArgumentException("the node timeout is at least 1ms");
@@ -334,7 +345,8 @@ public record WorldPlan(
                         platform.dns(),
                         Optional.of(loopback),
                         platform.servers(),
-                        platform.original()));
+                        platform.original(),
+                        platform.isStandalone()));
     }
 
     /// Returns a copy in which real servers run.
@@ -384,11 +396,12 @@ public record WorldPlan(
         return servers().programOf(port - (isSentinel ? SentinelPlan.FIRST_PORT : firstPort));
     }
 
-    /// Returns whether the nodes run in cluster mode, rather than under Sentinels or a managed
-    /// service.
+    /// Returns whether the nodes run in cluster mode, rather than standalone, under Sentinels or
+    /// behind a managed service.
     public boolean isCluster() {
         return sentinelPlan.isNone()
                 && managed.isEmpty()
+                && !platform.isStandalone()
                 && platform.loopback().map(LoopbackPlan::isCluster).orElse(true);
     }
 
