@@ -196,8 +196,10 @@ final class ClusterReports {
             return hasReplacedMaster ? List.of() : shard.getFirst().shardMaster().slots().ranges();
         }
         if (hasReplacedMaster) state.appliedImprovements.add(Difference.SHARDS_SKIPS_FAILED_MASTER);
+        boolean findsOwner = state.has(Difference.SHARDS_FINDS_SLOT_OWNER);
         for (Node node : shard)
-            if (node.isReplica() && !node.slots().isEmpty()) return node.slots().ranges();
+            if ((findsOwner || node.isReplica()) && !node.slots().isEmpty())
+                return node.slots().ranges();
         for (Node node : shard) if (!node.isFailed()) return node.shardMaster().slots().ranges();
         return List.of();
     }

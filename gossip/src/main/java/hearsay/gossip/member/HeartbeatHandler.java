@@ -160,6 +160,7 @@ final class HeartbeatHandler {
         }
         state.view.nodes.rename(node, header.sender());
         node.setHandshake(false);
+        node.setMeet(false);
         node.setFlags(header.flags() & (NodeFlags.MASTER | NodeFlags.REPLICA), state.now);
         state.out.saveSoon();
         return true;

@@ -62,7 +62,7 @@ final class Heartbeats {
     /// pending.
     void sendFirstPacket(Node node) {
         if (node.needsMeet()) {
-            node.setMeet(false);
+            if (!state.has(Difference.LOST_MEET_IS_REPEATED)) node.setMeet(false);
             sendMeet(node);
             return;
         }

@@ -21,6 +21,8 @@ public enum Difference {
 
     MISSING_INBOUND_LINK_CAUSES_MEET("-", "8.1",
             "A node that answers but does not connect back, as after CLUSTER RESET or FORGET, is sent MEET again."),
+    LOST_MEET_IS_REPEATED("-", "8.0",
+            "Every new connection to a node starts with MEET until that node has answered."),
     MEET_GOSSIP_ADDS_NODES("-", "8.0",
             "The nodes that a MEET from an unknown node gossips about are added at once."),
     RECONNECTS_ARE_THROTTLED("-", "9.0",
@@ -128,6 +130,8 @@ public enum Difference {
             "A master that starts with keys in another node's slot deletes them instead of importing the slot."),
     PROMOTION_CHECKS_KEYS("-", "9.0",
             "A promoted replica checks its keys as at a start, and so deletes those in other nodes' slots."),
+    SHARDS_FINDS_SLOT_OWNER("-", "8.0",
+            "CLUSTER SHARDS lists a shard's slots even before its former master is flagged FAIL."),
     SHARDS_SKIPS_FAILED_MASTER("8.0, 7.2.11, 7.4.7", "8.0",
             "CLUSTER SHARDS lists a shard's slots while its former master is down."),
 

@@ -69,10 +69,9 @@ final class NodeRole {
         server.updateExpiryMode();
     }
 
-    /// Starts replicating from a master, with a partial resync if possible. Does nothing if it is
+    /// Starts replicating from a master, with a partial resync if possible. Reconnects if it is
     /// already this node's master.
     void replicateFrom(String host, int port) {
-        if (master != null && master.pointsTo(host, port)) return;
         setMaster(host, port, true).connect();
     }
 

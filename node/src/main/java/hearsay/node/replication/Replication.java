@@ -214,7 +214,7 @@ public final class Replication implements TurnComponent.Sending {
 
     // ---- Role changes. ----
 
-    /// Starts replicating from a master, with a partial resync if possible. Does nothing if it is
+    /// Starts replicating from a master, with a partial resync if possible. Reconnects if it is
     /// already this node's master.
     public void replicateFrom(String host, int port) {
         role.replicateFrom(host, port);

@@ -126,10 +126,11 @@ final class JobRunner {
         return !heldEvents.isEmpty() || job.hasStep() || job.state() == MigrationState.SNAPSHOTTING;
     }
 
-    /// Returns whether the work must wait until the target has read more.
+    /// Returns whether the work must wait until the target has read more, or for a set delay.
     boolean isBackpressured() {
         return switch (job.state()) {
-            case SNAPSHOTTING -> unsentBytes() > MAX_UNSENT_BYTES;
+            case SNAPSHOTTING ->
+                    unsentBytes() > MAX_UNSENT_BYTES || (stream != null && stream.isThrottled());
             case WAITING_TO_PAUSE -> host.maxLagBytes() >= 0 && lagBytes() > host.maxLagBytes();
             default -> false;
         };

@@ -6,6 +6,7 @@ import hearsay.gossip.routing.HashSlot;
 import hearsay.node.keyspace.Entry;
 import hearsay.node.persistence.ByteSink;
 import hearsay.node.persistence.CommandWriter;
+import hearsay.node.persistence.KeyThrottle;
 import hearsay.node.persistence.RdbWriter;
 import hearsay.node.resp.Arguments;
 import hearsay.node.resp.Bytes;
@@ -44,6 +45,7 @@ final class SlotStream implements Propagation.Sink {
     private final SlotSet slots;
     private final CommandWriter writer;
     private final AofCommandSink keyWriter;
+    private final KeyThrottle throttle;
 
     /// The keys that the current slot had when it was started and that have not been copied yet.
     private final ArrayDeque<PendingKey> pending = new ArrayDeque<>();
@@ -69,11 +71,21 @@ final class SlotStream implements Propagation.Sink {
                     out.write(bytes, from, length);
                 });
         keyWriter = new AofCommandSink(writer, RdbWriter.Options.of(server.settings()));
+        throttle = new KeyThrottle(server.nowMillis());
         currentSlot = slotFrom(0);
     }
 
     boolean isCopied() {
         return currentSlot == DONE;
+    }
+
+    /// Returns whether the next key must wait for `rdb-key-save-delay`.
+    boolean isThrottled() {
+        return !throttle.canProceed(keySaveDelay(), server.nowMillis());
+    }
+
+    private int keySaveDelay() {
+        return server.settings().replication().keySaveDelay();
     }
 
     /// Copies some more keys.
@@ -82,7 +94,7 @@ final class SlotStream implements Propagation.Sink {
         // Sending twice as many dirty keys as clients have added makes the slot converge.
         int overdue = 2 * dirtiedSinceSlice;
         dirtiedSinceSlice = 0;
-        for (int keys = 0; !isCopied(); keys++) {
+        for (int keys = 0; !isCopied() && !isThrottled(); keys++) {
             boolean hasBudget = keys < KEYS_PER_SLICE && bytesWritten < byteLimit;
             if (!isSlotStarted) {
                 if (!hasBudget) return;
@@ -90,6 +102,7 @@ final class SlotStream implements Propagation.Sink {
             } else if (!pending.isEmpty()) {
                 if (!hasBudget) return;
                 copy(pending.remove());
+                throttle.recordKeys(1, keySaveDelay());
             } else if (!dirty.isEmpty()) {
                 if (!hasBudget && overdue-- <= 0) return;
                 resend(dirty.removeFirst().array());
