@@ -189,6 +189,10 @@ public enum Difference {
             "INFO has `sentinel_total_tilt`."),
     SENTINEL_ABORTS_STUCK_FAILOVER("-", "9.0",
             "A node that is stuck in the FAILOVER command is sent FAILOVER ABORT and reconfigured."),
+    SENTINEL_SKIPS_HELLO_IN_FAILOVER("-", "9.0",
+            "A node that is running the FAILOVER command is sent no hello, which would block the link."),
+    SENTINEL_KEEPS_OLD_OPINIONS("-", "9.1",
+            "Other Sentinels' reports that the master is down do not expire while it is up, so they count in its next outage."),
 
     // ---- Connections and ACL. ----
 

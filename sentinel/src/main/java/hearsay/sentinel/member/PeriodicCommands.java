@@ -1,5 +1,6 @@
 package hearsay.sentinel.member;
 
+import hearsay.gossip.version.Difference;
 import hearsay.sentinel.hello.Hello;
 import hearsay.sentinel.member.InstanceConnections.Purpose;
 import hearsay.sentinel.watch.Instance;
@@ -67,6 +68,8 @@ final class PeriodicCommands {
     }
 
     private void sendHello(Instance instance) {
+        if (instance.failingOverSinceMillis != 0
+                && core.rules.has(Difference.SENTINEL_SKIPS_HELLO_IN_FAILOVER)) return;
         var master = Master.of(instance);
         String ip = announcedIp(instance.link);
         if (ip == null) return;

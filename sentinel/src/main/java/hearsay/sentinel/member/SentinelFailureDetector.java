@@ -1,5 +1,6 @@
 package hearsay.sentinel.member;
 
+import hearsay.gossip.version.Difference;
 import hearsay.gossip.eventlog.Level;
 import hearsay.sentinel.member.InstanceConnections.Purpose;
 import hearsay.sentinel.model.ReportedRole;
@@ -77,6 +78,7 @@ final class SentinelFailureDetector {
     ///
     /// @param force true to also ask those that answered recently
     void askMasterState(Master master, boolean force) {
+        if (!master.isDown() && core.rules.has(Difference.SENTINEL_KEEPS_OLD_OPINIONS)) return;
         for (var peer : master.sentinels.values()) {
             long ageMillis = core.now - peer.lastMasterDownReplyMillis;
             if (ageMillis > core.periods.ask() * STALE_ASK_PERIODS) {
