@@ -79,7 +79,12 @@ public final class SentinelLine {
         return address(type().equals(SWITCHED) ? 2 : 7);
     }
 
-    /// Returns the quorum of `+monitor`.
+    /// Returns the option that `+set` has changed, as the client spelled it.
+    public String option() {
+        return words[5];
+    }
+
+    /// Returns the quorum of `+monitor`, or of a `+set` of that option.
     public int quorum() {
         return Integer.parseInt(words[6]);
     }

@@ -57,6 +57,11 @@ public final class SentinelLogParser {
     private @Nullable Milestone parseEvent(SentinelLine line) {
         switch (line.type()) {
             case "+monitor" -> quorums.put(line.masterName(), line.quorum());
+            case "+set" -> {
+                if (line.option().equalsIgnoreCase("quorum"))
+                    quorums.put(line.masterName(), line.quorum());
+            }
+            case "-monitor" -> quorums.remove(line.masterName());
             case "+new-epoch" -> currentEpoch = line.epoch();
             case "+try-failover" -> beginFailover(line.masterName());
             case "+vote-for-leader" -> recordVote(ownId, line.leader(), line.epoch());

@@ -67,6 +67,28 @@ class SentinelLogParserTest {
     }
 
     @Test
+    void election_has_the_quorum_that_was_set_last() {
+        assertThat(
+                        parse(
+                                "+monitor " + MASTER + " quorum 3",
+                                "+set " + MASTER + " QUORUM 2",
+                                "+set " + MASTER + " parallel-syncs 5",
+                                "+elected-leader " + MASTER))
+                .containsExactly(new Milestone.Elected("mymaster", 0, false, 0, 3, 2));
+    }
+
+    @Test
+    void removed_master_does_not_hide_the_votes_for_the_remaining_one() {
+        assertThat(
+                        parse(
+                                "+monitor master other 10.0.0.3 7002 quorum 2",
+                                "-monitor master other 10.0.0.3 7002",
+                                "+monitor " + MASTER + " quorum 2",
+                                "+vote-for-leader " + ME + " 1"))
+                .containsExactly(new Milestone.Voted("mymaster", 1, ME));
+    }
+
+    @Test
     void truncated_message_is_no_milestone() {
         assertThat(parse("+switch-master mymaster 10.0.0.1", "+new-epoch x", "")).isEmpty();
     }
