@@ -52,14 +52,19 @@ final class HeartbeatHandler {
             case Meet isMeet -> onPingOrMeet(link, sender, isMeet);
             case Pong pong -> onPong(link, sender, pong);
         }
-        if (sender != null && sender == link.node() && isCacheable(sender, message))
+        if (sender != null && sender == link.node() && isCacheable(link, sender, message))
             link.cacheDescription(message, version);
     }
 
     /// Returns whether the same self-description from this sender would need no processing again,
     /// as long as [hearsay.gossip.view.KnownNodes#version] is unchanged.
-    private static boolean isCacheable(Node sender, Heartbeat message) {
+    private static boolean isCacheable(Link link, Node sender, Heartbeat message) {
         if (sender.isInHandshake() || !message.extensions().forgotten().isEmpty()) return false;
+        // Only a PING changes an address, so it must not be skipped after a MEET or PONG.
+        var known = sender.address();
+        if (link.inbound()
+                && !announcedAddress(link, message.header(), known.hostname()).equals(known))
+            return false;
         var owner = sender.isMaster() ? sender : sender.master();
         return owner == null || owner.slots().equals(message.header().slots());
     }

@@ -157,6 +157,17 @@ class MembershipTest {
     }
 
     @Test
+    void cached_pong_does_not_hide_new_address_from_next_ping() {
+        var peer = fixture.addPeers(1).getFirst();
+        peer.sendPing();
+        peer.port = 7777;
+        var header = peer.header(0);
+        peer.send(new Pong(header, Gossip.NONE, peer.extensions));
+        peer.send(new Ping(header, Gossip.NONE, peer.extensions));
+        assertThat(peer.nodesLineFields()).contains("10.0.0.1:7777@17777");
+    }
+
+    @Test
     @DisplayName("22: a node's address is cleared when a different node answers there")
     void clears_address_when_different_node_replies() {
         var peer = fixture.addPeers(1).getFirst();
