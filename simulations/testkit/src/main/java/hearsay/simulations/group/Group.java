@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
@@ -64,6 +65,8 @@ public abstract class Group
     private volatile @Nullable GroupNemesis nemesis;
     private @Nullable LiveTestbed testbed;
     private volatile @Nullable GroupRecording recording;
+    private volatile @Nullable EarlierEvents earlierEvents;
+    private final AtomicLong actionCount = new AtomicLong();
     private boolean dirty;
 
     Group(Backend backend) {
@@ -131,9 +134,23 @@ public abstract class Group
     @Override
     public ProtocolRecording recordProtocol() {
         var current = recording;
-        if (current == null) current = new GroupRecording(this);
+        if (current == null)
+            current = new GroupRecording(this, Objects.requireNonNull(earlierEvents));
         recording = current;
         return current;
+    }
+
+    /// Returns the number of faults and commands with which this test has acted on the nodes.
+    long actionCount() {
+        return actionCount.get();
+    }
+
+    private void beginTest() {
+        backend.resetEventLog();
+        actionCount.set(0);
+        var previous = earlierEvents;
+        if (previous != null) previous.stop();
+        earlierEvents = new EarlierEvents(backend);
     }
 
     private void closeRecording() {
@@ -160,6 +177,7 @@ public abstract class Group
 
     /// Like [#forgetOrderedFailovers], if the test's command may cause another failover.
     public void beforeCall(String... args) {
+        actionCount.incrementAndGet();
         String start = String.join(" ", Arrays.asList(args).subList(0, Math.min(2, args.length)));
         if (DISRUPTIVE_COMMAND.matcher(start).lookingAt()) forgetOrderedFailovers();
     }
@@ -203,7 +221,7 @@ public abstract class Group
         forgetBaseline();
         backend.install(this::isHealthy);
         awaitHealthy();
-        backend.resetEventLog();
+        beginTest();
     }
 
     public GroupNode node(int port) {
@@ -234,6 +252,7 @@ public abstract class Group
     /// Records that the test changed more than keys, so the next test gets a fresh group.
     public void disturb() {
         dirty = true;
+        actionCount.incrementAndGet();
     }
 
     @Override
@@ -549,7 +568,7 @@ public abstract class Group
             snapshot.restore(operator, this::ownerOf);
             for (var master : masters()) awaitReplicated(master.port());
         }
-        backend.resetEventLog();
+        beginTest();
         doubts.reset();
     }
 

@@ -5,6 +5,7 @@ import hearsay.simulations.eventlog.NodeNames;
 import hearsay.simulations.fault.MessageType;
 import hearsay.simulations.hosting.ProtocolRecording;
 import hearsay.simulations.protocol.Occurrence;
+import hearsay.simulations.protocol.Participants;
 import hearsay.simulations.protocol.ProtocolEvents;
 import hearsay.simulations.protocol.ViewQuery;
 import hearsay.simulations.status.Observer;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -37,9 +39,14 @@ final class GroupRecording implements ProtocolRecording {
     private final List<Runnable> subscriptions;
     private final List<Occurrence> occurrences = new ArrayList<>();
     private final BitSet taken = new BitSet();
+    private final EarlierEvents earlierEvents;
+    private final long earlierActionCount;
+    private volatile boolean wasCleared;
     private volatile boolean isClosed;
 
-    GroupRecording(Group group) {
+    GroupRecording(Group group, EarlierEvents earlierEvents) {
+        this.earlierEvents = earlierEvents;
+        earlierActionCount = group.actionCount();
         this.group = group;
         testbed = group.testbed();
         var session = testbed.operator().open();
@@ -53,6 +60,7 @@ final class GroupRecording implements ProtocolRecording {
                         group.backend().onWiretap(wiretap -> wiretap.subscribe(this::add)),
                         group.backend()
                                 .subscribe(entry -> ProtocolEvents.of(entry).ifPresent(this::add)));
+        earlierEvents.stop();
     }
 
     private void add(Occurrence occurrence) {
@@ -96,10 +104,7 @@ final class GroupRecording implements ProtocolRecording {
                             .formatted(MAX_ENTRIES));
         return IntStream.range(0, occurrences.size())
                 .filter(index -> !taken.get(index) && occurrences.get(index).name().equals(name))
-                .mapToObj(index -> {
-                    Occurrence each = occurrences.get(index).withPorts(names::replaceIds);
-                    return new Entry(index, name, each.node(), each.receiver(), each.fields());
-                })
+                .mapToObj(index -> entryOf(index, occurrences.get(index)))
                 .toList();
     }
 
@@ -111,6 +116,8 @@ final class GroupRecording implements ProtocolRecording {
     @Override
     public synchronized void takeAll() {
         taken.set(0, occurrences.size());
+        earlierEvents.clear();
+        wasCleared = true;
     }
 
     private synchronized Occurrence occurrenceOf(Entry entry) {
@@ -155,7 +162,58 @@ final class GroupRecording implements ProtocolRecording {
     }
 
     @Override
-    public void sleep(Duration duration) {
+    public List<Entry> earlier(String name) {
+        return earlierEvents.find(name).stream().map(event -> entryOf(-1, event)).toList();
+    }
+
+    private Entry entryOf(int index, Occurrence occurrence) {
+        Occurrence named = occurrence.withPorts(names::replaceIds);
+        return new Entry(index, named.name(), named.node(), named.receiver(), named.fields());
+    }
+
+    @Override
+    public boolean isLate() {
+        return !wasCleared && earlierActionCount > 0 && earlierActionCount == group.actionCount();
+    }
+
+    @Override
+    public boolean watch(String name, int node, int receiver, Duration duration) {
+        List<Integer> nodes = select(node, isSentinel -> Participants.canCause(name, isSentinel));
+        List<Integer> receivers =
+                select(
+                        receiver,
+                        isSentinel ->
+                                MessageType.find(name).isEmpty()
+                                        || Participants.canReceive(name, isSentinel));
+        if (nodes.isEmpty() || receivers.isEmpty() || (node != 0 && node == receiver)) return false;
+        List<Boolean> samples = new ArrayList<>();
+        for (int i = 0; i < Participants.SAMPLE_COUNT; i++) {
+            samples.add(Participants.areRunning(name, nodes, receivers, testbed.processes()));
+            sleep(duration.dividedBy(Participants.SAMPLE_COUNT));
+        }
+        return Participants.haveRun(samples)
+                || (wasRecordedFor(nodes, duration) && wasRecordedFor(receivers, duration));
+    }
+
+    private List<Integer> select(int port, Predicate<Boolean> allowsKind) {
+        return testbed.ports().stream()
+                .filter(each ->
+                        (port == 0 || each == port)
+                                && allowsKind.test(testbed.roles().isSentinel(each)))
+                .toList();
+    }
+
+    /// A `never` also covers the time before its call, in which a node that is down now may have
+    /// run.
+    private synchronized boolean wasRecordedFor(List<Integer> nodes, Duration duration) {
+        return occurrences.stream()
+                .anyMatch(each ->
+                        nodes.contains(each.node())
+                                && each.nanos() - occurrences.getFirst().nanos()
+                                        >= duration.toNanos());
+    }
+
+    private void sleep(Duration duration) {
         try {
             testbed.sleep(duration.toNanos());
         } catch (InterruptedException e) {

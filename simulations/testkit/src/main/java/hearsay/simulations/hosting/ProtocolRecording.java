@@ -38,5 +38,16 @@ public interface ProtocolRecording {
     /// @throws TimedOut if the condition does not hold in time
     void await(BooleanSupplier condition, Duration timeout, String description);
 
-    void sleep(Duration duration);
+    /// Lets time pass, and returns whether the nodes that a message or an event needs were running.
+    ///
+    /// @param node 0 for any
+    /// @param receiver 0 for any
+    boolean watch(String name, int node, int receiver, Duration duration);
+
+    /// Returns the test's events of one name from before the recording. For a message, returns the
+    /// events which show that one was sent.
+    List<Entry> earlier(String name);
+
+    /// Returns whether all of the test's faults and commands came before the recording.
+    boolean isLate();
 }

@@ -40,6 +40,10 @@ public final class ProtocolRecord extends ProtocolFields {
         return this;
     }
 
+    boolean isAfter(ProtocolRecord other) {
+        return entry.index() > other.entry.index();
+    }
+
     void take() {
         recording.take(entry);
     }

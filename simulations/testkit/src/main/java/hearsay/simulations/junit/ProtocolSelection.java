@@ -1,5 +1,6 @@
 package hearsay.simulations.junit;
 
+import hearsay.simulations.hosting.ProtocolRecording;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
@@ -70,6 +71,11 @@ public final class ProtocolSelection {
                 condition == null ? test : condition.and(test));
     }
 
+    /// Selects only what was recorded after a message or an event, as a step of a scenario does.
+    public ProtocolSelection after(ProtocolRecord previous) {
+        return where(each -> each.isAfter(previous));
+    }
+
     /// Holds the selected messages from now on, and what follows on their connections.
     /// [ProtocolRecord#deliver] delivers one, and the end of the fault all. The test fails if none
     /// is caught.
@@ -90,7 +96,11 @@ public final class ProtocolSelection {
 
     /// Returns what is selected now, oldest first.
     public List<ProtocolRecord> list() {
-        return recorder.recording.remaining(name).stream()
+        return select(recorder.recording.remaining(name));
+    }
+
+    private List<ProtocolRecord> select(List<ProtocolRecording.Entry> entries) {
+        return entries.stream()
                 .filter(entry ->
                         (from == ANY || entry.node() == from)
                                 && (to == ANY || entry.receiver() == to))
@@ -116,13 +126,39 @@ public final class ProtocolSelection {
     }
 
     /// Waits, and then asserts that nothing is selected, from before or during the wait.
+    ///
+    /// @throws IllegalStateException if nothing could have been selected, as at a node that is down
     public void never(Duration duration) {
-        recorder.recording.sleep(duration);
+        boolean couldOccur = recorder.recording.watch(name, from, to, duration);
         List<ProtocolRecord> found = list();
         if (!found.isEmpty())
             throw new AssertionError(
                     "expected no %s, but found %s; the first is %s"
                             .formatted(this, found.size(), found.get(0)));
+        if (!couldOccur)
+            throw new IllegalStateException(
+                    "the %s could not have occurred, because its nodes are down, paused or of another kind; from() selects the node that sends or reports it"
+                            .formatted(this));
+        checkTimeBeforeRecording();
+    }
+
+    /// A test that acts after its first `protocol()` may mean to exclude the time before, so it
+    /// gets only a warning.
+    private void checkTimeBeforeRecording() {
+        List<ProtocolRecording.Entry> earlier = recorder.recording.earlier(name);
+        boolean hasOccurred =
+                isMessage
+                        ? to == ANY
+                                && condition == null
+                                && earlier.stream()
+                                        .anyMatch(entry -> from == ANY || entry.node() == from)
+                        : !select(earlier).isEmpty();
+        boolean isLate = recorder.recording.isLate();
+        String problem =
+                "the %s %s occurred before the first call of protocol(); call protocol() earlier, or protocol().clear() to ignore the past"
+                        .formatted(this, hasOccurred ? "has" : "may have");
+        if (hasOccurred && isLate) throw new AssertionError(problem);
+        if (hasOccurred || (isMessage && isLate)) System.err.println("Hearsay warning: " + problem);
     }
 
     @Override

@@ -89,4 +89,40 @@ class ProtocolRecorderIT {
                 .containsExactly(false, true);
         assertThat(List.of(drop.caught(), delay.caught())).containsExactly(1, 1);
     }
+
+    @Test
+    void never_sees_an_election_from_before_the_recording(Cluster cluster) {
+        cluster.inject("failover = master of slot 0");
+        cluster.awaitFailover(0);
+
+        var elections = cluster.protocol().events("elected");
+        var votes = cluster.protocol().messages(MessageType.AUTH_ACK);
+        assertThatThrownBy(() -> elections.never(Duration.ZERO)).isInstanceOf(AssertionError.class);
+        assertThatThrownBy(() -> votes.never(Duration.ZERO)).isInstanceOf(AssertionError.class);
+
+        cluster.protocol().clear();
+        elections.never(Duration.ZERO);
+    }
+
+    @Test
+    void never_is_refused_at_a_dead_node(Cluster cluster) {
+        var dead = cluster.master(0);
+        dead.kill();
+
+        assertThatThrownBy(() ->
+                        cluster.protocol()
+                                .events("failed")
+                                .from(dead)
+                                .never(Duration.ofMillis(100)))
+                .hasMessageContaining("could not have occurred");
+    }
+
+    @Test
+    void after_hides_what_came_before(Cluster cluster) {
+        var requests = cluster.protocol().events("asks-for-votes");
+        cluster.inject("failover = master of slot 0");
+
+        requests.after(cluster.protocol().events("elected").next()).never(Duration.ZERO);
+        assertThat(requests.list()).isNotEmpty();
+    }
 }
