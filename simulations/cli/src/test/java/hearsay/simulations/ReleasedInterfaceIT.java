@@ -210,4 +210,12 @@ class ReleasedInterfaceIT {
         assertThat(paths).isNotEmpty();
         return paths;
     }
+
+    /// The scenario had `node = any replica`, which that release saved as `all replicas`.
+    @Test
+    void saved_steps_of_6e5424234_keep_their_meaning() {
+        var result = CliResult.run("replay", RELEASED_DIR.resolve("6e5424234/steps").toString());
+
+        assertThat(result.exitCode()).as(result.output()).isZero();
+    }
 }

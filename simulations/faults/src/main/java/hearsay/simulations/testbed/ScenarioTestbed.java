@@ -58,6 +58,11 @@ public interface ScenarioTestbed extends Testbed {
     /// Connects to a node, past the client faults.
     void connect(int port, ClientConnection.Listener listener);
 
+    /// Opens connections for reading the nodes' state. A simulated network does not delay them.
+    default Operator.Session openForViews() {
+        return operator().open();
+    }
+
     /// Returns the node that was promoted last.
     Optional<Integer> lastWinner();
 

@@ -62,6 +62,7 @@ public final class OutcomeReport {
         report.reportInvariants(Verdict::violated, "Violated: ", "violated ");
         report.reportInconclusive();
         if (!report.runs.isEmpty()) {
+            report.reportSteps();
             report.reportIneffectiveFaults();
             report.reportGuarantees();
             report.reportUpgrade();
@@ -110,6 +111,16 @@ public final class OutcomeReport {
                         + (count == 1 ? " is" : " are")
                         + " inconclusive: "
                         + String.join(" ", detail));
+    }
+
+    private void reportSteps() {
+        if (runs.stream()
+                .allMatch(run -> run.verdict().held().containsKey(Invariants.STEPS.name())))
+            addSentence(
+                    all.size() == 1
+                            ? "All steps passed."
+                            : "All steps passed in %s of %s runs."
+                                    .formatted(runs.size(), all.size()));
     }
 
     private void reportIneffectiveFaults() {

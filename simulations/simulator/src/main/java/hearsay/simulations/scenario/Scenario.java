@@ -6,6 +6,7 @@ import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.status.Observer;
+import hearsay.simulations.step.Step;
 import hearsay.simulations.story.BadStory;
 import hearsay.simulations.syntax.SpellingSuggester;
 import hearsay.simulations.workload.Program;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// A scenario: a world, its client workloads, its faults, and the invariants that must hold.
@@ -284,6 +286,15 @@ public record Scenario(
 
     /// Returns a copy that has the same runs and the same fix, and is judged in another way.
     public Scenario withCriteria(Criteria criteria) {
+        return withExpectations(new Expectations(expectations.steps(), criteria));
+    }
+
+    public Scenario mapSteps(UnaryOperator<Step> change) {
+        return withExpectations(
+                new Expectations(expectations.steps().stream().map(change).toList(), criteria()));
+    }
+
+    private Scenario withExpectations(Expectations newExpectations) {
         return new Scenario(
                 name,
                 description,
@@ -298,7 +309,7 @@ public record Scenario(
                 seed,
                 commandLog,
                 requiredInvariants,
-                new Expectations(expectations.steps(), criteria),
+                newExpectations,
                 schedule,
                 fix);
     }

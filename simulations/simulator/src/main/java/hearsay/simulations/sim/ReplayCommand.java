@@ -23,6 +23,7 @@ import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.simulations.step.Step;
 import hearsay.simulations.trace.JsonLinesWriter;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -79,6 +80,7 @@ import picocli.CommandLine.Spec;
 public final class ReplayCommand implements Callable<Integer> {
 
     private static final int LINES_AROUND = 20;
+    private static final String FORMATS_WITHOUT_QUANTIFIERS = "[23]";
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -163,11 +165,13 @@ public final class ReplayCommand implements Callable<Integer> {
                                     .getObject("figures")
                                     .unwrapped());
         }
+        Scenario scenario = options.loadScenario(file);
+        if (isDirectory
+                && String.valueOf(readRecordedField(directory, ResultJson.HASH_FORMAT))
+                        .matches(FORMATS_WITHOUT_QUANTIFIERS))
+            scenario = scenario.mapSteps(Step::withAnyForAll);
         return replay(
-                options.loadScenario(file),
-                file,
-                seed,
-                isDirectory && hash == null ? recordedHash(directory) : hash);
+                scenario, file, seed, isDirectory && hash == null ? recordedHash(directory) : hash);
     }
 
     /// Replays a scenario file that names its seed, as written by sim --save.

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedOperator implements Operator {
 
     private static final String IP = "10.255.255.254";
+    private static final String LOCAL_IP = "10.255.255.251";
     private static final long LINE_TIMEOUT_MILLIS = 5_000;
     private static final int SESSION_TIMEOUT_MILLIS = 2_000;
 
@@ -42,6 +43,7 @@ final class SimulatedOperator implements Operator {
 
     private final World world;
     private @Nullable NetworkEndpoint endpoint;
+    private @Nullable NetworkEndpoint localEndpoint;
 
     SimulatedOperator(World world) {
         this.world = world;
@@ -67,7 +69,13 @@ final class SimulatedOperator implements Operator {
 
     @Override
     public Session open() {
-        return new Connections();
+        return new Connections(links());
+    }
+
+    /// Opens connections as from each node's own machine.
+    Session openLocal() {
+        if (localEndpoint == null) localEndpoint = world.network().attachEverywhere(LOCAL_IP);
+        return new Connections(localEndpoint.links());
     }
 
     void connect(int port, ClientConnection.Listener listener) {
@@ -211,8 +219,12 @@ final class SimulatedOperator implements Operator {
     /// Has one connection for each node, opened on first use.
     private final class Connections implements Session {
 
-        private final Ports ports = new Ports(links(), new SimulatedEventLoop(world.eventQueue()));
+        private final Ports ports;
         private final Map<Integer, Connection> connections = new LinkedHashMap<>();
+
+        Connections(Links links) {
+            ports = new Ports(links, new SimulatedEventLoop(world.eventQueue()));
+        }
 
         @Override
         public void send(

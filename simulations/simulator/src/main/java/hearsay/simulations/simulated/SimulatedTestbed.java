@@ -93,6 +93,11 @@ public final class SimulatedTestbed implements ScenarioTestbed {
     }
 
     @Override
+    public Operator.Session openForViews() {
+        return operator.openLocal();
+    }
+
+    @Override
     public Operator operator() {
         return operator;
     }

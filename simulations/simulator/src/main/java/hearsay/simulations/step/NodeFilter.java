@@ -43,6 +43,27 @@ public record NodeFilter(boolean isNegated, String savedName, TargetSelector tar
         return new NodeFilter(isNegated, savedName, target.shiftPorts(offset), join);
     }
 
+    /// Returns the filter that `any` gives in place of `all`.
+    NodeFilter withAnyForAll() {
+        if (isNegated || !savedName.isEmpty()) return this;
+        return new NodeFilter(
+                false,
+                "",
+                TargetSelector.union(target.members().stream().map(NodeFilter::anyOf).toList()),
+                join);
+    }
+
+    private static TargetSelector anyOf(TargetSelector target) {
+        return switch (target) {
+            case TargetSelector.All all -> new TargetSelector.Any(1, all.role());
+            case TargetSelector.ReplicaOf replica ->
+                    isAll(replica)
+                            ? new TargetSelector.ReplicaOf(replica.slot(), Rank.ANY)
+                            : replica;
+            default -> target;
+        };
+    }
+
     /// Returns the receivers of a command. Here, `any` is a random choice, as in a fault.
     List<Integer> resolve(StepContext context) {
         return resolve(target, context);

@@ -113,6 +113,25 @@ public record Step(int line, Action action, Optional<KnownFailure> knownFailure)
         };
     }
 
+    /// Returns this step as releases up to 6e5424234 meant it in a saved run. They saved `any
+    /// replica` as `all replicas`, which one event or message met.
+    public Step withAnyForAll() {
+        if (action instanceof AnyOrder(var steps))
+            return new Step(
+                    line,
+                    new AnyOrder(steps.stream().map(Step::withAnyForAll).toList()),
+                    knownFailure);
+        if (!(action instanceof Expect(var old, var within, var saves)) || old.isView())
+            return this;
+        var pattern =
+                new OccurrencePattern(
+                        old.name(),
+                        old.nodes().withAnyForAll(),
+                        old.others().map(NodeFilter::withAnyForAll),
+                        old.conditions());
+        return new Step(line, new Expect(pattern, within, saves), knownFailure);
+    }
+
     /// @param isPort tells the ports of the world from other numbers in a reply
     public Step shiftPorts(int offset, IntPredicate isPort) {
         UnaryOperator<String> shift =

@@ -15,6 +15,8 @@ import java.util.stream.Collectors;
 final class ViewWatch extends Watch {
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
+    private static final long LOCAL_REPLY_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
     private final List<Poller> pollers = new ArrayList<>();
     private long nextNumber;
 
@@ -74,13 +76,17 @@ final class ViewWatch extends Watch {
 
     /// Reads one view until it matches or the time is up.
     private final class Poller {
-        final Operator.Session session = context.testbed.operator().open();
+        final Operator.Session session = context.testbed.openForViews();
         final ViewQuery query;
         final int subject;
         String lastAnswer = "";
         long askedNanos;
         long unmetUntilNanos;
         boolean isAsking;
+
+        /// Whether something has occurred at the node since the current question was sent.
+        boolean isDue;
+
         boolean isMet;
         boolean hasFailed;
         boolean isFinished;
@@ -99,6 +105,7 @@ final class ViewWatch extends Watch {
         }
 
         void poll() {
+            isDue = isAsking;
             if (isOver() || isAsking || isFinished) return;
             isAsking = true;
             askedNanos = context.testbed.nanos();
@@ -116,11 +123,10 @@ final class ViewWatch extends Watch {
             // Real processes are asked one after the other, so a late answer says nothing about its
             // node.
             long answeredNanos =
-                    context.testbed.runtime().isSimulated()
-                            ? context.replyWrittenNanos() - context.exchangeNanos
-                            : 0;
+                    context.testbed.runtime().isSimulated() ? view.nanos() - LOCAL_REPLY_NANOS : 0;
             isMet = meetsConditions(view) && (isNever() || answeredNanos <= deadlineNanos);
-            if (isMet) onMatch(view, subject, Math.max(unmetUntilNanos, answeredNanos));
+            if (isMet)
+                onMatch(view, subject, Math.max(unmetUntilNanos, answeredNanos - POLL_NANOS));
             next();
         }
 
@@ -143,7 +149,7 @@ final class ViewWatch extends Watch {
             isFinished = isMet || remainingNanos <= 0;
             if (!isFinished)
                 context.after(
-                        Math.min(POLL_NANOS, remainingNanos),
+                        isDue ? 0 : Math.min(POLL_NANOS, remainingNanos),
                         () -> {
                             if (askedNanos == lastAskedNanos) poll();
                         });

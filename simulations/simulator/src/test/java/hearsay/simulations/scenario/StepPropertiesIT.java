@@ -2,6 +2,7 @@ package hearsay.simulations.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.tiers.ComputeOnly;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -9,9 +10,10 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Properties of `expect` and `never`, on drawn faults, patterns and windows.
-class StepPropertiesTest {
-    private static final int DRAWS = Integer.getInteger("hearsay.draws", 30);
+/// Properties of `expect` and `never`, for each fault with each pattern, in a drawn window.
+@ComputeOnly
+class StepPropertiesIT {
+    private static final int DRAWS = Integer.getInteger("hearsay.draws", 54);
     private static final List<String> FAULTS =
             List.of(
                     "crash = 7000",
@@ -37,8 +39,8 @@ class StepPropertiesTest {
             var random = new SplittableRandom(seed);
             return new Draw(
                     seed,
-                    FAULTS.get(random.nextInt(FAULTS.size())),
-                    PATTERNS.get(random.nextInt(PATTERNS.size())),
+                    FAULTS.get((int) (seed % FAULTS.size())),
+                    PATTERNS.get((int) (seed / FAULTS.size() % PATTERNS.size())),
                     random.nextInt(200, 6000));
         }
 
@@ -50,13 +52,9 @@ class StepPropertiesTest {
             return passes("never = %s, for = %sms".formatted(pattern.formatted(nodes), millis));
         }
 
-        /// With a constant latency, the questions of a view do not change the run.
         private boolean passes(String step) {
             var scenario =
-                    StepEvidenceTest.read(
-                            "cluster",
-                            "{ %s }, { %s }]\nworld.network.latency = 1ms\nfaults = ["
-                                    .formatted(fault, step));
+                    StepEvidenceTest.read("cluster", "{ %s }, { %s }".formatted(fault, step));
             return ScenarioRun.of(scenario.with(List.<String>of()), seed)
                     .steps()
                     .failure()
