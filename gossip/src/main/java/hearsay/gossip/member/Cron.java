@@ -161,6 +161,7 @@ final class Cron {
                 .removeIf(node -> node.inboundLink() != 0 || state.view.node(node.id()) != node);
         for (var lost : inboundLostAt.entrySet()) {
             if (!isMeetDue(lost.getKey(), lost.getValue())) continue;
+            lost.getKey().setMeet(true);
             heartbeats.sendMeet(lost.getKey());
             lost.setValue(state.now);
         }
@@ -168,6 +169,7 @@ final class Cron {
 
     private boolean isMeetDue(Node node, long lostAtMillis) {
         return node.link() != 0
+                && !node.needsMeet()
                 && node.acceptsRepeatedMeet()
                 && node.health() == Health.OK
                 && state.now - lostAtMillis > state.settings.handshakeTimeoutMillis();

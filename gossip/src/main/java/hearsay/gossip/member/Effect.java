@@ -60,8 +60,9 @@ public sealed interface Effect {
     /// Delivers a message that was published on another node to the local subscribers.
     record Publish(Payload channel, Payload message, boolean sharded) implements Effect {}
 
-    /// Reports that these slots changed, gained or lost their owner. Clients that are blocked on
-    /// keys or subscribed to sharded channels in them may have to be redirected.
+    /// Reports that these slots changed, gained or lost their owner, or that this replica has left
+    /// their shard. Clients that are blocked on keys or subscribed to sharded channels in them may
+    /// have to be redirected.
     record SlotsChanged(SlotSet slots) implements Effect {}
 
     /// `cluster_state` changed.

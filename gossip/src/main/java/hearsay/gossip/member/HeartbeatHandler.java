@@ -46,6 +46,7 @@ final class HeartbeatHandler {
 
     /// @param sender null if the sender is unknown
     void onHeartbeat(Link link, @Nullable Node sender, Heartbeat message) {
+        if (sender != null && sender.needsMeet()) sender.setMeet(false);
         int version = state.view.nodes.version();
         switch (message) {
             case Ping ping -> onPingOrMeet(link, sender, ping);
@@ -83,6 +84,7 @@ final class HeartbeatHandler {
     boolean tryHandleUnchanged(Link link, Heartbeat message) {
         var sender = link.node();
         if (sender == null || message instanceof Meet || !isUnchanged(link, message)) return false;
+        if (sender.needsMeet()) return false;
         sender.recordPacket(message.header().offset(), state.now);
         if (message instanceof Ping) heartbeats.pong(link.id());
         else if (!link.inbound()) markAlive(sender);

@@ -134,6 +134,12 @@ final class MemberState {
             out.add(new Effect.ForgetOffset());
             replication = replication.withOffset(0);
         }
+        var oldMaster = self().master();
+        if (oldMaster != null
+                && oldMaster != master
+                && !oldMaster.slots().isEmpty()
+                && has(Difference.SHARD_CHANGE_ENDS_SUBSCRIPTIONS))
+            out.add(new Effect.SlotsChanged(oldMaster.slots()));
         view.setReplica(self());
         view.setMasterOf(self(), master);
         setShard(self(), master.shardId());

@@ -104,6 +104,8 @@ public enum Difference {
             "A master whose last slot is claimed by another shard, and that stays a master, does not delete that slot's keys."),
     SHARD_CHANGE_FORGETS_OFFSET("-", "8.0",
             "A replica that moves to another shard reports offset 0 until it has that shard's data."),
+    SHARD_CHANGE_ENDS_SUBSCRIPTIONS("7.4", "8.0",
+            "A replica that moves to another shard unsubscribes its clients from the old shard's channels."),
     REPLICATE_IS_BROADCAST("-", "8.0",
             "CLUSTER REPLICATE is announced to all nodes at once, and does nothing if it names the current master."),
     DEMOTION_IS_BROADCAST("-", "8.1",
