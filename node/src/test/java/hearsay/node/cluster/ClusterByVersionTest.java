@@ -152,8 +152,8 @@ class ClusterByVersionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"redis-7.2, true", "valkey-9.0, false"})
-    void valkey_does_not_send_open_slots_to_a_new_replica(String version, boolean isSent) {
+    @CsvSource({"redis-7.2, true", "redis-7.2.11, false", "valkey-9.0, true"})
+    void new_replica_gets_open_slots_except_from_exact_redis(String version, boolean isSent) {
         var cluster = new Cluster(version);
         cluster.setSlot(cluster.target, "IMPORTING " + id(cluster.source), 50);
         cluster.replica.call("CLUSTER REPLICATE " + id(cluster.target));
