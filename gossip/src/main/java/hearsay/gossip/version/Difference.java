@@ -182,6 +182,8 @@ public enum Difference {
             "FAILOVER completes if the former master needs a dual-channel sync, instead of leaving two masters."),
     SCRIPTS_WAIT_FOR_CALLERS_WRITES("-", "8.0",
             "In a script, WAIT and WAITAOF count the replicas that have the caller's last write."),
+    SNAPSHOT_IS_STORED_BEFORE_FLUSH("8.4", "8.0",
+            "A replica keeps its old data if it cannot sync a received snapshot to its disk."),
     RECEIVED_SNAPSHOT_WAITS_FOR_CRON("-", "9.0", "A replica loads a snapshot that it has written to disk only at its next replication cron, up to 1 s later."),
     EMPTY_STREAM_GETS_PING("-", "9.1", "A master at offset 0 pings its replicas within a second, so that they do not delay an election."),
     OLD_REPLICAS_GET_OLD_RDB("-", "9.1",
