@@ -190,7 +190,7 @@ class ArchitectureIT {
                         DescribedPredicate.describe(
                                 "changes a testbed",
                                 call ->
-                                        !call.getName().startsWith("is")
+                                        !call.getName().matches("is.*|startCount")
                                                 && ports.stream()
                                                         .anyMatch(
                                                                 call.getTargetOwner()
