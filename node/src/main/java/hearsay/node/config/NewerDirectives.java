@@ -1,6 +1,7 @@
 package hearsay.node.config;
 
 import static hearsay.node.config.Directive.Trait.IMMUTABLE;
+import static hearsay.node.config.Directive.Trait.NOT_WHILE_LOADING;
 import static hearsay.node.config.DirectiveFeature.INTERNALS;
 import static hearsay.node.config.DirectiveFeature.PLANNED;
 import static hearsay.node.config.DirectiveFeature.SUPPORTED;
@@ -82,6 +83,7 @@ final class NewerDirectives {
         addDirective("-", "8.1",   integer("rdma-completion-vector",                      "", -1, 1024, -1,                     PLANNED, IMMUTABLE)),
         addDirective("-", "8.1",   integer("rdma-port",                                   "", 0, 65535, 0,                      PLANNED)),
         addDirective("-", "8.1",   integer("rdma-rx-size",                                "", 64 << 10, 16 * MB, MB,            PLANNED, IMMUTABLE)),
+        addDirective("-", "8.1",   choice("repl-diskless-load",                           "", "disabled", Choice.of("disabled", "on-empty-db", "swapdb", "flush-before-load"), SUPPORTED, NOT_WHILE_LOADING)),
         addDirective("-", "9.0",   yesNo("repl-mptcp",                                    "", false,                            PLANNED, IMMUTABLE)),
         addDirective("-", "9.0",   size("slot-migration-max-failover-repl-bytes",         "", -1L, LONG, 0,                     SUPPORTED)),
         addDirective("-", "9.0",   Directives.signal("shutdown-on-sigint",                VALKEY_SHUTDOWN_OPTIONS)),

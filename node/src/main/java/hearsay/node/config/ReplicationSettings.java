@@ -43,7 +43,9 @@ public record ReplicationSettings(
         /// Loads directly into memory if the dataset is empty.
         ON_EMPTY_DB,
         /// Loads directly into memory, then swaps the result with the old dataset.
-        SWAPDB;
+        SWAPDB,
+        /// Deletes the old dataset, then loads directly into memory.
+        FLUSH_BEFORE_LOAD;
 
         static DisklessLoad parse(String name) {
             return valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_'));

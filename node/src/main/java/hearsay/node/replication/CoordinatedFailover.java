@@ -34,6 +34,9 @@ public final class CoordinatedFailover {
 
         void replicate(HostPort master);
 
+        /// Called when the target has become the master.
+        void onHandedOver(HostPort master);
+
         void becomeMaster();
     }
 
@@ -179,8 +182,9 @@ public final class CoordinatedFailover {
 
     /// Completes the failover: the target is now a master, and this node is its replica.
     void onAccepted() {
-        if (!isRequestingPromotion()) return;
+        if (!(phase instanceof Phase.Promoting(HostPort target))) return;
         phase = IDLE;
+        role.onHandedOver(target);
         server.unpause(Pause.Purpose.FAILOVER);
     }
 

@@ -4,6 +4,7 @@ import hearsay.node.cluster.Membership;
 import hearsay.node.keyspace.Keyspaces;
 import hearsay.node.keyspace.ValueSettings;
 import hearsay.node.port.DeclaredData;
+import hearsay.node.port.Log;
 import hearsay.node.script.Functions;
 import hearsay.node.server.KeyspaceChangeDispatcher;
 import hearsay.node.server.TurnClock;
@@ -88,6 +89,13 @@ final class DatasetReplacement {
     void begin() {
         inProgress = true;
         onStart.run();
+    }
+
+    /// Gives up the position from which a partial sync could continue the old data.
+    void discardPosition(Log log) {
+        if (replicas.stream().isResumable())
+            log.notice("Discarding previously cached master state.");
+        replicas.stream().setResumable(false);
     }
 
     /// Flushes the old data to free memory.

@@ -107,6 +107,10 @@ final class DualChannelSync implements SnapshotConnection.Listener {
         main.fail(reason);
     }
 
+    boolean isLoaded() {
+        return database != null;
+    }
+
     void onLoaded(int streamDatabase) {
         database = streamDatabase;
         connection.close();

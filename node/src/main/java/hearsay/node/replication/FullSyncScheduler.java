@@ -107,6 +107,7 @@ final class FullSyncScheduler {
     }
 
     void onDisconnected(Replica replica) {
+        if (replica.state() instanceof State.Saving && !isSaveNeeded()) files.get().cancelSave();
         if (replica.state()
                 instanceof State.SendingFile(SnapshotFileSender file, SharedSave ignored)) {
             close(file);
@@ -123,6 +124,11 @@ final class FullSyncScheduler {
             }
         }
         syncs.removeIf(sync -> sync.replicas().isEmpty());
+    }
+
+    private boolean isSaveNeeded() {
+        return !server.settings().storage().savePoints().isEmpty()
+                || replicas.all().stream().anyMatch(other -> other.state() instanceof State.Saving);
     }
 
     // ---- Starting a snapshot. ----
@@ -286,7 +292,10 @@ final class FullSyncScheduler {
     void abort() {
         var sync = runningSync();
         if (sync == null) return;
-        for (var replica : List.copyOf(sync.replicas())) server.close(replica.session, true);
+        for (var replica : List.copyOf(sync.replicas())) {
+            replicas.psyncWaits().remove(replica.session.id());
+            server.close(replica.session, true);
+        }
     }
 
     // ---- Disk-based sync. ----

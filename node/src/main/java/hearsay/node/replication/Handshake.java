@@ -207,6 +207,10 @@ final class Handshake {
         return switch (outcome) {
             case Outcome.FullResync accepted -> accepted;
             case Outcome.Continue accepted -> accepted;
+            case Outcome.DualChannel offered ->
+                    parameters.version().has(Difference.FAILOVER_ACCEPTS_DUAL_CHANNEL)
+                            ? offered
+                            : new Outcome.Refused();
             case Outcome.Failed failed -> {
                 logMessages.add(failed.reason());
                 yield new Outcome.Refused();

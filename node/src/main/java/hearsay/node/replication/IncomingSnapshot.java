@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 ///                 │ served if it has the same replication history      │ the master's data
 /// ```
 ///
+/// Valkey's `flush-before-load` always loads as `on-empty-db` does on a node without keys.
+///
 /// Source: `readSyncBulkPayload` in replication.c of Redis 7.2.
 final class IncomingSnapshot {
 
@@ -176,7 +178,7 @@ final class IncomingSnapshot {
                 switch (settings().disklessLoad()) {
                     case DISABLED -> false;
                     case ON_EMPTY_DB -> replacement.isEmpty();
-                    case SWAPDB -> true;
+                    case SWAPDB, FLUSH_BEFORE_LOAD -> true;
                 };
         var destination = isDiskless ? "to parser" : "to disk";
         log.notice(
@@ -195,6 +197,7 @@ final class IncomingSnapshot {
     }
 
     private void flushOldData() {
+        replacement.discardPosition(log);
         conditions.set(Condition.LOADING, true);
         log.notice("MASTER <-> REPLICA sync: Flushing old data");
         if (!settings.getBoolean("replica-lazy-flush")) replacement.declaredData().free(keepAlive);
@@ -260,11 +263,21 @@ final class IncomingSnapshot {
 
                     @Override
                     public void onFailed(String reason) {
+                        if (isInstallingFile && flushesBeforeStoring()) {
+                            beginLoading();
+                            flushOldData();
+                        }
                         listener.onFailed(
                                 "Failed trying to load the MASTER synchronization DB from disk: "
                                         + reason);
                     }
                 });
+    }
+
+    /// Only an exact version imitates the loss of the old data when the file cannot be stored.
+    private boolean flushesBeforeStoring() {
+        var version = settings.server().version();
+        return version.isExact() && !version.has(Difference.SNAPSHOT_IS_STORED_BEFORE_FLUSH);
     }
 
     // ---- Diskless loading. ----
@@ -283,6 +296,7 @@ final class IncomingSnapshot {
         if (target.isComplete()) {
             endLoading();
             if (settings().disklessLoad() == DisklessLoad.SWAPDB) {
+                replacement.discardPosition(log);
                 log.notice("MASTER <-> REPLICA sync: Swapping active DB with loaded DB");
             }
             replacement.replaceWith(target, id, offset);

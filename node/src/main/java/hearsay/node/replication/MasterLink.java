@@ -120,6 +120,11 @@ public final class MasterLink {
         return protocol == null ? null : protocol.session();
     }
 
+    long unappliedBytes() {
+        var protocol = protocol();
+        return protocol == null ? 0 : protocol.unappliedBytes();
+    }
+
     private @Nullable ReplicaProtocol protocol() {
         return connection == null ? null : connection.protocol();
     }

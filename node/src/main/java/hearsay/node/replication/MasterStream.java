@@ -46,6 +46,13 @@ final class MasterStream {
         return session;
     }
 
+    /// Returns the number of bytes that have arrived, but are not yet part of this node's offset.
+    long unappliedBytes() {
+        return (long) session.requests().retainedBytes()
+                + transactionBuffer.size()
+                + postponedBytes.length;
+    }
+
     /// Buffers the given bytes and executes all complete commands.
     ///
     /// @throws ProtocolException if the input is not a valid command stream

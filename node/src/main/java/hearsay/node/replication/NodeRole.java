@@ -100,12 +100,12 @@ final class NodeRole {
         if (previous != null) previous.disconnect();
         var version = server.settings().server().version();
         // In a cluster, Valkey 9 has redirected the clients that wait for keys, and lets others
-        // wait.
-        if (!server.settings().cluster().enabled()
-                || !version.has(Difference.BLOCKED_CLIENTS_ARE_REDIRECTED))
+        // wait. In a FAILOVER, it keeps all of them until the target has taken over.
+        boolean keepsClients =
+                server.settings().cluster().enabled() || failover.isRequestingPromotion();
+        if (!keepsClients || !version.has(Difference.BLOCKED_CLIENTS_ARE_REDIRECTED))
             offsetWaiters.unblockOnDemotion(new HostPort(host, port), version);
         if (wasMaster) {
-            stream.ensureBacklog();
             stream.setResumable(canResume);
             if (canResume) {
                 server.log()

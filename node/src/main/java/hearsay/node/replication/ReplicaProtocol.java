@@ -1,5 +1,6 @@
 package hearsay.node.replication;
 
+import hearsay.gossip.version.Difference;
 import hearsay.node.config.ReplicationSettings;
 import hearsay.node.link.Link;
 import hearsay.node.persistence.LoadException;
@@ -132,6 +133,10 @@ final class ReplicaProtocol {
         return phase instanceof Phase.Streaming streaming ? streaming.stream().session() : null;
     }
 
+    long unappliedBytes() {
+        return phase instanceof Phase.Streaming streaming ? streaming.stream().unappliedBytes() : 0;
+    }
+
     /// Returns the phase's name for ROLE.
     String phaseName() {
         return switch (phase) {
@@ -189,7 +194,10 @@ final class ReplicaProtocol {
                 failover.onAccepted();
                 continueWith(id);
             }
-            case Handshake.Outcome.DualChannel offered -> beginDualChannelSync();
+            case Handshake.Outcome.DualChannel offered -> {
+                failover.onAccepted();
+                beginDualChannelSync();
+            }
             case Handshake.Outcome.Refused rejected -> failover.onRefused();
             case Handshake.Outcome.Failed(String reason, boolean severe) -> {
                 if (severe) {
@@ -204,6 +212,7 @@ final class ReplicaProtocol {
 
     private void continueWith(String id) {
         server.log().notice("Successful partial resynchronization with master.");
+        stream.ensureBacklog();
         if (!id.isEmpty() && stream.continueAs(id)) {
             // Our own replicas must reconnect to learn the new ID.
             replicas.disconnectAll();
@@ -221,8 +230,11 @@ final class ReplicaProtocol {
     }
 
     private IncomingSnapshot newSnapshot(String id, long offset) {
-        if (stream.isResumable()) server.log().notice("Discarding previously cached master state.");
-        stream.setResumable(false);
+        // A real server keeps its position until the data is replaced. The versions that are not
+        // exact
+        // give it up here, because the released histories of scenarios depend on that.
+        if (!server.settings().server().version().isExact())
+            replacement.discardPosition(server.log());
         return new IncomingSnapshot(
                 replacement,
                 server.conditions(),
@@ -309,7 +321,9 @@ final class ReplicaProtocol {
         @Override
         public void onComplete(String id, int database, Queue<byte[]> buffered) {
             if (!id.isEmpty()) stream.continueAs(id);
-            startStreaming(database, true);
+            var version = server.settings().server().version();
+            startStreaming(
+                    version.has(Difference.DUAL_CHANNEL_FORGETS_DATABASE) ? 0 : database, true);
             while (!buffered.isEmpty()) {
                 var bytes = buffered.remove();
                 ReplicaProtocol.this.feed(bytes, 0, bytes.length);
@@ -410,7 +424,7 @@ final class ReplicaProtocol {
         if (phase instanceof Phase.DualChannel(DualChannelSync sync)) {
             sync.cancel();
             // Valkey does not resume from a snapshot whose stream it never followed.
-            if (snapshot != null) stream.setResumable(false);
+            if (sync.isLoaded()) stream.setResumable(false);
         }
         phase = new Phase.Closed();
         if (snapshot != null) snapshot.cancel();

@@ -434,6 +434,8 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
         if (acksRequested && !server.pause().isActive()) sendGetAck();
         turnCount++;
         turnEndOffset = stream.offset();
+        var backlog = stream.backlog();
+        if (backlog != null) backlog.trim();
     }
 
     /// Sends all replicas the new data up to the end of the last turn.

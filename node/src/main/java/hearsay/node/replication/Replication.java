@@ -1,5 +1,6 @@
 package hearsay.node.replication;
 
+import hearsay.gossip.version.Difference;
 import hearsay.node.cluster.Membership;
 import hearsay.node.config.HostPort;
 import hearsay.node.config.ReplicationSettings;
@@ -463,6 +464,13 @@ public final class Replication implements TurnComponent.Sending {
         @Override
         public boolean isMaster() {
             return role.isMaster();
+        }
+
+        @Override
+        public void onHandedOver(HostPort master) {
+            var version = server.settings().server().version();
+            if (version.has(Difference.BLOCKED_CLIENTS_ARE_REDIRECTED))
+                offsetWaiters.unblockOnDemotion(master, version);
         }
 
         @Override

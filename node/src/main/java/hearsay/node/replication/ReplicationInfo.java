@@ -28,7 +28,7 @@ final class ReplicationInfo {
                 link.isUp() ? (nowMillis - link.lastIoMillis()) / 1000 : -1);
         var snapshot = link.snapshot();
         text.line("master_sync_in_progress", snapshot == null ? 0 : 1);
-        text.line("slave_read_repl_offset", offset);
+        text.line("slave_read_repl_offset", offset + link.unappliedBytes());
         text.line("slave_repl_offset", offset);
         if (snapshot != null) {
             // The progress of a diskless load is reported in the Persistence section.

@@ -51,6 +51,9 @@ public interface SnapshotFiles {
     /// @param callback receives whether the save succeeded; never called from within this call
     void save(Consumer<Boolean> callback);
 
+    /// Cancels the save that [#save] has started.
+    void cancelSave();
+
     /// Opens the most recently saved file.
     ReadableFile openSaved() throws IOException;
 

@@ -1,5 +1,6 @@
 package hearsay.node.script;
 
+import hearsay.gossip.version.Difference;
 import hearsay.node.link.SilentLink;
 import hearsay.node.lua.Lua;
 import hearsay.node.lua.text.LuaError;
@@ -125,6 +126,8 @@ public final class ScriptRunner implements Component {
         scriptSession.user(caller.user());
         scriptSession.readOnly(caller.isReadOnly());
         scriptSession.asking(caller.isAsking());
+        if (server.settings().server().version().has(Difference.SCRIPTS_WAIT_FOR_CALLERS_WRITES))
+            scriptSession.writeOffset(caller.writeOffset());
         running = run;
         isKilled = false;
         clock.begin(invocation.startNanos());

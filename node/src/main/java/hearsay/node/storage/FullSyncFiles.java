@@ -90,6 +90,11 @@ final class FullSyncFiles implements SnapshotFiles {
     }
 
     @Override
+    public void cancelSave() {
+        snapshots.cancel();
+    }
+
+    @Override
     public ReadableFile openSaved() throws IOException {
         return environment.disk().open(settings.storage().snapshotPath());
     }

@@ -393,6 +393,7 @@ public final class Storage implements TurnComponent.Batching {
         // The FLUSHALL may come from the AOF being replayed.
         if (isLoading()) return;
         snapshots.cancel();
+        replication.replicas().abortSnapshot();
         if (server.settings().storage().savePoints().isEmpty()) return;
         if (isWriting()) snapshots.schedule();
         else save();
