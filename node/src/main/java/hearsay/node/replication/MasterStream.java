@@ -48,7 +48,7 @@ final class MasterStream {
 
     /// Returns the number of bytes that have arrived, but are not yet part of this node's offset.
     long unappliedBytes() {
-        return (long) session.requests().retainedBytes()
+        return (long) session.requests().unparsedBytes()
                 + transactionBuffer.size()
                 + postponedBytes.length;
     }
