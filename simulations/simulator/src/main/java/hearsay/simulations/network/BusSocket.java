@@ -60,9 +60,13 @@ final class BusSocket extends Socket implements LinkTable.Identified {
 
     /// Implements [PacketBus#sendPacket]. A real server has no turns while it is paused.
     void sendPacket(byte[] bytes, @Nullable BusMessage message) {
+        if (message != null) {
+            transmit(new BusSegment(this, message, bytes.length, bytes));
+            return;
+        }
+        unsentBytes += bytes.length;
         var tapped = tappedChannel();
-        if (message != null) transmit(new BusSegment(this, message, bytes.length, bytes));
-        else if (tapped == null) send(new OpaqueSegment(this, bytes));
+        if (tapped == null) send(new OpaqueSegment(this, bytes));
         else
             tapped.send(
                     ProtocolMessage.ofLightPacket(bytes),
@@ -160,6 +164,7 @@ final class BusSocket extends Socket implements LinkTable.Identified {
     /// A packet of a real server that could not be decoded.
     private static final class OpaqueSegment extends TcpSegment {
         private final byte[] bytes;
+        private boolean released;
 
         OpaqueSegment(BusSocket from, byte[] bytes) {
             super(from);
@@ -178,9 +183,16 @@ final class BusSocket extends Socket implements LinkTable.Identified {
 
         @Override
         void deliver(Socket to) {
+            discard();
             var socket = (BusSocket) to;
             if (socket.bus.listener() instanceof PacketBus.Listener server)
                 server.receivedPacket(socket.id, bytes);
+        }
+
+        @Override
+        void discard() {
+            if (!released) ((BusSocket) from).release(bytes.length);
+            released = true;
         }
     }
 
