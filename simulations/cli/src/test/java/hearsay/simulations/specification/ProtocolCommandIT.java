@@ -109,6 +109,8 @@ class ProtocolCommandIT {
             browser.awaitText("table.rules", "<b>A rule</b>");
             browser.click("button.failed");
             browser.awaitText(".step.failed", "It occurred");
+            browser.awaitText(".sequence .heads", "7000");
+            browser.awaitText(".sequence", "failed: 7000");
             browser.click("summary[title^='auth-ack']");
             browser.awaitText("details[open] pre", "epoch = 7");
         }
@@ -123,5 +125,113 @@ class ProtocolCommandIT {
         assertThat(check(directory, "--limit", "worst failovers = 0"))
                 .as(output.toString())
                 .isZero();
+    }
+
+    private Path write(String name, String text) throws IOException {
+        return Files.writeString(directory.resolve(name + ".conf"), HEAD + text);
+    }
+
+    @Test
+    void only_a_regression_fails_against_a_baseline_even_if_it_is_marked() throws Exception {
+        write("both", "steps = [{ never = ping, for = 2s }]");
+        Path xml = directory.resolve("results.xml");
+        Path page = directory.resolve("page.html");
+        Object[] arguments = {
+            directory,
+            "--baseline=valkey-9.1.0",
+            "--server=patch=model",
+            "--junit",
+            xml,
+            "--report",
+            page
+        };
+
+        assertThat(check(arguments)).as(output.toString()).isZero();
+        assertThat(xml).content().doesNotContain("<failure").contains("fails on both");
+
+        write(
+                "marked",
+                "steps = [{ send = 7000, command = INFO, reply = \"*valkey_version*\", fails-on = redis, bug = text }]");
+        assertThat(check(arguments)).isEqualTo(1);
+        assertThat(output.toString()).contains("patch against the baseline: 1 regression.");
+        assertThat(xml).content().containsOnlyOnce("<failure").containsOnlyOnce("failures=\"1\"");
+        try (var browser = Browser.start()) {
+            browser.open(page.toUri());
+            browser.awaitText("button.alarm", "regression");
+        }
+    }
+
+    @Test
+    void builds_of_one_release_have_distinct_junit_names() throws IOException {
+        Path server = server("valkey-9.1");
+        Path link = Files.createSymbolicLink(directory.resolve("a=valkey-server@1"), server);
+        Path xml = directory.resolve("results.xml");
+
+        assertThat(
+                        check(
+                                write("a", "steps = [{ expect = ping }]"),
+                                "--server=" + server,
+                                "--server=" + link,
+                                "--server=" + link,
+                                "--junit",
+                                xml))
+                .isZero();
+
+        assertThat(Files.readAllLines(xml))
+                .filteredOn(line -> line.startsWith("<testcase"))
+                .hasSize(3)
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void stated_release_decides_which_marks_apply() throws IOException {
+        Path test =
+                write(
+                        "a",
+                        "steps = [{ never = ping, for = 2s, fails-on = \"valkey < 9.1\", bug = text }]");
+
+        assertThat(check(test, "--server", server("valkey-9.1"))).isEqualTo(1);
+        assertThat(check(test, "--server", server("valkey-9.1") + "@9.0.3")).isZero();
+        assertThat(check(test, "--server", server("valkey-9.1") + "@9")).isEqualTo(64);
+        assertThat(check(test, "--server", "model@9.0.3")).isEqualTo(64);
+    }
+
+    @Test
+    void one_node_runs_its_own_server_and_comes_back_as_another() throws IOException {
+        Path test =
+                write(
+                        "a",
+                        """
+                        world.nodes.7003.server = "%s"
+                        steps = [
+                          { send = 7003, command = INFO, reply = "*valkey_version:9.0*" }
+                          { restart = 7003, server = "%s", address = new }
+                          { send = 7003, command = INFO, reply = "*valkey_version:9.1*", within = 1s }
+                          { send = 7001, command = "CLUSTER NODES", reply = "*10.128.0.1:7003*", within = 5s }
+                          { expect = view, node = 7003, with { synced = yes } }
+                          { crash = 7000 }
+                          { expect = log, node = 7003, with { text = "Failover election won*new primary*" } }
+                        ]
+                        """
+                                .formatted(server("valkey-9.0"), server("valkey-9.1")));
+
+        assertThat(check(test, "--server=model", "--server", server("valkey-9.1")))
+                .as(output.toString())
+                .isZero();
+    }
+
+    @Test
+    void rule_of_a_manual_leads_to_the_run_of_its_test() throws Exception {
+        Path page = directory.resolve("page.html");
+
+        assertThat(check("--list")).isZero();
+        assertThat(output.toString()).contains("fixed bugs", "no test: ");
+        assertThat(check("election/rank", "--report", page)).isZero();
+        try (var browser = Browser.start()) {
+            browser.open(page.toUri());
+            browser.click(".sources summary");
+            browser.click("table.source button");
+            browser.awaitText("table.rules .sequence", "7000");
+        }
     }
 }

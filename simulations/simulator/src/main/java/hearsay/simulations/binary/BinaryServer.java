@@ -381,8 +381,8 @@ public final class BinaryServer {
                             .withDetail(CRASHED, true));
         } else if (launch.startCount() == 1 && status() == null) {
             throw failure(
-                    "exited with status %s while it was starting:\n%s"
-                            .formatted(status, log.tail()));
+                    "exited with status %s %s:\n%s"
+                            .formatted(status, ServerException.WHILE_STARTING, log.tail()));
         } else if (status == 0 || status == SIGNALLED + SIGTERM) {
             host.onExit(WorldEvent.of(WorldEvent.EXITED, "the process was shut down"));
         } else {

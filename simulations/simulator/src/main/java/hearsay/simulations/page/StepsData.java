@@ -1,30 +1,63 @@
 package hearsay.simulations.page;
 
 import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.protocol.Occurrence;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.step.StepFormatter;
 import hearsay.simulations.step.StepReport;
 import hearsay.simulations.syntax.ScenarioSection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /// Page data for the steps of a run and their sequence diagram.
 public final class StepsData {
+    private static final List<String> PROCESS_EVENTS =
+            List.of(
+                    WorldEvent.CRASH,
+                    WorldEvent.POWER_CUT,
+                    WorldEvent.START,
+                    WorldEvent.PAUSE,
+                    WorldEvent.RESUME);
+
     private StepsData() {}
 
     public static JsonObject of(RunResult run) {
+        List<Occurrence> trace =
+                Stream.concat(processEvents(run), run.steps().trace().stream())
+                        .sorted(Comparator.comparingLong(Occurrence::nanos))
+                        .toList();
         return new JsonObject()
                 .put(
                         "nodes",
-                        run.steps().trace().stream()
+                        trace.stream()
                                 .flatMap(each -> Stream.of(each.node(), each.receiver()))
                                 .filter(port -> port > 0)
                                 .distinct()
                                 .sorted()
                                 .toList())
                 .put("results", results(run.steps()))
-                .put("trace", run.steps().trace().stream().map(StepsData::of).toList());
+                .put("trace", trace.stream().map(StepsData::of).toList());
+    }
+
+    /// Returns what was done to processes during the steps, so that a silent node has a lane too.
+    private static Stream<Occurrence> processEvents(RunResult run) {
+        long endNanos =
+                run.steps().results().stream().mapToLong(StepReport.Result::nanos).max().orElse(0);
+        return run.eventLog().entries().stream()
+                .filter(entry ->
+                        entry.nanos() <= endNanos
+                                && PROCESS_EVENTS.contains(entry.type())
+                                && entry.source().matches("\\d{1,5}"))
+                .map(entry ->
+                        new Occurrence(
+                                entry.nanos(),
+                                entry.type(),
+                                Integer.parseInt(entry.source()),
+                                0,
+                                Map.of()));
     }
 
     public static List<JsonObject> results(StepReport report) {

@@ -32,6 +32,16 @@ public final class PreloadedProgram implements ServerProgram {
         this.turnTimeout = turnTimeout;
     }
 
+    /// Returns a program that is taken for another release than the one that it reports.
+    ///
+    /// @throws ServerException if it is not a server that can be simulated
+    public static ServerProgram asRelease(ServerProgram program, String number) {
+        var stated = new PreloadedProgram(program.path(), TURN_TIMEOUT);
+        stated.release =
+                program.release().isValkey() ? Release.valkey(number) : Release.redis(number);
+        return stated;
+    }
+
     /// Finds a program as a shell would: on the PATH, unless its name contains a slash.
     ///
     /// @throws ServerException if there is no such program
@@ -40,8 +50,10 @@ public final class PreloadedProgram implements ServerProgram {
     }
 
     @Override
-    public ServerProgram withTurnTimeout(Duration timeout) {
-        return new PreloadedProgram(path, timeout);
+    public synchronized ServerProgram withTurnTimeout(Duration timeout) {
+        var copy = new PreloadedProgram(path, timeout);
+        copy.release = release;
+        return copy;
     }
 
     @Override

@@ -10,7 +10,7 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 
 /// Writes results for CI servers: one suite for each server. A known bug or difference counts as
-/// skipped, with its reason.
+/// skipped, with its reason. With a baseline, so does any failure that is no regression.
 final class JUnitXml {
     private JUnitXml() {}
 
@@ -40,47 +40,54 @@ final class JUnitXml {
                 "tests",
                 table.rows().size(),
                 "failures",
-                table.count(server, Status.FAILED),
+                count(table, server, "failure"),
                 "errors",
-                table.count(server, Status.CANNOT_TELL),
+                count(table, server, "error"),
                 "skipped",
-                table.count(server, Status.NOT_APPLICABLE)
-                        + table.count(server, Status.KNOWN_BUG)
-                        + table.count(server, Status.KNOWN_DIFFERENCE));
+                count(table, server, "skipped"));
         for (var row : table.rows()) {
             RuleTable.Cell cell = row.cells().get(server);
-            Status status = cell.result().status();
+            String element = elementOf(cell);
             start(
                     xml,
                     "testcase",
                     "classname",
-                    label.replace('.', '_') + "." + row.test().section(),
+                    table.servers().get(server).junitName() + "." + row.test().section(),
                     "name",
                     row.test().scenario().name());
-            if (status.compareTo(Status.PASSED_DESPITE_MARK) <= 0) start(xml, "system-out");
+            if (element.equals("system-out")) start(xml, element);
             else
                 start(
                         xml,
-                        switch (status) {
-                            case FAILED -> "failure";
-                            case CANNOT_TELL -> "error";
-                            default -> "skipped";
-                        },
+                        element,
                         "message",
-                        status.label()
-                                + ": "
-                                + cell.result().detail().lines().findFirst().orElse(""));
+                        cell.word() + ": " + cell.explanation().lines().findFirst().orElse(""));
             xml.writeCharacters(
                     printable(
                             String.join(
                                     "\n",
                                     row.test().scenario().description(),
-                                    cell.result().detail(),
+                                    cell.explanation(),
                                     cell.command())));
             xml.writeEndElement();
             xml.writeEndElement();
         }
         xml.writeEndElement();
+    }
+
+    private static long count(RuleTable table, int server, String element) {
+        return table.cellsOf(server).map(JUnitXml::elementOf).filter(element::equals).count();
+    }
+
+    private static String elementOf(RuleTable.Cell cell) {
+        return switch (cell.outcome()) {
+            case VIOLATED -> "failure";
+            case UNDECIDED, INCONCLUSIVE -> "error";
+            case PASSED ->
+                    cell.result().status().compareTo(Status.PASSED_DESPITE_MARK) <= 0
+                            ? "system-out"
+                            : "skipped";
+        };
     }
 
     /// @param attributes names and values in turn

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -45,7 +46,7 @@ import picocli.CommandLine.Spec;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:each test passed, or failed where it is marked to",
-            "1:a test failed",
+            "1:a test failed; with --baseline, a test did worse than on the baseline",
             "2:the command line is invalid",
             "4:a test could not tell",
             "64:a test is invalid, or cannot run on a server"
@@ -55,11 +56,13 @@ import picocli.CommandLine.Spec;
             "Examples:",
             "  ${ROOT-COMMAND-NAME} check protocol election",
             "  ${ROOT-COMMAND-NAME} check protocol --server valkey-server --report protocol.html",
+            "  ${ROOT-COMMAND-NAME} check protocol --baseline old/valkey-server --server src/valkey-server",
             "  ${ROOT-COMMAND-NAME} check protocol my-tests --seeds 100 --junit results.xml"
         })
 public final class ProtocolCommand implements Callable<Integer> {
 
     private static final int MAX_SEEDS = 10_000;
+    private static final int MIN_COLUMN_WIDTH = 21;
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -74,8 +77,15 @@ public final class ProtocolCommand implements Callable<Integer> {
             names = "--server",
             paramLabel = "PROGRAM",
             description =
-                    "A real redis-server or valkey-server (Linux), or a version of the model such as valkey-9.1.0. Each gets a column (default: the model of redis-7.2.11, or of the version in a test).")
+                    "A real redis-server or valkey-server (Linux), or a version of the model such as valkey-9.1.0. Each gets a column (default: the model of redis-7.2.11, or of the version in a test). NAME=PROGRAM names the column, and PROGRAM@9.1.0 states the release of a development build.")
     private List<String> serverNames = new ArrayList<>();
+
+    @Option(
+            names = "--baseline",
+            paramLabel = "PROGRAM",
+            description =
+                    "The build without your patch, in the form of --server. Only a test that does worse than on it counts as a failure.")
+    private @Nullable String baseline;
 
     @Option(
             names = "--seeds",
@@ -95,7 +105,10 @@ public final class ProtocolCommand implements Callable<Integer> {
             description = "Sets a parameter of every test, such as latency=10ms; may be repeated.")
     private Map<String, String> settings = new LinkedHashMap<>();
 
-    @Option(names = "--list", description = "Lists the tests with their rules.")
+    @Option(
+            names = "--list",
+            description =
+                    "Lists the tests with their rules, and the manuals' rules and the fixed bugs that they cover.")
     private boolean isListing;
 
     @Option(
@@ -115,15 +128,16 @@ public final class ProtocolCommand implements Callable<Integer> {
         validateOptions();
         PrintWriter out = spec.commandLine().getOut();
         try {
-            List<TestedServer> servers =
-                    (serverNames.isEmpty() ? Stream.of("model") : serverNames.stream())
-                            .map(TestedServer::find)
-                            .toList();
+            List<ServerColumn> servers =
+                    ServerColumn.parseAll(
+                            Optional.ofNullable(baseline),
+                            serverNames.isEmpty() ? List.of("model") : serverNames);
             List<ProtocolTest> tests =
                     ProtocolTest.load(
                             names,
                             new TreeMap<>(settings),
-                            servers.stream().allMatch(server -> server.program().isPresent()));
+                            servers.stream()
+                                    .allMatch(column -> column.server().program().isPresent()));
             return isListing ? list(tests, out) : finish(runAll(tests, servers, out), out);
         } catch (BadStory e) {
             spec.commandLine().getErr().println(e.text());
@@ -135,6 +149,8 @@ public final class ProtocolCommand implements Callable<Integer> {
 
     private void validateOptions() {
         String error = report.validationError();
+        if (baseline != null && serverNames.isEmpty())
+            error = "--baseline needs a --server to compare with it.";
         if (seedCount < 1 || seedCount > MAX_SEEDS)
             error = "--seeds must be from 1 to %s, but was %s.".formatted(MAX_SEEDS, seedCount);
         if (junitFile != null)
@@ -152,10 +168,13 @@ public final class ProtocolCommand implements Callable<Integer> {
         tests.forEach(test -> table.addRow(test.name(), test.scenario().description()));
         out.print(table);
         JsonReport.put(out, "rules", table.toJson());
+        List<SourceTable> sources = SourceTable.covering(tests);
+        sources.forEach(source -> out.print("\n" + source.toText()));
+        JsonReport.put(out, "sources", sources.stream().map(SourceTable::toJson).toList());
         return 0;
     }
 
-    private RuleTable runAll(List<ProtocolTest> tests, List<TestedServer> servers, PrintWriter out)
+    private RuleTable runAll(List<ProtocolTest> tests, List<ServerColumn> servers, PrintWriter out)
             throws IOException, InterruptedException {
         List<RuleRuns> runs = new ArrayList<>();
         for (ProtocolTest test : tests) {
@@ -163,11 +182,11 @@ public final class ProtocolCommand implements Callable<Integer> {
                     SeedRange.of(
                             firstSeed != null ? firstSeed : test.scenario().seed().orElse(1),
                             seedCount);
-            for (TestedServer server : servers)
+            for (ServerColumn server : servers)
                 runs.add(
                         new RuleRuns(
                                 criteria.applyTo(test.scenario()),
-                                server,
+                                server.server(),
                                 seeds,
                                 report.isRequested()));
         }
@@ -175,24 +194,31 @@ public final class ProtocolCommand implements Callable<Integer> {
         if (junitFile != null && Files.isRegularFile(junitFile))
             Files.write(junitFile, new byte[0]);
         int nameWidth = tests.stream().mapToInt(test -> test.name().length()).max().orElseThrow();
-        printRow("", nameWidth, servers.stream().map(TestedServer::label), out);
+        printRow("", nameWidth, servers, servers.stream().map(ServerColumn::label), out);
         List<RuleTable.Row> rows = new ArrayList<>();
         List<RuleTable.Cell> cells = new ArrayList<>();
         var printer =
                 new Experiment.Listener() {
+                    private CheckCounts baselineCounts = new CheckCounts();
+
                     @Override
                     public void onFinish(int variant, VariantResults results) {
                         ProtocolTest test = tests.get(rows.size());
+                        ServerColumn server = servers.get(cells.size());
+                        CheckCounts counts = runs.get(variant).finishCounts(results.verdict());
+                        if (server.isBaseline()) baselineCounts = counts;
                         cells.add(
                                 cellOf(
                                         test,
-                                        servers.get(cells.size()),
+                                        server,
                                         runs.get(variant),
-                                        results));
+                                        results,
+                                        compare(server, baselineCounts, counts)));
                         if (cells.size() < servers.size()) return;
                         printRow(
                                 test.name(),
                                 nameWidth,
+                                servers,
                                 cells.stream().map(RuleTable.Cell::label),
                                 out);
                         rows.add(new RuleTable.Row(test, List.copyOf(cells)));
@@ -206,6 +232,7 @@ public final class ProtocolCommand implements Callable<Integer> {
                         .keepingOnlyVerdicts()
                         .run();
         var arguments = new ArrayList<>(names);
+        if (baseline != null) arguments.addAll(List.of("--baseline", baseline));
         serverNames.forEach(name -> arguments.addAll(List.of("--server", name)));
         if (firstSeed != null) arguments.addAll(List.of("--seed", firstSeed.toString()));
         arguments.addAll(criteria.criteria().toArguments());
@@ -214,34 +241,61 @@ public final class ProtocolCommand implements Callable<Integer> {
                 RuleTable.hasNoRun(rows)
                         ? Verdict.of(List.of(), List.of(RuleTable.NO_RUN))
                         : results.verdict();
-        return new RuleTable(servers, rows, verdict, command(arguments.stream()));
+        var table = new RuleTable(servers, rows, verdict, command(arguments.stream()));
+        return baseline == null ? table : table.judgedByBaseline();
+    }
+
+    private Optional<BaselineComparison> compare(
+            ServerColumn server, CheckCounts baselineCounts, CheckCounts counts) {
+        if (baseline == null) return Optional.empty();
+        return Optional.of(
+                server.isBaseline()
+                        ? BaselineComparison.BASELINE
+                        : BaselineComparison.of(baselineCounts, counts));
     }
 
     private RuleTable.Cell cellOf(
-            ProtocolTest test, TestedServer server, RuleRuns runs, VariantResults results) {
-        RuleResult result = runs.resultOf(results);
+            ProtocolTest test,
+            ServerColumn server,
+            RuleRuns runs,
+            VariantResults results,
+            Optional<BaselineComparison> comparison) {
+        RuleResult result = runs.resultOf(results, comparison.flatMap(BaselineComparison::seed));
         var arguments =
                 Stream.of(
                         test.name(),
                         "--server",
-                        server.name(),
+                        server.argument(),
                         "--seed",
                         Long.toString(result.seed()),
                         "--report");
         return new RuleTable.Cell(
                 result,
                 results.scenario().world().describeServers(),
-                command(Stream.concat(arguments, criteria.criteria().toArguments().stream())));
+                command(Stream.concat(arguments, criteria.criteria().toArguments().stream())),
+                comparison);
     }
 
     private static void printRow(
-            String name, int nameWidth, Stream<String> cells, PrintWriter out) {
-        out.println(
-                (name
-                                + " ".repeat(nameWidth - name.length())
-                                + cells.map("  %-21s"::formatted).collect(Collectors.joining()))
-                        .stripTrailing());
+            String name,
+            int nameWidth,
+            List<ServerColumn> servers,
+            Stream<String> cells,
+            PrintWriter out) {
+        var line = new StringBuilder(pad(name, nameWidth));
+        List<String> texts = cells.toList();
+        for (int i = 0; i < texts.size(); i++)
+            line.append("  ")
+                    .append(
+                            pad(
+                                    texts.get(i),
+                                    Math.max(MIN_COLUMN_WIDTH, servers.get(i).label().length())));
+        out.println(line.toString().stripTrailing());
         out.flush();
+    }
+
+    private static String pad(String text, int width) {
+        return text + " ".repeat(Math.max(0, width - text.length()));
     }
 
     private String command(Stream<String> arguments) {
@@ -259,18 +313,22 @@ public final class ProtocolCommand implements Callable<Integer> {
         for (var row : table.rows())
             for (int server = 0; server < row.cells().size(); server++) {
                 RuleTable.Cell cell = row.cells().get(server);
-                if (cell.result().detail().isEmpty()) continue;
+                if (table.servers().get(server).isBaseline()
+                        && cell.result().status().compareTo(Status.CANNOT_TELL) < 0) continue;
+                if (cell.explanation().isEmpty()) continue;
                 out.printf(
                         "%n%s, %s: %s%n",
-                        row.test().name(),
-                        table.servers().get(server).label(),
-                        cell.result().status().label());
-                out.print(cell.result().detail().indent(4));
-                if (cell.result().status().compareTo(Status.CANNOT_TELL) >= 0)
+                        row.test().name(), table.servers().get(server).label(), cell.word());
+                out.print(cell.explanation().indent(4));
+                if (cell.result().status().compareTo(Status.CANNOT_TELL) >= 0
+                        || cell.outcome() != Outcome.PASSED)
                     out.println("    see it: " + cell.command());
             }
+        table.warnings().forEach(warning -> out.printf("%n%s%n", warning));
         out.printf("%n%s%n%s%n", table.describeServers(), table.summary());
-        JsonReport.put(out, "servers", table.servers().stream().map(TestedServer::label).toList());
+        JsonReport.put(out, "servers", table.servers().stream().map(ServerColumn::label).toList());
+        JsonReport.put(out, "warnings", table.warnings());
+        if (JsonReport.isRequested(out)) JsonReport.put(out, "sources", table.sources());
         if (junitFile != null) JUnitXml.write(table, junitFile);
         report.write(table, out);
         JsonReport.put(out, "result", table.verdict().toJson());

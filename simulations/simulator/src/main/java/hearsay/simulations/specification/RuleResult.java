@@ -71,7 +71,7 @@ public record RuleResult(Status status, long seed, String detail, Optional<JsonO
             return new RuleResult(
                     known.get().isBug() ? Status.KNOWN_BUG : Status.KNOWN_DIFFERENCE,
                     run.seed(),
-                    known.get().explanation());
+                    known.get().explanation() + describeInvariants(verdict));
         if (verdict.outcome() != Outcome.PASSED) {
             var failures =
                     verdict.failures().stream()
@@ -93,6 +93,14 @@ public record RuleResult(Status status, long seed, String detail, Optional<JsonO
                                 Status.PASSED,
                                 run.seed(),
                                 String.join("\n", run.steps().warnings())));
+    }
+
+    /// Returns one line for each invariant that a known bug has excused, such as a crash.
+    private static String describeInvariants(Verdict verdict) {
+        return verdict.failures().stream()
+                .filter(failure -> !failure.invariant().equals(Invariants.STEPS))
+                .map(failure -> "\n" + describe(failure).lines().findFirst().orElse(""))
+                .collect(Collectors.joining());
     }
 
     private static String describe(InvariantResult failure) {

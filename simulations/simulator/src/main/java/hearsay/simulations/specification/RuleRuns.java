@@ -33,6 +33,7 @@ public final class RuleRuns {
     private final SeedRange seeds;
     private final boolean needsDiagram;
     private final SortedMap<Long, RuleResult> runs = new ConcurrentSkipListMap<>();
+    private final CheckCounts counts = new CheckCounts();
 
     /// @throws hearsay.simulations.story.BadStory if the test cannot run on the server
     public RuleRuns(Scenario test, TestedServer server, SeedRange seeds, boolean needsDiagram) {
@@ -62,11 +63,13 @@ public final class RuleRuns {
             RunResult run = ScenarioRun.of(scenario, seed);
             SeedResult summary = SeedResult.of(run);
             RuleResult result = RuleResult.of(run, summary.verdict(), server.releaseIn(scenario));
+            counts.add(run, result.status());
             runs.put(
                     seed,
                     needsDiagram && seed == seeds.from() ? result.withDiagramOf(run) : result);
             return result.status().isKnownFailure() ? SeedResult.of(run.excused()) : summary;
         } catch (ServerException e) {
+            counts.add(e, seed);
             runs.put(
                     seed, new RuleResult(Status.CANNOT_TELL, seed, String.valueOf(e.getMessage())));
             return LocalSeedRunner.failed(seed, e);
@@ -75,10 +78,15 @@ public final class RuleRuns {
 
     /// Presents the verdict on the [#variant], with the first of its worst runs.
     public RuleResult resultOf(VariantResults results) {
+        return resultOf(results, Optional.empty());
+    }
+
+    /// @param shownSeed the run to describe in place of the worst
+    RuleResult resultOf(VariantResults results, Optional<Long> shownSeed) {
         if (unmet.isPresent())
             return new RuleResult(Status.NOT_APPLICABLE, seeds.from(), unmet.get().describe());
         Verdict verdict = results.verdict();
-        RuleResult worst = worstRunOf(results);
+        RuleResult worst = shownSeed.map(runs::get).orElseGet(() -> worstRunOf(results));
         List<String> lines = new ArrayList<>();
         long count = runs.values().stream().filter(run -> run.status() == worst.status()).count();
         if (count < runs.size()) lines.add("Only in %s of %s seeds.".formatted(count, runs.size()));
@@ -95,6 +103,16 @@ public final class RuleRuns {
         } catch (ServerException describedInResult) {
             return result;
         }
+    }
+
+    /// Completes the counts of the checks with the verdict on the [#variant]. Call it once.
+    CheckCounts finishCounts(Verdict verdict) {
+        verdict.limits().forEach(counts::add);
+        if (unmet.isEmpty()
+                && (runs.size() < seeds.count()
+                        || Status.of(verdict.outcome()) == Status.CANNOT_TELL))
+            counts.addUndecided();
+        return counts;
     }
 
     private RuleResult worstRunOf(VariantResults results) {

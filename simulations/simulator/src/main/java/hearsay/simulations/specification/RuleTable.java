@@ -1,29 +1,71 @@
 package hearsay.simulations.specification;
 
+import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Verdict;
+import hearsay.simulations.check.Invariant;
+import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.page.PageData;
+import hearsay.simulations.specification.BaselineComparison.Change;
 import hearsay.simulations.specification.RuleResult.Status;
 import hearsay.simulations.syntax.ScenarioSection;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The results of all tests on all servers.
 ///
 /// @param command repeats them
-record RuleTable(List<TestedServer> servers, List<Row> rows, Verdict verdict, String command)
+record RuleTable(List<ServerColumn> servers, List<Row> rows, Verdict verdict, String command)
         implements PageData {
 
     /// @param ranOn the server, or the version of the model
     /// @param command repeats the reported run
-    record Cell(RuleResult result, String ranOn, String command) {
+    /// @param comparison empty without a baseline
+    record Cell(
+            RuleResult result,
+            String ranOn,
+            String command,
+            Optional<BaselineComparison> comparison) {
+
+        /// Returns what this result contributes to the exit code.
+        Outcome outcome() {
+            if (comparison.isPresent()) return comparison.get().change().outcome();
+            return switch (result.status()) {
+                case FAILED -> Outcome.VIOLATED;
+                case CANNOT_TELL -> Outcome.INCONCLUSIVE;
+                default -> Outcome.PASSED;
+            };
+        }
+
+        /// Returns the change from the baseline if it is news, and otherwise the status.
+        String word() {
+            return comparison
+                    .filter(this::isNews)
+                    .map(each -> each.change().label())
+                    .orElse(result.status().label());
+        }
+
+        private boolean isNews(BaselineComparison each) {
+            return each.change() == Change.FAILS_ON_BOTH
+                    ? !result.status().isKnownFailure()
+                    : !each.reason().isEmpty();
+        }
+
+        String explanation() {
+            return (comparison.filter(this::isNews).map(BaselineComparison::reason).orElse("")
+                            + "\n"
+                            + result.detail())
+                    .strip();
+        }
 
         String label() {
-            return result.status() == Status.FAILED
-                    ? result.status().name()
-                    : result.status().label();
+            return outcome() == Outcome.VIOLATED ? word().toUpperCase(Locale.ROOT) : word();
         }
 
         JsonObject toJson(boolean withDiagram) {
@@ -33,7 +75,10 @@ record RuleTable(List<TestedServer> servers, List<Row> rows, Verdict verdict, St
                             .put("seed", result.seed())
                             .put("detail", result.detail())
                             .put("ranOn", ranOn)
-                            .put("command", command);
+                            .put("command", command)
+                            .put("label", word())
+                            .put("outcome", outcome().label());
+            comparison.ifPresent(each -> json.put("comparison", each.toJson()));
             if (withDiagram) result.diagram().ifPresent(steps -> json.put("steps", steps));
             return json;
         }
@@ -59,6 +104,47 @@ record RuleTable(List<TestedServer> servers, List<Row> rows, Verdict verdict, St
                 .allMatch(cell -> cell.result.status() == Status.NOT_APPLICABLE);
     }
 
+    private static final Invariant NO_REGRESSION =
+            new Invariant("no-regression", "No test does worse than on the baseline.");
+
+    /// Returns the table with a verdict in which only the changes from the baseline count.
+    RuleTable judgedByBaseline() {
+        List<InvariantResult> regressions = new ArrayList<>();
+        List<String> gaps = new ArrayList<>();
+        for (int server = 1; server < servers.size(); server++) {
+            String label = servers.get(server).label();
+            if (count(server, Status.NOT_APPLICABLE) == rows.size())
+                gaps.add("No test applies to " + label + ".");
+            for (Row row : rows) {
+                Cell cell = row.cells.get(server);
+                String text =
+                        "%s, %s: %s"
+                                .formatted(
+                                        row.test.name(),
+                                        label,
+                                        cell.comparison.orElseThrow().reason());
+                if (cell.outcome() == Outcome.VIOLATED)
+                    regressions.add(new InvariantResult.Violated(NO_REGRESSION, text, 0, label));
+                else if (cell.outcome() != Outcome.PASSED) gaps.add(text);
+            }
+        }
+        return new RuleTable(servers, rows, Verdict.of(regressions, gaps), command);
+    }
+
+    Stream<Cell> cellsOf(int server) {
+        return rows.stream().map(row -> row.cells.get(server));
+    }
+
+    List<String> warnings() {
+        return servers.stream().flatMap(server -> server.warning().stream()).toList();
+    }
+
+    List<JsonObject> sources() {
+        return SourceTable.covering(rows.stream().map(Row::test).toList()).stream()
+                .map(SourceTable::toJson)
+                .toList();
+    }
+
     long count(int server, Status status) {
         return rows.stream().filter(row -> row.cells.get(server).result.status() == status).count();
     }
@@ -78,12 +164,32 @@ record RuleTable(List<TestedServer> servers, List<Row> rows, Verdict verdict, St
         return "protocol";
     }
 
-    /// Returns one line for each server.
+    /// Returns one line for each server, after one for each comparison with the baseline.
     @Override
     public String summary() {
-        return IntStream.range(0, servers.size())
-                .mapToObj(this::summarize)
+        int comparedEnd = servers.getFirst().isBaseline() ? servers.size() : 1;
+        return Stream.concat(
+                        IntStream.range(1, comparedEnd).mapToObj(this::summarizeChanges),
+                        IntStream.range(0, servers.size()).mapToObj(this::summarize))
                 .collect(Collectors.joining("\n"));
+    }
+
+    private String summarizeChanges(int server) {
+        var line =
+                new StringJoiner(
+                        ", ", servers.get(server).label() + " against the baseline: ", ".");
+        if (count(server, Status.NOT_APPLICABLE) == rows.size())
+            return line.add("no test applies").toString();
+        for (Change change : List.of(Change.REGRESSION, Change.CANNOT_TELL, Change.FIXED)) {
+            long count =
+                    cellsOf(server)
+                            .filter(cell -> cell.comparison.orElseThrow().change() == change)
+                            .count();
+            if (change == Change.REGRESSION)
+                line.add(count + (count == 1 ? " regression" : " regressions"));
+            else if (count > 0) line.add(count + " " + change.label());
+        }
+        return line.toString();
     }
 
     private String summarize(int server) {
@@ -107,9 +213,15 @@ record RuleTable(List<TestedServer> servers, List<Row> rows, Verdict verdict, St
                         title(),
                         "Each row is a rule with its test. Click a result to see its run.",
                         command)
-                .put("answer", (summary() + "\n" + describeServers()).lines().toList())
+                .put(
+                        "answer",
+                        Stream.concat(
+                                        (summary() + "\n" + describeServers()).lines(),
+                                        warnings().stream())
+                                .toList())
                 .put("result", verdict.toJson())
-                .put("servers", servers.stream().map(TestedServer::label).toList())
+                .put("servers", servers.stream().map(ServerColumn::label).toList())
+                .put("sources", sources())
                 .put("rules", rows.stream().map(row -> row.toJson(true)).toList())
                 .toString();
     }

@@ -4,9 +4,11 @@ import hearsay.gossip.version.Release;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.binary.ServerProgram;
+import hearsay.simulations.preload.PreloadedProgram;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.sim.ServerOption;
+import hearsay.simulations.story.BadStory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +36,26 @@ public record TestedServer(
                 version);
     }
 
+    /// Returns the same program, taken for the release with this number.
+    ///
+    /// @throws BadStory if the number is invalid, or if this is the model
+    TestedServer asRelease(String number) {
+        if (program.isEmpty() || !number.matches("\\d{1,3}(\\.\\d{1,3}){2}"))
+            throw new BadStory(
+                    List.of(
+                            new BadStory.Mistake(
+                                    "--server",
+                                    0,
+                                    "'%s@%s' is invalid; expected a real server and three numbers, as in src/valkey-server@9.1.0"
+                                            .formatted(name, number))));
+        return new TestedServer(
+                name,
+                Optional.of(
+                        PreloadedProgram.asRelease(program.get(), number)
+                                .withTurnTimeout(TURN_TIMEOUT)),
+                version);
+    }
+
     String label() {
         return program.isPresent()
                 ? ServerPlan.describe(List.of(program))
@@ -43,8 +65,9 @@ public record TestedServer(
     /// @throws BadStory if the scenario cannot run on it
     Scenario apply(Scenario scenario) {
         if (program.isPresent()) return RealServers.apply(scenario, List.of(program));
-        return scenario.withWorld(
-                scenario.world().withDirective(VERSION_DIRECTIVE, modelFor(scenario).id()));
+        var world = scenario.world().withDirective(VERSION_DIRECTIVE, modelFor(scenario).id());
+        // Single nodes may still run real servers.
+        return RealServers.apply(scenario.withWorld(world), List.of());
     }
 
     /// Returns the release that runs, or is imitated, in the result of [#apply].

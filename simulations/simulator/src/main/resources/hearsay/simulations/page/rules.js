@@ -3,12 +3,14 @@
 import { make } from "hearsay/dom";
 import { showSteps } from "hearsay/steps";
 
-/** @typedef {{ status: string, detail: string, command: string, steps?: object }} Cell */
+/** @typedef {{ status: string, label: string, outcome: string, detail: string, command: string, comparison?: { reason: string }, steps?: object }} Cell */
 /** @typedef {{ name: string, section: string, rule: string, results: Cell[] }} Rule */
+/** @typedef {{ source: string, harm: string, text: string, tests: string[], reason: string }} Entry */
+/** @typedef {{ heading: string, entries: Entry[] }} Source */
 
 export class Rules {
   /**
-   * @param {{ servers: string[], rules: Rule[] }} data
+   * @param {{ servers: string[], rules: Rule[], sources: Source[] }} data
    * @param {HTMLElement} box
    */
   constructor(data, box) {
@@ -18,13 +20,57 @@ export class Rules {
 
   draw() {
     if (this.box.hasChildNodes()) return;
-    const { servers, rules } = this.data;
+    const { servers, rules, sources } = this.data;
     const rows = rules.flatMap((rule, i) => {
       const heading = make("tr", {}, ...[rule.section, ...servers].map((text) => make("th", {}, text)));
       return [...(rule.section === rules[i - 1]?.section ? [] : [heading]), ...ruleRows(rule)];
     });
+    if (sources.length) this.box.append(make("section", { className: "sources" }, make("h2", {}, "What the tests cover"), ...sources.map((source) => sourceTable(source, rules, servers))));
     this.box.append(make("section", {}, make("table", { className: "rules" }, ...rows)));
   }
+}
+
+/**
+ * Returns the rules of a manual or the fixed bugs of a protocol, each with its tests or the reason why it has none.
+ * @param {Source} source
+ * @param {Rule[]} rules
+ * @param {string[]} servers
+ */
+function sourceTable({ heading, entries }, rules, servers) {
+  const rows = entries.flatMap(({ source, harm, text, tests, reason }) => {
+    const hint = make("div", { className: "hint" }, harm ? `${source}, ${harm.replace("-", " ")}` : source);
+    const subject = make("td", { rowSpan: Math.max(1, tests.length) }, text, hint);
+    if (!tests.length) return [make("tr", {}, subject, make("td", { colSpan: servers.length + 1, className: "hint" }, reason))];
+    return tests.map((name, i) => make("tr", {}, ...(i ? [] : [subject]), make("td", {}, name.replace("protocol/", "")), ...linkCells(name, rules, servers.length)));
+  });
+  const heads = make("tr", {}, ...["", "test, or why there is none", ...servers].map((text) => make("th", {}, text)));
+  return make("details", {}, make("summary", {}, heading), make("table", { className: "source" }, heads, ...rows));
+}
+
+/**
+ * Returns the results of a test, each of which leads to its run in the main table.
+ * @param {string} name
+ * @param {Rule[]} rules
+ * @param {number} serverCount
+ */
+function linkCells(name, rules, serverCount) {
+  const rule = rules.find((each) => each.name === name);
+  if (!rule) return [make("td", { colSpan: serverCount, className: "hint" }, "not run")];
+  const open = (/** @type {number} */ column) => {
+    const row = document.getElementById(name);
+    const button = row?.querySelectorAll("button")[column];
+    if (button?.ariaExpanded !== "true") button?.click();
+    row?.scrollIntoView();
+  };
+  return rule.results.map((cell, column) => make("td", {}, resultButton(cell, () => open(column))));
+}
+
+/**
+ * @param {Cell} cell
+ * @param {() => void} onclick
+ */
+function resultButton(cell, onclick) {
+  return make("button", { type: "button", className: `${cell.status} ${cell.outcome === "passed" ? "" : "alarm"}`, title: cell.detail, onclick }, cell.label.toLowerCase());
 }
 
 /**
@@ -39,10 +85,12 @@ function ruleRows({ name, rule, results }) {
   const toggle = (/** @type {Cell} */ cell) => {
     shown = shown === cell ? undefined : cell;
     opened.hidden = !shown;
+    buttons.forEach((button, i) => button.setAttribute("aria-expanded", String(results[i] === shown)));
     const diagram = make("div");
-    content.replaceChildren(make("pre", {}, cell.detail), make("code", {}, cell.command), diagram);
+    content.replaceChildren(make("pre", {}, [cell.comparison?.reason, cell.detail].filter(Boolean).join("\n")), make("code", {}, cell.command), diagram);
     if (cell.steps) showSteps(cell.steps, diagram);
   };
-  const cells = results.map((cell) => make("td", {}, make("button", { type: "button", className: cell.status, title: cell.detail, onclick: () => toggle(cell) }, cell.status.replaceAll("-", " "))));
-  return [make("tr", {}, make("td", {}, rule, make("div", { className: "hint" }, name)), ...cells), opened];
+  const buttons = results.map((cell) => resultButton(cell, () => toggle(cell)));
+  const cells = buttons.map((button) => make("td", {}, button));
+  return [make("tr", { id: name }, make("td", {}, rule, make("div", { className: "hint" }, name)), ...cells), opened];
 }

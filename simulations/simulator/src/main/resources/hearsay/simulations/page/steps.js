@@ -35,6 +35,19 @@ export function showSteps({ nodes, results, trace }, box) {
   if (failed instanceof HTMLElement) diagram.scrollTop = failed.offsetTop + failed.offsetHeight - diagram.clientHeight;
 }
 
+/**
+ * Names an occurrence with the node that it is about, because "failed" alone would seem to be about the node of its lane.
+ * @param {string} name
+ * @param {Record<string, string>} fields
+ * @param {boolean} isMessage
+ */
+function labelOf(name, fields, isMessage) {
+  // In a message or a view, "master" is only one of many fields.
+  const subjects = isMessage || name === "view" ? ["about"] : ["about", "candidate", "leader", "master"];
+  const subject = subjects.map((field) => fields[field]).find(Boolean);
+  return subject ? `${name}: ${subject}` : name;
+}
+
 /** @param {StepResult} result */
 function stepRow({ line, text, status, detail }) {
   const row = make("div", { className: `step ${status}`, title: detail }, `${MARKS[status]} line ${line}: `, make("code", {}, text));
@@ -51,7 +64,7 @@ function occurrenceRow({ t, name, from, to, fields }, nodes) {
   const end = to ? nodes.indexOf(to) : start;
   const direction = end > start ? "rightward" : "leftward";
   const shape = to ? `message ${direction} ${fields["held"] === "yes" ? "held" : ""}` : "happening";
-  const label = make("span", { className: shape }, name);
+  const label = make("span", { className: shape }, labelOf(name, fields, to !== 0));
   // Each node has two columns, with its lifeline between them.
   label.style.gridColumn = to ? `${2 * Math.min(start, end) + 2} / ${2 * Math.max(start, end) + 2}` : `${2 * start + 1} / span 2`;
   const heading = to ? `${name} from ${from} to ${to}` : `${name} on ${from}`;

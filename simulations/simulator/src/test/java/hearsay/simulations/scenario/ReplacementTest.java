@@ -75,6 +75,36 @@ class ReplacementTest {
                 .hasMessageContaining(reason);
     }
 
+    @Test
+    void steps_see_a_pod_being_replaced() {
+        assertPasses(
+                """
+                world.kubernetes {}
+                steps = [
+                  { delete-pod = 7003 }
+                  { expect = pod-deleted, node = 7003 }
+                  { expect = pod-created, node = 7003, with { address = "10.128.0.1" } }
+                  { expect = pod-ready, node = 7003 }
+                  { never = container-restarted, for = 1s }
+                ]
+                """);
+        assertThat(
+                        ScenarioFixture.failedInvariants(
+                                ScenarioFixture.run(
+                                        "world.kubernetes {}, steps = [{ crash = 7003 }, { never = container-restarted, node = 7003, for = 15s }]")))
+                .containsExactly("steps");
+        assertThatThrownBy(() -> parse("steps = [{ never = pod-ready, for = 1s }]"))
+                .hasMessageContaining("cannot observe");
+    }
+
+    @Test
+    void log_has_the_lines_that_are_also_events() {
+        assertPasses(
+                "steps = [{ restart = 7000 }, { expect = log, with.text = \"Cluster state changed: ok\" }]");
+        assertPasses(
+                "world { masters = 1, sentinels.count = 3 }, steps = [{ crash = 7000 }, { expect = log, with.text = \"+sdown master*\" }]");
+    }
+
     private static void assertPasses(String text) {
         RunResult run = ScenarioRun.of(saveAndLoad(parse(text)), 1);
         assertThat(Verdict.of(run).exitCode()).as(() -> ScenarioFixture.answer(run)).isZero();

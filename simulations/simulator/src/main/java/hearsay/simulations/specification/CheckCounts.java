@@ -1,0 +1,126 @@
+package hearsay.simulations.specification;
+
+import hearsay.simulations.answer.LimitResult;
+import hearsay.simulations.answer.Outcome;
+import hearsay.simulations.binary.ServerException;
+import hearsay.simulations.check.InvariantResult;
+import hearsay.simulations.check.Invariants;
+import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.step.StepReport;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Counts how often each check of a test has passed and failed on one server, whatever its marks
+/// say. A check is a step, an invariant or a limit.
+final class CheckCounts {
+
+    /// The order is that in which failures are reported, since a crash explains a failed step.
+    enum Kind {
+        PROCESS,
+        INVARIANT,
+        STEP,
+        LIMIT
+    }
+
+    /// @param index tells apart equal steps in one line
+    record Check(Kind kind, int index, String description) {}
+
+    record Count(int passed, int failed) {
+        int total() {
+            return passed + failed;
+        }
+
+        Count plus(Count other) {
+            return new Count(passed + other.passed, failed + other.failed);
+        }
+    }
+
+    static final Check KEEPS_RUNNING =
+            new Check(Kind.PROCESS, 0, "The server hangs or does not start");
+
+    private final SortedMap<Check, Count> counts =
+            new TreeMap<>(
+                    Comparator.comparing(Check::kind)
+                            .thenComparing(Check::index)
+                            .thenComparing(Check::description));
+    private final Map<Check, Long> firstFailingSeeds = new HashMap<>(); // never iterated
+    private boolean hasUndecided;
+
+    synchronized void add(RunResult run, RuleResult.Status status) {
+        hasUndecided |= status == RuleResult.Status.CANNOT_TELL;
+        add(KEEPS_RUNNING, true, run.seed());
+        List<StepReport.Result> steps = run.steps().results();
+        for (int i = 0; i < steps.size(); i++) {
+            StepReport.Result result = steps.get(i);
+            boolean hasPassed = result.status() == StepReport.Status.PASSED;
+            if (hasPassed || result.status() == StepReport.Status.FAILED)
+                add(
+                        new Check(
+                                Kind.STEP,
+                                i,
+                                "The step in line " + result.step().line() + " fails"),
+                        hasPassed,
+                        run.seed());
+        }
+        for (InvariantResult result : run.verdicts()) {
+            if (result.invariant().equals(Invariants.STEPS)
+                    || result instanceof InvariantResult.Unknown
+                    || result instanceof InvariantResult.NotObservable) continue;
+            add(
+                    new Check(
+                            Kind.INVARIANT,
+                            0,
+                            "The invariant " + result.invariant().name() + " is violated"),
+                    !result.isFailure(),
+                    run.seed());
+        }
+    }
+
+    /// Adds a run that could not be completed.
+    synchronized void add(ServerException problem, long seed) {
+        hasUndecided = true;
+        if (problem.isFaultOfServer()) add(KEEPS_RUNNING, false, seed);
+    }
+
+    synchronized void add(LimitResult limit) {
+        boolean isMet = limit.outcome() == Outcome.PASSED;
+        if (isMet || limit.outcome() == Outcome.VIOLATED)
+            add(new Check(Kind.LIMIT, 0, "The limit '" + limit.limit() + "' is exceeded"), isMet);
+        else hasUndecided = true;
+    }
+
+    synchronized void add(Check check, boolean hasPassed, long seed) {
+        add(check, hasPassed);
+        if (!hasPassed) firstFailingSeeds.merge(check, seed, Math::min);
+    }
+
+    private void add(Check check, boolean hasPassed) {
+        counts.merge(check, hasPassed ? new Count(1, 0) : new Count(0, 1), Count::plus);
+    }
+
+    /// Records that a run has left something undecided.
+    synchronized void addUndecided() {
+        hasUndecided = true;
+    }
+
+    synchronized Count of(Check check) {
+        return counts.getOrDefault(check, new Count(0, 0));
+    }
+
+    synchronized List<Check> failed() {
+        return counts.keySet().stream().filter(check -> of(check).failed > 0).toList();
+    }
+
+    synchronized boolean hasUndecided() {
+        return hasUndecided;
+    }
+
+    synchronized Optional<Long> firstFailingSeed(Check check) {
+        return Optional.ofNullable(firstFailingSeeds.get(check));
+    }
+}

@@ -1,0 +1,84 @@
+package hearsay.simulations.specification;
+
+import hearsay.simulations.story.BadStory;
+import java.io.File;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// A server under test, with a label that no other server of the command has.
+///
+/// @param argument `[NAME=]PROGRAM[@RELEASE]`, as it was given
+record ServerColumn(String argument, TestedServer server, String label, boolean isBaseline) {
+
+    private static final Pattern ARGUMENT =
+            Pattern.compile("(?s)(?:([^=/]+)=)?(.*?)(?:@(\\d[^@/]*))?");
+    private static final String DEVELOPMENT_RELEASE = "255.255.255";
+
+    /// Returns the columns, beginning with that of the baseline.
+    ///
+    /// @throws BadStory if an argument is invalid
+    static List<ServerColumn> parseAll(Optional<String> baseline, List<String> arguments) {
+        List<ServerColumn> columns = new ArrayList<>();
+        baseline.ifPresent(argument -> columns.add(parse(argument, true)));
+        arguments.forEach(argument -> columns.add(parse(argument, false)));
+        Set<String> taken = new HashSet<>(); // never iterated
+        List<ServerColumn> distinct = new ArrayList<>();
+        for (ServerColumn column : columns) {
+            boolean needsPath =
+                    columns.stream()
+                            .anyMatch(other ->
+                                    other.label.equals(column.label)
+                                            && !other.server.name().equals(column.server.name()));
+            String stem = column.label + (needsPath ? " (" + column.server.name() + ")" : "");
+            ServerColumn named = column.withLabel(stem);
+            for (int n = 2; !taken.add(named.junitName()); n++)
+                named = column.withLabel(stem + " #" + n);
+            distinct.add(named);
+        }
+        return distinct;
+    }
+
+    private static ServerColumn parse(String argument, boolean isBaseline) {
+        Matcher parts = ARGUMENT.matcher(argument);
+        // The name of an existing file may contain the separators.
+        boolean isSplit = !new File(argument).isFile() && parts.matches();
+        try {
+            TestedServer server = TestedServer.find(isSplit ? parts.group(2) : argument);
+            if (isSplit && parts.group(3) != null) server = server.asRelease(parts.group(3));
+            String label = isSplit && parts.group(1) != null ? parts.group(1) : server.label();
+            return new ServerColumn(
+                    argument, server, isBaseline ? label + " (baseline)" : label, isBaseline);
+        } catch (BadStory e) {
+            if (!isBaseline) throw e;
+            throw new BadStory(
+                    e.mistakes().stream()
+                            .map(each -> new BadStory.Mistake("--baseline", 0, each.text()))
+                            .toList());
+        }
+    }
+
+    private ServerColumn withLabel(String newLabel) {
+        return new ServerColumn(argument, server, newLabel, isBaseline);
+    }
+
+    /// Returns the label without dots, at which CI servers split the name of a class.
+    String junitName() {
+        return label.replace('.', '_');
+    }
+
+    Optional<String> warning() {
+        return server.program()
+                .filter(program -> program.release().number().equals(DEVELOPMENT_RELEASE))
+                .map(program ->
+                        "Warning: %s is a development build, so it counts as newer than every release. State the release that it is based on, as in %s@%s."
+                                .formatted(
+                                        label,
+                                        server.name(),
+                                        program.release().isValkey() ? "9.1.0" : "8.4.0"));
+    }
+}
