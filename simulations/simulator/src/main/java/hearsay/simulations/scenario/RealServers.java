@@ -2,12 +2,12 @@ package hearsay.simulations.scenario;
 
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.binary.ServerException;
+import hearsay.simulations.binary.ServerFinder;
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.TargetSelector;
-import hearsay.simulations.preload.PreloadedProgram;
 import hearsay.simulations.status.Observer;
 import hearsay.simulations.story.BadStory;
 import hearsay.simulations.testbed.RuntimeKind;
@@ -70,9 +70,7 @@ public final class RealServers {
         var problems = new ArrayList<String>();
         for (String name : names) {
             try {
-                ServerProgram program = PreloadedProgram.find(name);
-                var unused = program.release();
-                programs.put(name, program);
+                programs.put(name, ServerFinder.load().find(name));
             } catch (ServerException e) {
                 problems.add("server: " + e.getMessage());
             }

@@ -2,7 +2,7 @@ package hearsay.simulations.sim;
 
 import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.binary.ServerProgram;
-import hearsay.simulations.preload.PreloadedProgram;
+import hearsay.simulations.preload.LocalServerFinder;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.story.BadStory;
@@ -63,9 +63,7 @@ public final class ServerOption {
     public static Optional<ServerProgram> find(String name) {
         if (name.equals(MODEL)) return Optional.empty();
         try {
-            ServerProgram program = PreloadedProgram.find(name);
-            var unused = program.release();
-            return Optional.of(program);
+            return Optional.of(new LocalServerFinder().find(name));
         } catch (ServerException e) {
             throw new BadStory(
                     List.of(new BadStory.Mistake("--server", 0, String.valueOf(e.getMessage()))));

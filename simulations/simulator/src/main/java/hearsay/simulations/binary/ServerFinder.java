@@ -1,0 +1,19 @@
+package hearsay.simulations.binary;
+
+import java.util.ServiceLoader;
+
+/// Finds the real servers that a scenario names. It is a service, because the code that reads
+/// scenarios must not depend on the code that starts processes.
+public interface ServerFinder {
+
+    /// @throws ServerException if the name is not that of a server that can be simulated
+    ServerProgram find(String name);
+
+    static ServerFinder load() {
+        return ServiceLoader.load(ServerFinder.class, ServerFinder.class.getClassLoader())
+                .findFirst()
+                .orElseThrow(() ->
+                        new ServerException(
+                                "a scenario cannot name a server here; run it with hearsay sim"));
+    }
+}
