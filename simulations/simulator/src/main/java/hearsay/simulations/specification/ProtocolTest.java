@@ -27,6 +27,12 @@ public record ProtocolTest(String name, Scenario scenario) {
         return parent == null ? "tests" : String.valueOf(parent.getFileName());
     }
 
+    /// Returns whether a node has its own version or server.
+    boolean choosesServers() {
+        return scenario.world().observedNodes().stream()
+                .anyMatch(node -> node.overrides().choosesServer());
+    }
+
     /// @param arguments files, directories, and sections or tests of the specification; none for
     ///   all of that
     /// @throws BadStory with the errors of all tests

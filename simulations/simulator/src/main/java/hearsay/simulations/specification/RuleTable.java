@@ -151,6 +151,15 @@ record RuleTable(List<ServerColumn> servers, List<Row> rows, Verdict verdict, St
 
     String describeServers() {
         if (hasNoRun(rows)) return NO_RUN;
+        List<Row> run = rows.stream().filter(row -> !hasNoRun(List.of(row))).toList();
+        List<Row> uniform = run.stream().filter(row -> !row.test.choosesServers()).toList();
+        if (uniform.isEmpty() || uniform.size() == run.size()) return describeServers(run);
+        return describeServers(uniform)
+                + " In %s of them, a node had its own version or server."
+                        .formatted(run.size() - uniform.size());
+    }
+
+    private static String describeServers(List<Row> rows) {
         return rows.stream()
                 .flatMap(row -> row.cells.stream())
                 .filter(cell -> cell.result.status() != Status.NOT_APPLICABLE)
