@@ -26,7 +26,7 @@ public final class StepsData {
 
     public static JsonObject of(RunResult run) {
         List<Occurrence> trace =
-                Stream.concat(processEvents(run), run.steps().trace().stream())
+                Stream.concat(run.steps().trace().stream(), processEvents(run))
                         .sorted(Comparator.comparingLong(Occurrence::nanos))
                         .toList();
         return new JsonObject()
@@ -77,6 +77,7 @@ public final class StepsData {
         return new JsonObject()
                 .put("t", PageData.millis(occurrence.nanos()))
                 .put("name", occurrence.name())
+                .put("isFault", PROCESS_EVENTS.contains(occurrence.name()))
                 .put("from", occurrence.node())
                 .put("to", occurrence.receiver())
                 .put("fields", occurrence.fields());

@@ -85,7 +85,7 @@ record SourceTable(Kind kind, String title, List<Entry> entries) {
     private SourceTable narrowTo(Set<String> tests) {
         return new SourceTable(
                 kind,
-                title,
+                title + " (excerpt)",
                 entries.stream()
                         .filter(entry -> !Collections.disjoint(entry.tests, tests))
                         .toList());

@@ -3,7 +3,7 @@
 import { make } from "hearsay/dom";
 
 /** @typedef {{ line: number, text: string, status: string, isAction: boolean, t: number, detail: string }} StepResult */
-/** @typedef {{ t: number, name: string, from: number, to: number, fields: Record<string, string> }} Occurrence */
+/** @typedef {{ t: number, name: string, isFault: boolean, from: number, to: number, fields: Record<string, string> }} Occurrence */
 /** @typedef {{ nodes: number[], results: StepResult[], trace: Occurrence[] }} Steps */
 
 /** @type {Record<string, string>} */
@@ -19,7 +19,7 @@ export function showSteps({ nodes, results, trace }, box) {
   const reached = results.filter((result) => result.status !== "not-reached").sort((a, b) => a.t - b.t);
   for (const result of reached) {
     // An action comes before what it causes, and an expectation after what meets it.
-    const isLater = (/** @type {Occurrence} */ each) => (result.isAction ? each.t >= result.t : each.t > result.t);
+    const isLater = (/** @type {Occurrence} */ each) => (result.isAction || each.isFault ? each.t >= result.t : each.t > result.t);
     const count = remaining.some(isLater) ? remaining.findIndex(isLater) : remaining.length;
     rows.push(...remaining.splice(0, count).map((each) => occurrenceRow(each, nodes)), stepRow(result));
   }
