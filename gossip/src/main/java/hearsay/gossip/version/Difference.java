@@ -102,6 +102,8 @@ public enum Difference {
             "Without replica migration, a node follows the new owner of its slots only within its shard."),
     EMPTY_MASTER_KEEPS_KEYS("-", "8.0.0",
             "A master whose last slot is claimed by another shard, and that stays a master, does not delete that slot's keys."),
+    EMPTY_MASTER_DELETES_KEYS("-", "8.0.5",
+            "Later patches of Valkey 8.0 delete those keys again."),
     SHARD_CHANGE_FORGETS_OFFSET("-", "8.0",
             "A replica that moves to another shard reports offset 0 until it has that shard's data."),
     SHARD_CHANGE_ENDS_SUBSCRIPTIONS("7.4", "8.0",

@@ -394,6 +394,8 @@ public final class KnownNodes implements Iterable<Node> {
 
     /// Schedules an immediate check of all nodes.
     public void checkAllNow() {
+        // The ping interval may have shrunk, so a PONG must not defer a check by the old one.
+        silenceMillis = 0;
         for (Node node : nodeList) checkNow(node);
     }
 }

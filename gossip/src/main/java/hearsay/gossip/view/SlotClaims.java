@@ -64,7 +64,8 @@ public final class SlotClaims {
             if (allowReplicaMigration || isFailover) {
                 return new ClaimResult(gained, SlotSet.EMPTY, claimant, false);
             }
-            if (view.rules.has(Difference.EMPTY_MASTER_KEEPS_KEYS))
+            if (view.rules.has(Difference.EMPTY_MASTER_KEEPS_KEYS)
+                    && !view.rules.has(Difference.EMPTY_MASTER_DELETES_KEYS))
                 return new ClaimResult(gained, SlotSet.EMPTY, null, false);
         }
         if (replacesEmptyMaster(view, claimant, epoch, claimed))
