@@ -66,7 +66,12 @@ final class InstanceConnections {
         if (!link.disconnected || instance.address.port() == 0) return;
         if (core.now - link.lastReconnect < core.periods.ping()) return;
         link.lastReconnect = core.now;
-        if (link.commands == InstanceLink.NONE) openCommandLink(instance);
+        if (link.commands == InstanceLink.NONE) {
+            refreshAddress(instance);
+            // A name that has never been resolved gives no address to connect to.
+            if (instance.address.ip().isEmpty()) return;
+            openCommandLink(instance);
+        }
         boolean hasPubsub = !(instance instanceof PeerSentinel);
         if (hasPubsub && link.pubsubConnection == InstanceLink.NONE) openPubsubLink(instance);
         link.disconnected = false;
@@ -74,7 +79,6 @@ final class InstanceConnections {
 
     private void openCommandLink(Instance instance) {
         var link = instance.link;
-        refreshAddress(instance);
         link.commands = open(instance, LinkKind.COMMANDS);
         link.localIp = "";
         link.pendingCommandCount = 0;
