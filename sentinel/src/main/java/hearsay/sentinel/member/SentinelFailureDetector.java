@@ -1,7 +1,7 @@
 package hearsay.sentinel.member;
 
-import hearsay.gossip.version.Difference;
 import hearsay.gossip.eventlog.Level;
+import hearsay.gossip.version.Difference;
 import hearsay.sentinel.member.InstanceConnections.Purpose;
 import hearsay.sentinel.model.ReportedRole;
 import hearsay.sentinel.watch.Instance;
