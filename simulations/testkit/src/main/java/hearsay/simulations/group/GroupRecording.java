@@ -177,7 +177,7 @@ final class GroupRecording implements ProtocolRecording {
     }
 
     @Override
-    public boolean watch(String name, int node, int receiver, Duration duration) {
+    public boolean watch(String name, int node, int receiver, int firstIndex, Duration duration) {
         List<Integer> nodes = select(node, isSentinel -> Participants.canCause(name, isSentinel));
         List<Integer> receivers =
                 select(
@@ -192,7 +192,8 @@ final class GroupRecording implements ProtocolRecording {
             sleep(duration.dividedBy(Participants.SAMPLE_COUNT));
         }
         return Participants.haveRun(samples)
-                || (wasRecordedFor(nodes, duration) && wasRecordedFor(receivers, duration));
+                || (wasRecordedFor(nodes, firstIndex, duration)
+                        && wasRecordedFor(receivers, firstIndex, duration));
     }
 
     private List<Integer> select(int port, Predicate<Boolean> allowsKind) {
@@ -205,12 +206,13 @@ final class GroupRecording implements ProtocolRecording {
 
     /// A `never` also covers the time before its call, in which a node that is down now may have
     /// run.
-    private synchronized boolean wasRecordedFor(List<Integer> nodes, Duration duration) {
-        return occurrences.stream()
+    private synchronized boolean wasRecordedFor(
+            List<Integer> nodes, int firstIndex, Duration duration) {
+        var covered = occurrences.subList(taken.nextClearBit(firstIndex), occurrences.size());
+        return covered.stream()
                 .anyMatch(each ->
                         nodes.contains(each.node())
-                                && each.nanos() - occurrences.getFirst().nanos()
-                                        >= duration.toNanos());
+                                && each.nanos() - covered.getFirst().nanos() >= duration.toNanos());
     }
 
     private void sleep(Duration duration) {

@@ -42,7 +42,8 @@ public interface ProtocolRecording {
     ///
     /// @param node 0 for any
     /// @param receiver 0 for any
-    boolean watch(String name, int node, int receiver, Duration duration);
+    /// @param firstIndex the first entry that is selected
+    boolean watch(String name, int node, int receiver, int firstIndex, Duration duration);
 
     /// Returns the test's events of one name from before the recording. For a message, returns the
     /// events which show that one was sent.

@@ -40,8 +40,8 @@ public final class ProtocolRecord extends ProtocolFields {
         return this;
     }
 
-    boolean isAfter(ProtocolRecord other) {
-        return entry.index() > other.entry.index();
+    int index() {
+        return entry.index();
     }
 
     void take() {

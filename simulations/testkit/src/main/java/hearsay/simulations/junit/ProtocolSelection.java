@@ -19,10 +19,11 @@ public final class ProtocolSelection {
     private final boolean isMessage;
     private final int from;
     private final int to;
+    private final int firstIndex;
     private final @Nullable Predicate<ProtocolRecord> condition;
 
     ProtocolSelection(ProtocolRecorder recorder, String name, boolean isMessage) {
-        this(recorder, name, isMessage, ANY, ANY, null);
+        this(recorder, name, isMessage, ANY, ANY, 0, null);
         recorder.recording.requireObservable(name, isMessage);
     }
 
@@ -32,6 +33,7 @@ public final class ProtocolSelection {
             boolean isMessage,
             int from,
             int to,
+            int firstIndex,
             @Nullable Predicate<ProtocolRecord> condition) {
         if (to != ANY && !isMessage)
             throw new IllegalStateException(
@@ -41,24 +43,29 @@ public final class ProtocolSelection {
         this.isMessage = isMessage;
         this.from = from;
         this.to = to;
+        this.firstIndex = firstIndex;
         this.condition = condition;
     }
 
     /// Selects the sender, or the node that has the event.
     public ProtocolSelection from(ClusterNode node) {
-        return new ProtocolSelection(recorder, name, isMessage, node.port(), to, condition);
+        return new ProtocolSelection(
+                recorder, name, isMessage, node.port(), to, firstIndex, condition);
     }
 
     public ProtocolSelection from(RedisNode node) {
-        return new ProtocolSelection(recorder, name, isMessage, node.port(), to, condition);
+        return new ProtocolSelection(
+                recorder, name, isMessage, node.port(), to, firstIndex, condition);
     }
 
     public ProtocolSelection to(ClusterNode node) {
-        return new ProtocolSelection(recorder, name, isMessage, from, node.port(), condition);
+        return new ProtocolSelection(
+                recorder, name, isMessage, from, node.port(), firstIndex, condition);
     }
 
     public ProtocolSelection to(RedisNode node) {
-        return new ProtocolSelection(recorder, name, isMessage, from, node.port(), condition);
+        return new ProtocolSelection(
+                recorder, name, isMessage, from, node.port(), firstIndex, condition);
     }
 
     public ProtocolSelection where(Predicate<ProtocolRecord> test) {
@@ -68,12 +75,15 @@ public final class ProtocolSelection {
                 isMessage,
                 from,
                 to,
+                firstIndex,
                 condition == null ? test : condition.and(test));
     }
 
     /// Selects only what was recorded after a message or an event, as a step of a scenario does.
     public ProtocolSelection after(ProtocolRecord previous) {
-        return where(each -> each.isAfter(previous));
+        int next = Math.max(firstIndex, previous.index() + 1);
+        return new ProtocolSelection(recorder, name, isMessage, from, to, next, condition)
+                .where(each -> each.index() >= next);
     }
 
     /// Holds the selected messages from now on, and what follows on their connections.
@@ -129,7 +139,10 @@ public final class ProtocolSelection {
     ///
     /// @throws IllegalStateException if nothing could have been selected, as at a node that is down
     public void never(Duration duration) {
-        boolean couldOccur = recorder.recording.watch(name, from, to, duration);
+        if (duration.isNegative())
+            throw new IllegalArgumentException(
+                    "the duration must not be negative, but was " + duration);
+        boolean couldOccur = recorder.recording.watch(name, from, to, firstIndex, duration);
         List<ProtocolRecord> found = list();
         if (!found.isEmpty())
             throw new AssertionError(
@@ -139,7 +152,7 @@ public final class ProtocolSelection {
             throw new IllegalStateException(
                     "the %s could not have occurred, because its nodes are down, paused or of another kind; from() selects the node that sends or reports it"
                             .formatted(this));
-        checkTimeBeforeRecording();
+        if (firstIndex == 0) checkTimeBeforeRecording();
     }
 
     /// A test that acts after its first `protocol()` may mean to exclude the time before, so it

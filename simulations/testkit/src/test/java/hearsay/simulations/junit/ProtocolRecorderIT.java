@@ -107,7 +107,10 @@ class ProtocolRecorderIT {
     @Test
     void never_is_refused_at_a_dead_node(Cluster cluster) {
         var dead = cluster.master(0);
+        cluster.protocol().messages(MessageType.PING).from(dead).next();
+        cluster.protocol().messages(MessageType.PING).from(dead).next();
         dead.kill();
+        cluster.protocol().clear();
 
         assertThatThrownBy(() ->
                         cluster.protocol()
