@@ -91,7 +91,7 @@ public final class LogReader {
         if (elapsedMillis < 0) return;
         // The system clock may be adjusted meanwhile, but event log times must not go backwards.
         nanos = Math.max(nanos, TimeUnit.MILLISECONDS.toNanos(elapsedMillis));
-        trackRole(line.pid(), line.role());
+        if (!line.hasTransientRole()) trackRole(line.pid(), line.role());
         var event = ClusterLogParser.parse(line.text());
         if (event.isPresent()) node.logEvent(event.get());
         else node.log(line.level(), line.text());

@@ -5,6 +5,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// A log line of a Hearsay, Redis or Valkey server or Sentinel.
 ///
@@ -30,6 +31,9 @@ public record LoggedLine(
     /// The year of a timestamp that has none. It is a leap year, so that every date exists.
     public static final int ASSUMED_YEAR = 2000;
 
+    private static final Pattern CLOSED_LINK =
+            Pattern.compile("Connection with .* lost\\.|Caching the disconnected .*");
+
     /// The meaning of a timestamp.
     public enum Clock {
         /// The server's local time, in a zone that the line does not name.
@@ -43,6 +47,12 @@ public record LoggedLine(
     /// Parses a line in any [format][LogLineFormats], returning empty if it is in none.
     public static Optional<LoggedLine> parse(String line) {
         return Optional.ofNullable(LogLineFormats.parse(line));
+    }
+
+    /// Returns whether the role may be wrong. A replica that changes its master has none while it
+    /// closes the old link, and so logs that as a master.
+    public boolean hasTransientRole() {
+        return role == 'M' && CLOSED_LINK.matcher(text).matches();
     }
 
     /// Returns the milliseconds since the Unix epoch, if the server runs in this zone.

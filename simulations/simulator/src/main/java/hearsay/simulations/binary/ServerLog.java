@@ -101,7 +101,8 @@ final class ServerLog {
             throw new ServerException(
                     "The server reads the processor's clock, but not at the simulated 1000 ticks/us (%s). Use a build that calls clock_gettime."
                             .formatted(line.text()));
-        if (line.role() == 'M' || line.role() == 'S') log.setRole(line.role());
+        if ((line.role() == 'M' && !line.hasTransientRole()) || line.role() == 'S')
+            log.setRole(line.role());
         var event = ClusterLogParser.parse(line.text());
         if (event.isPresent()) {
             onEvent.accept(event.get());
