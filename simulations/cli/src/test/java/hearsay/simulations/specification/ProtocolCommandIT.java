@@ -234,4 +234,25 @@ class ProtocolCommandIT {
             browser.awaitText("table.rules .sequence", "7000");
         }
     }
+
+    /// Redis fails the first step of the group at its end, and Valkey fails the second one earlier.
+    @Test
+    void baseline_does_not_excuse_another_step_of_its_group() throws IOException {
+        Files.writeString(
+                directory.resolve("a.conf"),
+                HEAD
+                        + """
+                        steps = [
+                          { send = 7000, command = "CLUSTER SETSLOT 1 MIGRATING id-of:7001" }
+                          { any-order = [
+                            { expect = elected, within = 1s }
+                            { never = view, node = 7003, with { migrating = 1 }, for = 2s }
+                          ] }
+                        ]
+                        """);
+
+        assertThat(check(directory, "--baseline", "redis-7.2.11", "--server", "valkey-9.1.0"))
+                .as(output.toString())
+                .isEqualTo(4);
+    }
 }

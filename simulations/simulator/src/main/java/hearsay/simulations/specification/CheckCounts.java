@@ -6,6 +6,7 @@ import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.step.Step;
 import hearsay.simulations.step.StepReport;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -27,7 +28,7 @@ final class CheckCounts {
         LIMIT
     }
 
-    /// @param index tells apart equal steps in one line
+    /// @param index the position of a step in time, which the steps of an `any-order` share
     record Check(Kind kind, int index, String description) {}
 
     record Count(int passed, int failed) {
@@ -54,18 +55,23 @@ final class CheckCounts {
     synchronized void add(RunResult run, RuleResult.Status status) {
         hasUndecided |= status == RuleResult.Status.CANNOT_TELL;
         add(KEEPS_RUNNING, true, run.seed());
-        List<StepReport.Result> steps = run.steps().results();
+        var results = run.steps().results().iterator();
+        List<Step> steps = run.scenario().expectations().steps();
         for (int i = 0; i < steps.size(); i++) {
-            StepReport.Result result = steps.get(i);
-            boolean hasPassed = result.status() == StepReport.Status.PASSED;
-            if (hasPassed || result.status() == StepReport.Status.FAILED)
-                add(
-                        new Check(
-                                Kind.STEP,
-                                i,
-                                "The step in line " + result.step().line() + " fails"),
-                        hasPassed,
-                        run.seed());
+            long partCount = steps.get(i).flatten().count();
+            for (int part = 1; part <= partCount; part++) {
+                StepReport.Result result = results.next();
+                String name = partCount == 1 ? "The step" : "Step " + part + " of the group";
+                boolean hasPassed = result.status() == StepReport.Status.PASSED;
+                if (hasPassed || result.status() == StepReport.Status.FAILED)
+                    add(
+                            new Check(
+                                    Kind.STEP,
+                                    i,
+                                    name + " in line " + result.step().line() + " fails"),
+                            hasPassed,
+                            run.seed());
+            }
         }
         for (InvariantResult result : run.verdicts()) {
             if (result.invariant().equals(Invariants.STEPS)

@@ -10,6 +10,7 @@ import hearsay.simulations.specification.BaselineComparison.Change;
 import hearsay.simulations.specification.RuleResult.Status;
 import hearsay.simulations.syntax.ScenarioSection;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -178,9 +179,19 @@ record RuleTable(List<ServerColumn> servers, List<Row> rows, Verdict verdict, St
     public String summary() {
         int comparedEnd = servers.getFirst().isBaseline() ? servers.size() : 1;
         return Stream.concat(
-                        IntStream.range(1, comparedEnd).mapToObj(this::summarizeChanges),
+                        IntStream.range(1, comparedEnd)
+                                .boxed()
+                                .sorted(Comparator.comparing(this::worstChange).reversed())
+                                .map(this::summarizeChanges),
                         IntStream.range(0, servers.size()).mapToObj(this::summarize))
                 .collect(Collectors.joining("\n"));
+    }
+
+    private Change worstChange(int server) {
+        return cellsOf(server)
+                .map(cell -> cell.comparison.orElseThrow().change())
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
     }
 
     private String summarizeChanges(int server) {
