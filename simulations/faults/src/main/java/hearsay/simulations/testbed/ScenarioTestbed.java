@@ -58,6 +58,11 @@ public interface ScenarioTestbed extends Testbed {
     /// Connects to a node, past the client faults.
     void connect(int port, ClientConnection.Listener listener);
 
+    /// Returns whether a fault of the network separates the connections of [#connect] from a node.
+    default boolean isCutOff(int port) {
+        return false;
+    }
+
     /// Opens connections for reading the nodes' state. A simulated network does not delay them.
     default Operator.Session openForViews() {
         return operator().open();

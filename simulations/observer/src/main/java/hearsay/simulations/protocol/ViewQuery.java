@@ -223,6 +223,9 @@ public record ViewQuery(
         view.putIfAbsent("known", "no");
         if (subject != node && !property(instance, "port").equals(Integer.toString(subject)))
             return;
+        // A Sentinel goes on listing the old address of a replica that has moved.
+        if ("yes".equals(view.get("known"))
+                && !property(instance, "ip").equals(testbed.operator().hostOf(subject))) return;
         view.put("known", "yes");
         view.put("flags", flags(property(instance, "flags").replace("_down", "down")));
         if (subject != node) return;

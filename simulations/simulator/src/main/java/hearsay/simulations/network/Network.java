@@ -95,6 +95,12 @@ public final class Network {
         nat.reassign(address, port -> new Nat.Target(NOBODY, port));
     }
 
+    /// Returns whether a fault stops the traffic between two machines in some direction.
+    public boolean isBlocked(String ip, String otherIp) {
+        var path = path(machine(ip), machine(otherIp));
+        return path.isBlocked() || path.reverse().isBlocked();
+    }
+
     private static boolean isLoopback(NetworkMachine from, NetworkMachine to) {
         return from == to || from.isEverywhere() || to.isEverywhere();
     }

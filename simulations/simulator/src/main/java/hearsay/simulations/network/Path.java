@@ -137,6 +137,10 @@ final class Path {
         return !cut && !to.isPoweredOff();
     }
 
+    boolean isBlocked() {
+        return cut || holding;
+    }
+
     /// Decides at random whether a segment is lost.
     boolean shouldLose() {
         return withProbability(conditions.loss(), TrafficCount.Kind.LOST);

@@ -52,7 +52,9 @@ public final class RealServers {
                 && world.allPorts().stream()
                         .allMatch(port -> world.overridesOf(port).choosesServer()))
             problems.add(
-                    "every node has its own version or server, so none would run this program");
+                    "in "
+                            + scenario.name()
+                            + ", every node has its own version or server, so none would run this program");
         throwIfAny(OPTION, problems);
         return scenario.withWorld(world);
     }

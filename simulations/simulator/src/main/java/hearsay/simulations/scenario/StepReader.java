@@ -222,6 +222,10 @@ final class StepReader {
 
     private Step.Expect readExpect(ScenarioSection section) {
         OccurrencePattern pattern = patterns.read(section, "expect");
+        if (!pattern.nodes().isCountable()
+                || !pattern.others().orElse(NodeFilter.ANY).isCountable())
+            throw new IllegalArgumentException(
+                    "an expect counts the nodes of one group; expected any-order with a step for each group, zone or machine");
         List<String> ends = pattern.isMessage() ? List.of("from", "to") : List.of("node");
         List<String> fields =
                 Stream.concat(

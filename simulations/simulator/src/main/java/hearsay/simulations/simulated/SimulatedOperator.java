@@ -96,6 +96,10 @@ final class SimulatedOperator implements Operator {
                         });
     }
 
+    boolean isCutOff(int port) {
+        return world.network().isBlocked(IP, world.host(port).ip());
+    }
+
     private ConnectionSettings settingsFor(int port) {
         return loginAt(port)
                 .applyTo(

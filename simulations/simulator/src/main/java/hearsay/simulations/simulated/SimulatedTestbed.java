@@ -98,6 +98,11 @@ public final class SimulatedTestbed implements ScenarioTestbed {
     }
 
     @Override
+    public boolean isCutOff(int port) {
+        return operator.isCutOff(port);
+    }
+
+    @Override
     public Operator operator() {
         return operator;
     }

@@ -4,7 +4,6 @@ import hearsay.client.connection.Reply;
 import hearsay.simulations.nemesis.FaultScheduler;
 import hearsay.simulations.step.StepReport.Result;
 import hearsay.simulations.step.StepReport.Status;
-import hearsay.simulations.testbed.Processes;
 import hearsay.simulations.text.CommandRedactor;
 import java.util.List;
 import java.util.Map;
@@ -73,17 +72,17 @@ final class CommandSteps {
                 never.duration().toNanos(),
                 () -> {
                     context.log.hideBefore(context.testbed.nanos());
-                    Processes processes = context.testbed.processes();
+
                     if (client.hasReply() || client.isClosed())
                         end(step, Status.FAILED, take(client, CLOSED).detail);
-                    else if (processes.isUp(client.port)
-                            && !processes.isPaused(client.port)
+                    else if (context.testbed.processes().isUp(client.port)
+                            && !client.isStalled()
                             && !client.isOutdated()) end(step, Status.PASSED, "");
                     else
                         end(
                                 step,
                                 Status.UNDECIDED,
-                                "No reply could have come, because %s was down or paused."
+                                "No reply could have come, because %s was down, paused or cut off."
                                         .formatted(client.port));
                 });
     }
@@ -210,7 +209,11 @@ final class CommandSteps {
             // A late reply must not be matched to a later command.
             if (!answer.isReply && !isNamed) client.close();
             boolean hasShutDown =
-                    !answer.isReply && send.reply().isEmpty() && command.matches("(?i)shutdown.*");
+                    !answer.isReply
+                            && send.reply().isEmpty()
+                            && command.matches("(?i)shutdown.*")
+                            && client.wasOpened()
+                            && !client.isStalled();
             if (hasShutDown || answer.matches(send.reply())) onMatch(answer);
             else if (remainingNanos() > 0) context.after(RETRY_NANOS, this::begin);
             else end(step, Status.FAILED, answer.detail);

@@ -96,6 +96,19 @@ public record NodeFilter(boolean isNegated, String savedName, TargetSelector tar
                                 .noneMatch(member -> widen(member).equals(member)));
     }
 
+    /// Returns whether one number of nodes says when an `expect` is met.
+    public boolean isCountable() {
+        if (isNegated) return true;
+        List<TargetSelector> members = target.members();
+        if (members.stream()
+                .anyMatch(member ->
+                        member instanceof TargetSelector.AnyPlace place && place.count() > 1))
+            return false;
+        return members.size() == 1
+                || needsEach()
+                || members.stream().noneMatch(member -> isAll(member) || countOf(member) > 1);
+    }
+
     private boolean needsEach() {
         return join == Join.AND
                 || (widen(target).equals(target)

@@ -17,6 +17,11 @@ record NodeSelection(List<Integer> ports, int quorum) {
         return quorum == EACH || quorum == ports.size();
     }
 
+    /// Returns how many of the nodes need not match.
+    int spareCount() {
+        return needsEach() ? 0 : ports.size() - quorum;
+    }
+
     boolean isMetBy(Predicate<Integer> condition) {
         return quorum == EACH
                 ? ports.stream().allMatch(condition)

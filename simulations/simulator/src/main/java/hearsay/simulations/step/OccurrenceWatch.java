@@ -1,5 +1,6 @@
 package hearsay.simulations.step;
 
+import hearsay.simulations.protocol.FieldType;
 import hearsay.simulations.protocol.Occurrence;
 import hearsay.simulations.protocol.Participants;
 import hearsay.simulations.step.StepReport.Status;
@@ -29,6 +30,12 @@ final class OccurrenceWatch extends Watch {
                 context.after(i * intervalNanos + intervalNanos / 2, this::sample);
             if (pattern.fields().contains("reason"))
                 context.warn(step, "also passes if a server words its reason differently.");
+            for (FieldCondition condition : pattern.conditions())
+                if (FieldType.of(condition.field()) == FieldType.TEXT
+                        && condition.text().contains(" or "))
+                    context.warn(
+                            step,
+                            "takes 'or' as a part of the text. Use any-order for alternatives.");
         }
         context.testbed.at(
                 deadlineNanos + (context.testbed.runtime().isSimulated() ? 0 : LOG_DELAY_NANOS),

@@ -49,6 +49,11 @@ final class StepClient implements Operator.Session, ClientConnection.Listener {
         return testbed.processes().startCount(port) != startCount;
     }
 
+    /// Returns whether a fault keeps the node from serving this connection.
+    boolean isStalled() {
+        return testbed.processes().isPaused(port) || testbed.isCutOff(port);
+    }
+
     boolean hasReply() {
         return !replies.isEmpty();
     }

@@ -13,7 +13,6 @@ import hearsay.simulations.testbed.Operator;
 import hearsay.simulations.testbed.ScenarioTestbed;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -134,13 +133,10 @@ public final class StepRunner {
                                 end(step, Status.PASSED, "");
                             });
             default -> {
-                // A `never` looks first, so that an `expect` cannot hide an occurrence from it.
                 watches =
                         step.flatten()
-                                .sorted(
-                                        Comparator.comparing(
-                                                each -> each.action() instanceof Step.Expect))
                                 .map(each -> Watch.of(context, each, this::end))
+                                .sorted(Watch.PRIORITY)
                                 .toList();
                 pendingCount = watches.size();
                 watches.forEach(Watch::begin);

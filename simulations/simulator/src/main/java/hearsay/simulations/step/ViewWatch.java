@@ -124,7 +124,17 @@ final class ViewWatch extends Watch {
             // node.
             long answeredNanos =
                     context.testbed.runtime().isSimulated() ? view.nanos() - LOCAL_REPLY_NANOS : 0;
-            isMet = meetsConditions(view) && (isNever() || answeredNanos <= deadlineNanos);
+            if (isNever()
+                    && answeredNanos > deadlineNanos
+                    && (meetsConditions(view)
+                            || askedNanos < deadlineNanos - step.timeLimit().toNanos() / 2)) {
+                end(
+                        Status.UNDECIDED,
+                        "%s gave its view only after the step's time was up."
+                                .formatted(query.node()));
+                return;
+            }
+            isMet = meetsConditions(view) && answeredNanos <= deadlineNanos;
             if (isMet)
                 onMatch(view, subject, Math.max(unmetUntilNanos, answeredNanos - POLL_NANOS));
             next();

@@ -5,6 +5,7 @@ import hearsay.simulations.protocol.Occurrence;
 import hearsay.simulations.protocol.Participants;
 import hearsay.simulations.step.StepReport.Status;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
@@ -14,6 +15,13 @@ import java.util.function.Predicate;
 /// An `expect` or a `never` in progress.
 abstract sealed class Watch permits OccurrenceWatch, ViewWatch {
     static final int MAX_LISTED = 10;
+
+    /// The order in which the steps of a group look at an occurrence. An `expect` must neither hide
+    /// it from a `never`, nor take it from a narrower `expect`.
+    static final Comparator<Watch> PRIORITY =
+            Comparator.comparing((Watch watch) -> !watch.isNever())
+                    .thenComparingInt(watch -> watch.nodes.spareCount() + watch.others.spareCount())
+                    .thenComparingInt(watch -> -watch.pattern.conditions().size());
 
     final StepContext context;
     final Step step;
@@ -78,7 +86,7 @@ abstract sealed class Watch permits OccurrenceWatch, ViewWatch {
                                     .formatted(pattern.name()));
         else if (isNever()
                 && !pattern.conditions().stream().allMatch(each -> each.canHold(context.saved)))
-            end(Status.UNDECIDED, "Its conditions contradict each other." + describeSaved());
+            end(Status.UNDECIDED, "One of its conditions can never hold." + describeSaved());
         else start();
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.simulations.answer.Verdict;
+import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +55,8 @@ class StepEvidenceTest {
             textBlock =
                     """
                     2 | { crash = 7000 }, { never = failed, node = 7000, for = 1s }
+                    2 | { pause = 7001, for = 900ms }, { never = view, node = 7001, with { state = fail }, for = 500ms }
+                    2 | { send = 7000, client = a, command = "BLPOP b 1", pending = yes }, { isolate = 7000, clients = with-others }, { never = reply, client = a, for = 2s }
                     2 | { stop = 7003 }, { never = failed, node = 7003, for = 3s }
                     2 | { pause = 7000, for = 1s }, { never = failed, node = 7000, for = 1s }
                     0 | { pause = 7000, for = 1s }, { never = failed, node = 7000, for = 1500ms }
@@ -134,6 +137,31 @@ class StepEvidenceTest {
     void never_that_cannot_match_is_refused(String world, String pattern, String message) {
         assertThatThrownBy(() -> read(world, "{ never = " + pattern + ", for = 1s }"))
                 .hasMessageContaining(message);
+    }
+
+    @Test
+    void narrower_pattern_of_a_group_takes_an_occurrence_first() {
+        for (int voter : List.of(7001, 7002))
+            assertExitCode(
+                    0,
+                    "cluster",
+                    "{ failover = 7003 }, { any-order = [{ expect = auth-ack }, { expect = auth-ack }, { expect = auth-ack, from = %s }] }"
+                            .formatted(voter));
+    }
+
+    @Test
+    void shutdown_passes_only_if_it_has_reached_its_node() {
+        assertExitCode(0, "cluster", "{ send = 7003, command = SHUTDOWN }");
+        assertExitCode(1, "cluster", "{ pause = 7003 }, { send = 7003, command = SHUTDOWN }");
+        assertExitCode(1, "cluster", "{ crash = 7003 }, { send = 7003, command = SHUTDOWN }");
+    }
+
+    @Test
+    void count_that_one_node_would_meet_is_refused() {
+        for (String nodes :
+                List.of("any 2 machines", "any 2 replicas, any master", "all replicas, any master"))
+            assertThatThrownBy(() -> read("cluster", "{ expect = ping, from = \"" + nodes + "\" }"))
+                    .hasMessageContaining("nodes of one group");
     }
 
     @Test
