@@ -203,6 +203,10 @@ public enum Difference {
             "A node that is stuck in the FAILOVER command is sent FAILOVER ABORT and reconfigured."),
     SENTINEL_SKIPS_HELLO_IN_FAILOVER("-", "9.0",
             "A node that is running the FAILOVER command is sent no hello, which would block the link."),
+    SENTINEL_FAILOVER_MARKS_MASTER_DOWN("-", "9.0",
+            "SENTINEL FAILOVER marks the master as down from that moment, even if it is up or has been down for long."),
+    SENTINEL_SWITCHES_AT_ONCE("-", "9.0",
+            "`+switch-master` is published before the next master is handled."),
     SENTINEL_KEEPS_OLD_OPINIONS("-", "9.1",
             "Other Sentinels' reports that the master is down do not expire while it is up, so they count in its next outage."),
 
