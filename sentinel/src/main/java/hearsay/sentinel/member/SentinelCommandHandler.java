@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import hearsay.gossip.eventlog.Level;
 import hearsay.node.keyspace.Glob;
+import hearsay.gossip.version.Difference;
 import hearsay.sentinel.leader.LeaderBallot;
 import hearsay.sentinel.member.Report.MasterDown;
 import hearsay.sentinel.model.InstanceAddress;
@@ -74,6 +75,8 @@ final class SentinelCommandHandler {
             throw new SentinelException("NOGOODSLAVE No suitable replica to promote");
         }
         core.log(Level.NOTICE, "Executing user requested FAILOVER of '" + master.name() + "'");
+        if (core.rules.has(Difference.SENTINEL_FAILOVER_MARKS_MASTER_DOWN))
+            master.markDown(core.now);
         failovers.start(master, true);
         return OK;
     }

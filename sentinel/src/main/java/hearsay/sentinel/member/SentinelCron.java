@@ -1,6 +1,7 @@
 package hearsay.sentinel.member;
 
 import hearsay.gossip.eventlog.Level;
+import hearsay.gossip.version.Difference;
 import hearsay.sentinel.watch.Instance;
 import hearsay.sentinel.watch.Master;
 import hearsay.sentinel.watch.Tilt;
@@ -44,6 +45,7 @@ final class SentinelCron {
             handleInstance(master);
             new ArrayList<>(master.replicas.values()).forEach(this::handleInstance);
             new ArrayList<>(master.sentinels.values()).forEach(this::handleInstance);
+            if (core.rules.has(Difference.SENTINEL_SWITCHES_AT_ONCE)) failovers.finish(master);
         }
         core.mastersSnapshot().forEach(failovers::finish);
         scheduleTick();
