@@ -3,8 +3,8 @@ package hearsay.sentinel.member;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import hearsay.gossip.eventlog.Level;
-import hearsay.node.keyspace.Glob;
 import hearsay.gossip.version.Difference;
+import hearsay.node.keyspace.Glob;
 import hearsay.sentinel.leader.LeaderBallot;
 import hearsay.sentinel.member.Report.MasterDown;
 import hearsay.sentinel.model.InstanceAddress;
