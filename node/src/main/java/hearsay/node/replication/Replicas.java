@@ -46,6 +46,10 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
     /// Maximum number of unsent bytes per link. The rest waits in the backlog.
     private static final long MAX_UNSENT_BYTES = 4L * 1024 * 1024;
 
+    /// A turn that writes this much is checked against the output limits before any of it is sent.
+    /// Redis checks them whenever it adds a block of this size to the stream.
+    private static final long LARGE_WRITE_BYTES = 16 * 1024;
+
     private final Server server;
     private final Listener listener;
     private final ReplicationStream stream;
@@ -432,6 +436,7 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
         // The stream must not grow while clients are paused, because a replica may have been told
         // its final offset.
         if (acksRequested && !server.pause().isActive()) sendGetAck();
+        if (stream.offset() - turnEndOffset >= LARGE_WRITE_BYTES) enforceOutputLimits();
         turnCount++;
         turnEndOffset = stream.offset();
         var backlog = stream.backlog();
@@ -547,8 +552,12 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
             replica.isSnapshotEndNoticed = replica.state() instanceof State.Loading;
         syncs.begin(false);
         if (attached.isEmpty()) return;
+        for (var replica : attached) trackProgress(replica);
+        enforceOutputLimits();
+    }
+
+    private void enforceOutputLimits() {
         for (var replica : List.copyOf(attached)) {
-            trackProgress(replica);
             if (server.limits().exceedsOutputLimit(replica.session, backlogBytes(replica))) {
                 server.statistics().outputLimitDisconnections++;
                 psyncWaits.remove(replica.session.id());
