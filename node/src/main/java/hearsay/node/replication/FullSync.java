@@ -44,6 +44,7 @@ final class FullSync {
     private long declaredBytes;
     private long declaredBytesSent;
     private boolean finished;
+    private boolean isFormatTooOld;
 
     /// @param turn the number of event loop turns completed before the sync began
     /// @param options the RDB writer options
@@ -101,6 +102,15 @@ final class FullSync {
 
     long startMillis() {
         return startMillis;
+    }
+
+    /// Records that the replicas' RDB version cannot store the data, so the sync must fail.
+    void markFormatTooOld() {
+        isFormatTooOld = true;
+    }
+
+    boolean isFormatTooOld() {
+        return isFormatTooOld;
     }
 
     boolean isFinished() {
@@ -181,7 +191,7 @@ final class FullSync {
         for (int i = 0; i < replicas.size(); i++) replicas.get(i).sink.write(bytes, from, length);
     }
 
-    private void flushLinks() {
+    void flushLinks() {
         for (var replica : replicas) replica.session.link().flush();
     }
 

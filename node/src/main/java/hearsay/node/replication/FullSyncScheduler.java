@@ -215,7 +215,12 @@ final class FullSyncScheduler {
                 database,
                 replicas.openSlots(),
                 server.nowMillis());
-        if (keyspaces != null) sync.include(declaredData());
+        if (keyspaces != null) {
+            sync.include(declaredData());
+            if (needsOldRdb(waitingReplicas.getFirst())
+                    && keyspaces.all().stream().anyMatch(db -> db.expiringHashCount() > 0))
+                sync.markFormatTooOld();
+        }
         server.log()
                 .notice(
                         "Background RDB transfer started by pid "
@@ -402,6 +407,12 @@ final class FullSyncScheduler {
         }
         var sync = runningSync();
         if (sync == null || !canAdvance(sync)) return;
+        if (sync.isFormatTooOld()) {
+            server.log().warning("SYNC failed. RDB version 11 cannot store expiring hash fields");
+            sync.flushLinks();
+            abort();
+            return;
+        }
         sync.sendSlice(keySaveDelay(), server.nowMillis());
         if (sync.isFinished() && !sync.replicas().isEmpty()) onSnapshotSent(sync);
     }
