@@ -5,8 +5,11 @@ import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.MemberEvent;
 import hearsay.simulations.status.InspectedNode;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /// Checks that no replica is promoted without the votes of a majority of the masters that own
 /// slots, including failed ones. TAKEOVER is exempt: it explicitly skips the election.
@@ -25,6 +28,9 @@ final class PromotionNeedsMajority extends InvariantCheck {
     private final Map<String, TreeSet<String>> voters = new HashMap<>(); // never iterated
     private final Map<String, Ballot> ballots = new HashMap<>(); // never iterated
 
+    private final Set<Ballot> won = new HashSet<>(); // never iterated
+    private @Nullable Ballot wonTwice;
+
     PromotionNeedsMajority(InvariantContext context) {
         super(INVARIANT, EventKind.EVENT_LOG);
         for (var node : context.nodes()) nodes.put(node.name(), node);
@@ -39,7 +45,7 @@ final class PromotionNeedsMajority extends InvariantCheck {
             case ClusterLogEvent.VoteGranted(var candidate, long epoch) ->
                     voters.computeIfAbsent(key(candidate.id().hex(), epoch), k -> new TreeSet<>())
                             .add(entry.source());
-            case ClusterLogEvent.ElectionWon won -> onElectionWon(entry);
+            case ClusterLogEvent.ElectionWon election -> onElectionWon(entry);
             default -> {}
         }
     }
@@ -53,6 +59,7 @@ final class PromotionNeedsMajority extends InvariantCheck {
         var ballot = ballots.get(entry.source());
         if (node == null || !node.isRunning()) return;
         examined();
+        if (ballot != null && !won.add(ballot)) wonTwice = ballot;
         var grantedVotes =
                 ballot == null
                         ? new TreeSet<String>()
@@ -68,5 +75,16 @@ final class PromotionNeedsMajority extends InvariantCheck {
                                 ballot == null ? "none" : ballot.epoch,
                                 node.slotOwners().size(),
                                 quorum));
+    }
+
+    /// Redis keeps the votes of a won election, and uses them again if the node soon asks for a
+    /// manual failover. That is no fault of the scenario, but neither has the invariant held.
+    @Override
+    InvariantResult verdict() {
+        if (wonTwice == null || violationCount() > 0) return super.verdict();
+        return new InvariantResult.NotObservable(
+                INVARIANT,
+                "%s was promoted a second time with its votes of epoch %s, so the masters were not asked"
+                        .formatted(wonTwice.candidate, wonTwice.epoch));
     }
 }
