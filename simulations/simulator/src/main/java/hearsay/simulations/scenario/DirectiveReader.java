@@ -11,6 +11,7 @@ import hearsay.sentinel.config.SentinelConf;
 import hearsay.sentinel.member.SentinelMachine;
 import hearsay.simulations.syntax.ScenarioSection;
 import hearsay.simulations.syntax.SpellingSuggester;
+import hearsay.simulations.world.NodeOverrides;
 import hearsay.simulations.world.SentinelPlan;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -64,6 +65,10 @@ final class DirectiveReader {
     /// @return the values by directive, as in [WorldPlan#directives]
     static SortedMap<String, String> readRedisConf(
             ScenarioSection section, Optional<ServerVersion> version) {
+        // A saved scenario has its version among the directives.
+        Optional<ServerVersion> effective =
+                version.or(() ->
+                        ServerVersion.fromId(section.text(NodeOverrides.VERSION_DIRECTIVE, "")));
         SortedMap<String, String> directives = new TreeMap<>();
         for (String key : section.keys()) {
             String name = key.toLowerCase(Locale.ROOT);
@@ -76,7 +81,7 @@ final class DirectiveReader {
                                 "'" + name + "' is set by the simulator itself, for each node");
             else
                 findError(name, values, Optional.empty())
-                        .flatMap(error -> findError(name, values, version))
+                        .flatMap(error -> findError(name, values, effective))
                         .ifPresent(error ->
                                 section.errors().addForModel(section.originOf(key), error));
         }
