@@ -255,4 +255,37 @@ class ProtocolCommandIT {
                 .as(output.toString())
                 .isEqualTo(4);
     }
+
+    private Path writeTest(String text) throws IOException {
+        return Files.writeString(directory.resolve("a.conf"), HEAD + text);
+    }
+
+    @Test
+    void raised_log_level_cannot_hide_events_from_never() throws IOException {
+        Path test =
+                writeTest(
+                        "steps = [{ send = all, command = \"CONFIG SET loglevel warning\" }, { never = failed, for = 1s }]");
+
+        assertThat(check(test, "--server", server("redis-7.2"))).isEqualTo(64);
+        assertThat(output.toString()).contains("raises the loglevel");
+    }
+
+    @Test
+    void mark_does_not_excuse_a_node_of_another_release() throws IOException {
+        assertThat(
+                        check(
+                                writeTest(
+                                        "world.nodes.7003.version = valkey-9.1.0, steps = [{ send = 7003, command = PING, reply = wrong, fails-on = redis, bug = text }]")))
+                .isEqualTo(1);
+    }
+
+    @Test
+    void unfinished_operation_is_named() throws IOException {
+        assertThat(
+                        check(
+                                writeTest(
+                                        "steps = [{ rolling-restart = all }, { never = elected, for = 1s }]")))
+                .isZero();
+        assertThat(output.toString()).contains("the rolling restart was unfinished");
+    }
 }

@@ -114,6 +114,8 @@ public final class RealProcessSupport {
                                 && VIRTUAL_ONLY.matcher(command).find()))
             unsupported.add("commands with IP addresses");
         if (!scenario.programs().isEmpty()) unsupported.add("workers that run user code");
+        if (scenario.silencesEvents())
+            unsupported.add("a 'never' of an event together with a raised loglevel");
         if (!scenario.expectations().requirements().isEmpty())
             unsupported.add("the step 'requires'");
         WorldPlan world = scenario.world();

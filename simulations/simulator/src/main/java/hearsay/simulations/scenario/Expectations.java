@@ -81,6 +81,15 @@ public record Expectations(List<Step> steps, Criteria criteria) {
                 .toList();
     }
 
+    boolean excludesEvents() {
+        return steps.stream()
+                .flatMap(Step::flatten)
+                .anyMatch(step ->
+                        step.action() instanceof Step.Never never
+                                && !never.pattern().isMessage()
+                                && !never.pattern().isView());
+    }
+
     boolean mentions(String event) {
         return steps.stream()
                 .flatMap(Step::flatten)

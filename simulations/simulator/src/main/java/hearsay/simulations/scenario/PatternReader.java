@@ -96,6 +96,12 @@ final class PatternReader {
                                 text -> parseCondition(field, text)));
             else section.errors().addUnknown(with.originOf(field), "field", field, fields);
         }
+        if (conditions.size() > 1
+                && conditions.stream()
+                        .anyMatch(each ->
+                                each.field().equals("known") && each.text().matches("no|not yes")))
+            throw new IllegalArgumentException(
+                    "an unknown node has no other fields; expected known = no alone");
         return new OccurrencePattern(name, nodes, others, conditions);
     }
 

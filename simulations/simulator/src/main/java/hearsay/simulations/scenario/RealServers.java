@@ -122,6 +122,10 @@ public final class RealServers {
                     "only the model reports "
                             + missing
                             + "; expected a message or a view in its place");
+        if (scenario.silencesEvents())
+            problems.add(
+                    scenario.name()
+                            + " raises the loglevel, which would hide events from its 'never'; expected a message or a view there");
         if (scenario.expectations().mentions(EventNames.SUSPECTS)
                 && servers.programs().stream().anyMatch(program -> program.release().isValkey()))
             problems.add(

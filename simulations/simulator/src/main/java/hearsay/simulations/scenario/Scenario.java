@@ -337,6 +337,18 @@ public record Scenario(
                 || invariants.stream().anyMatch(Invariants::needsSettling);
     }
 
+    /// Returns whether a `never` looks for an event that a command may keep out of a real server's
+    /// log.
+    public boolean silencesEvents() {
+        return expectations.excludesEvents()
+                && allFaults()
+                        .anyMatch(each ->
+                                each.fault() instanceof Fault.Order order
+                                        && order.command()
+                                                .matches(
+                                                        "(?i).*config\\s+set\\s.*loglevel\\W+(warning|nothing).*"));
+    }
+
     /// @throws BadStory if the scenario reads or holds messages that fast heartbeats do not send
     public void requireObservableMessages() {
         if (world.heartbeatMode() == HeartbeatMode.FAST

@@ -1,17 +1,24 @@
 package hearsay.simulations.specification;
 
 import hearsay.gossip.version.Release;
+import hearsay.node.version.ServerVersion;
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Verdict;
+import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.fault.TargetSelector;
 import hearsay.simulations.page.StepsData;
 import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.sim.ServerOption;
 import hearsay.simulations.step.KnownFailure;
+import hearsay.simulations.step.NodeFilter;
+import hearsay.simulations.step.OccurrencePattern;
 import hearsay.simulations.step.Step;
 import hearsay.simulations.step.StepReport;
 import hearsay.simulations.syntax.ScenarioSection;
+import hearsay.simulations.world.NodeOverrides;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -60,7 +67,10 @@ public record RuleResult(Status status, long seed, String detail, Optional<JsonO
     /// Describes one run. A mark excuses only a failure of the step that has it.
     static RuleResult of(RunResult run, Verdict verdict, Release release) {
         Function<Step, Optional<KnownFailure>> markOf =
-                step -> step.knownFailure().filter(mark -> mark.appliesTo(release));
+                step ->
+                        step.knownFailure()
+                                .filter(mark ->
+                                        mark.appliesTo(ownRelease(step, run).orElse(release)));
         var known =
                 run.steps()
                         .failure()
@@ -88,11 +98,31 @@ public record RuleResult(Status status, long seed, String detail, Optional<JsonO
                 .findFirst()
                 .map(mark ->
                         new RuleResult(Status.PASSED_DESPITE_MARK, run.seed(), mark.describe()))
-                .orElseGet(() ->
-                        new RuleResult(
-                                Status.PASSED,
-                                run.seed(),
-                                String.join("\n", run.steps().warnings())));
+                .orElseGet(() -> new RuleResult(Status.PASSED, run.seed(), describeWarnings(run)));
+    }
+
+    /// Returns the release of the step's node, if the step names one that has its own.
+    private static Optional<Release> ownRelease(Step step, RunResult run) {
+        NodeFilter nodes =
+                step.action() instanceof Step.Send send
+                        ? send.nodes()
+                        : step.pattern().map(OccurrencePattern::nodes).orElse(NodeFilter.ANY);
+        if (nodes.isNegated() || !(nodes.target() instanceof TargetSelector.Port(int port)))
+            return Optional.empty();
+        NodeOverrides own = run.scenario().world().overridesOf(port);
+        return own.server()
+                .flatMap(ServerOption::find)
+                .map(ServerProgram::release)
+                .or(() -> own.version().flatMap(ServerVersion::fromId).map(ServerVersion::release));
+    }
+
+    private static String describeWarnings(RunResult run) {
+        var operations =
+                run.operations().stream()
+                        .filter(operation -> !operation.isCompleted())
+                        .map(operation -> "The steps passed, but " + operation.describe());
+        return Stream.concat(run.steps().warnings().stream(), operations)
+                .collect(Collectors.joining("\n"));
     }
 
     /// Returns one line for each invariant that a known bug has excused, such as a crash.

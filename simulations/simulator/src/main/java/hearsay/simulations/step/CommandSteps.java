@@ -2,6 +2,7 @@ package hearsay.simulations.step;
 
 import hearsay.client.connection.Reply;
 import hearsay.simulations.nemesis.FaultScheduler;
+import hearsay.simulations.protocol.Participants;
 import hearsay.simulations.step.StepReport.Result;
 import hearsay.simulations.step.StepReport.Status;
 import hearsay.simulations.text.CommandRedactor;
@@ -41,9 +42,16 @@ final class CommandSteps {
     }
 
     /// Returns the nodes that a command goes to. A named client stays with its first node.
-    List<Integer> receiversOf(Step.Send send) {
+    List<Integer> receiversOf(Step step, Step.Send send) {
         StepClient client = named.get(send.client());
-        return client == null ? send.nodes().resolve(context) : List.of(client.port);
+        List<Integer> selected = send.nodes().resolve(context);
+        if (client == null) return selected;
+        if (!selected.contains(client.port))
+            context.warn(
+                    step,
+                    "goes to %s, where its client is connected, although '%s' is now another node."
+                            .formatted(client.port, send.nodes().format()));
+        return List.of(client.port);
     }
 
     void send(Step step, Step.Send send, int port) {
@@ -67,17 +75,22 @@ final class CommandSteps {
 
     void neverReply(Step step, Step.NeverReply never) {
         StepClient client = Objects.requireNonNull(named.get(never.client()));
+        List<Boolean> samples =
+                context.sample(
+                        never.duration(),
+                        () ->
+                                !isOver
+                                        && context.testbed.processes().isUp(client.port)
+                                        && !client.isStalled()
+                                        && !client.isOutdated());
         client.await(
                 client::hasReply,
                 never.duration().toNanos(),
                 () -> {
                     context.log.hideBefore(context.testbed.nanos());
-
                     if (client.hasReply() || client.isClosed())
                         end(step, Status.FAILED, take(client, CLOSED).detail);
-                    else if (context.testbed.processes().isUp(client.port)
-                            && !client.isStalled()
-                            && !client.isOutdated()) end(step, Status.PASSED, "");
+                    else if (Participants.haveRun(samples)) end(step, Status.PASSED, "");
                     else
                         end(
                                 step,
@@ -196,6 +209,17 @@ final class CommandSteps {
         private void onWaited(StepClient client) {
             boolean mayStillCome =
                     !client.hasReply() && !client.isClosed() && (isNamed || !client.isOutdated());
+            // A master waits up to 10 s for its replicas before it shuts down.
+            boolean isShuttingDown =
+                    send.reply().isEmpty()
+                            && command.matches("(?i)shutdown.*")
+                            && client.wasOpened()
+                            && !client.isStalled();
+            if (mayStillCome && isShuttingDown && remainingNanos() <= 0)
+                context.warn(
+                        step,
+                        "has sent SHUTDOWN, but %s has not exited yet. Add 'within' to wait for that."
+                                .formatted(port));
             if (mayStillCome
                     && remainingNanos() > 0
                     && !send.reply().equals(Optional.of(NO_REPLY))) {
@@ -208,13 +232,8 @@ final class CommandSteps {
             Answer answer = take(client, isNamed ? CLOSED : NO_REPLY);
             // A late reply must not be matched to a later command.
             if (!answer.isReply && !isNamed) client.close();
-            boolean hasShutDown =
-                    !answer.isReply
-                            && send.reply().isEmpty()
-                            && command.matches("(?i)shutdown.*")
-                            && client.wasOpened()
-                            && !client.isStalled();
-            if (hasShutDown || answer.matches(send.reply())) onMatch(answer);
+            if ((isShuttingDown && !answer.isReply) || answer.matches(send.reply()))
+                onMatch(answer);
             else if (remainingNanos() > 0) context.after(RETRY_NANOS, this::begin);
             else end(step, Status.FAILED, answer.detail);
         }

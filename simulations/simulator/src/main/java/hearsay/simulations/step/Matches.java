@@ -40,8 +40,8 @@ final class Matches {
 
     private boolean isMetAt(int node) {
         NodeSelection partners = partnersOf(node);
-        return partners.ports().isEmpty()
-                || partners.isMetBy(partner -> pairs.contains(new Pair(node, partner)));
+        if (partners.ports().isEmpty()) return outer.quorum() == NodeSelection.EACH;
+        return partners.isMetBy(partner -> pairs.contains(new Pair(node, partner)));
     }
 
     /// A node sends nothing to itself.

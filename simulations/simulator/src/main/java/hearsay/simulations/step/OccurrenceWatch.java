@@ -4,7 +4,6 @@ import hearsay.simulations.protocol.FieldType;
 import hearsay.simulations.protocol.Occurrence;
 import hearsay.simulations.protocol.Participants;
 import hearsay.simulations.step.StepReport.Status;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -14,7 +13,7 @@ final class OccurrenceWatch extends Watch {
     /// The logs of real processes are read with a delay.
     private static final long LOG_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final List<Boolean> runningSamples = new ArrayList<>();
+    private List<Boolean> runningSamples = List.of();
     private long nextNumber;
 
     OccurrenceWatch(StepContext context, Step step, Consumer<StepReport.Result> onEnd) {
@@ -24,10 +23,7 @@ final class OccurrenceWatch extends Watch {
     @Override
     void start() {
         if (isNever()) {
-            long intervalNanos = step.timeLimit().toNanos() / Participants.SAMPLE_COUNT;
-            // A sample at the deadline could count a node whose fault ends at that very moment.
-            for (int i = 0; i < Participants.SAMPLE_COUNT; i++)
-                context.after(i * intervalNanos + intervalNanos / 2, this::sample);
+            runningSamples = context.sample(step.timeLimit(), this::canOccur);
             if (pattern.fields().contains("reason"))
                 context.warn(step, "also passes if a server words its reason differently.");
             for (FieldCondition condition : pattern.conditions())
@@ -43,14 +39,10 @@ final class OccurrenceWatch extends Watch {
         scan();
     }
 
-    private void sample() {
-        if (!isOver())
-            runningSamples.add(
-                    Participants.areRunning(
-                            pattern.name(),
-                            nodes.ports(),
-                            others.ports(),
-                            context.testbed.processes()));
+    private boolean canOccur() {
+        return !isOver()
+                && Participants.areRunning(
+                        pattern.name(), nodes.ports(), others.ports(), context.testbed.processes());
     }
 
     @Override

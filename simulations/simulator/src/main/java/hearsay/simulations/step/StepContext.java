@@ -3,13 +3,17 @@ package hearsay.simulations.step;
 import hearsay.simulations.eventlog.NodeNames;
 import hearsay.simulations.fault.Topology;
 import hearsay.simulations.protocol.Occurrence;
+import hearsay.simulations.protocol.Participants;
 import hearsay.simulations.testbed.ScenarioTestbed;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /// The state that the steps of one run share: the occurrences, and the results of earlier steps.
 final class StepContext {
@@ -62,6 +66,18 @@ final class StepContext {
     /// Returns the earliest time at which a node can have written a reply that arrives now.
     long replyWrittenNanos() {
         return testbed.nanos() - exchangeNanos - TURN_NANOS;
+    }
+
+    /// Tests a condition at even intervals, and returns the list that receives the results.
+    List<Boolean> sample(Duration duration, BooleanSupplier condition) {
+        List<Boolean> samples = new ArrayList<>();
+        long intervalNanos = duration.toNanos() / Participants.SAMPLE_COUNT;
+        // A sample at the deadline could count a node whose fault ends at that very moment.
+        for (int i = 0; i < Participants.SAMPLE_COUNT; i++)
+            after(
+                    i * intervalNanos + intervalNanos / 2,
+                    () -> samples.add(condition.getAsBoolean()));
+        return samples;
     }
 
     void warn(Step step, String text) {

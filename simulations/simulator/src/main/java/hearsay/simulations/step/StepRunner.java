@@ -164,7 +164,7 @@ public final class StepRunner {
     }
 
     private void send(Step step, Step.Send send) {
-        List<Integer> ports = commands.receiversOf(send);
+        List<Integer> ports = commands.receiversOf(step, send);
         pendingCount = ports.size();
         if (ports.isEmpty()) end(step, Status.UNDECIDED, "It selects no node.");
         else if (ports.size() > 1 && !send.client().isEmpty())

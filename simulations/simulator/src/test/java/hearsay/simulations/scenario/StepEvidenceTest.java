@@ -39,6 +39,7 @@ class StepEvidenceTest {
                     1 | { pause = "7001, 26381" }, { expect = "+sdown", node = all sentinels, within = 4s }
                     0 | { pause = "7001, 26381" }, { expect = "+sdown", node = any 2 sentinels, within = 4s }
                     1 | { pause = "26380, 26381" }, { expect = "+sdown", node = any 2 sentinels, within = 4s }
+                    1 | { expect = hello, from = any 3 sentinels, to = 26379, within = 3s }
                     0 | { pause = 26381 }, { expect = hello, from = 26380 or 26381, within = 3s }
                     1 | { pause = 26381 }, { expect = hello, from = 26380 and 26381, within = 3s }
                     0 | { expect = hello, from = all sentinels, to = all, within = 3s }
@@ -57,6 +58,7 @@ class StepEvidenceTest {
                     2 | { crash = 7000 }, { never = failed, node = 7000, for = 1s }
                     2 | { pause = 7001, for = 900ms }, { never = view, node = 7001, with { state = fail }, for = 500ms }
                     2 | { send = 7000, client = a, command = "BLPOP b 1", pending = yes }, { isolate = 7000, clients = with-others }, { never = reply, client = a, for = 2s }
+                    2 | { send = 7000, client = a, command = PING }, { pause = 7000, for = 1400ms }, { never = reply, client = a, for = 1401ms }
                     2 | { stop = 7003 }, { never = failed, node = 7003, for = 3s }
                     2 | { pause = 7000, for = 1s }, { never = failed, node = 7000, for = 1s }
                     0 | { pause = 7000, for = 1s }, { never = failed, node = 7000, for = 1500ms }
@@ -128,6 +130,7 @@ class StepEvidenceTest {
                     cluster  | ping, with { epoch = "> 5, < 6" }                | can never hold
                     cluster  | ping, with { slots = "0-99, not 50" }            | can never hold
                     cluster  | view, node = 7000, with { flags = "fail, none" } | can never hold
+                    cluster  | view, node = 7000, with { known = no, slots = 1 } | no other fields
                     cluster  | reply, client = a                                | has sent nothing
                     sentinel | "+sdown", node = master                          | comes only from Sentinels
                     sentinel | leader-req, to = any replica                     | goes only to Sentinels
@@ -183,5 +186,13 @@ class StepEvidenceTest {
                         "cluster",
                         "{ wait = 1s }, { crash = 7000 }, { expect = elected }]\nworkloads = [{ kind = counters, rate = 20 }");
         assertThat(Verdict.of(ScenarioRun.of(scenario, 1)).endsInOutage()).isFalse();
+    }
+
+    @Test
+    void votes_of_an_earlier_promotion_are_no_evidence() {
+        var run = ScenarioRun.of(ScenarioCatalogue.scenario("protocol/manual/repeated"), 1);
+
+        assertThat(Verdict.of(run).notObservable().get("votes-suffice"))
+                .contains("promoted a second time");
     }
 }

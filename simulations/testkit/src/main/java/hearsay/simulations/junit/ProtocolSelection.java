@@ -50,22 +50,30 @@ public final class ProtocolSelection {
     /// Selects the sender, or the node that has the event.
     public ProtocolSelection from(ClusterNode node) {
         return new ProtocolSelection(
-                recorder, name, isMessage, node.port(), to, firstIndex, condition);
+                recorder, name, isMessage, replace(from, node.port()), to, firstIndex, condition);
     }
 
     public ProtocolSelection from(RedisNode node) {
         return new ProtocolSelection(
-                recorder, name, isMessage, node.port(), to, firstIndex, condition);
+                recorder, name, isMessage, replace(from, node.port()), to, firstIndex, condition);
     }
 
     public ProtocolSelection to(ClusterNode node) {
         return new ProtocolSelection(
-                recorder, name, isMessage, from, node.port(), firstIndex, condition);
+                recorder, name, isMessage, from, replace(to, node.port()), firstIndex, condition);
     }
 
     public ProtocolSelection to(RedisNode node) {
         return new ProtocolSelection(
-                recorder, name, isMessage, from, node.port(), firstIndex, condition);
+                recorder, name, isMessage, from, replace(to, node.port()), firstIndex, condition);
+    }
+
+    private int replace(int oldPort, int newPort) {
+        if (oldPort != ANY && oldPort != newPort)
+            System.err.printf(
+                    "Hearsay warning: %s replaces %s in the %s; to select both, use where()%n",
+                    newPort, oldPort, this);
+        return newPort;
     }
 
     public ProtocolSelection where(Predicate<ProtocolRecord> test) {
