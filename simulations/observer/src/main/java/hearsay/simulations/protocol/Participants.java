@@ -52,6 +52,4 @@ public final class Participants {
     public static boolean haveRun(List<Boolean> samples) {
         return samples.getLast() || 2 * Collections.frequency(samples, true) >= samples.size();
     }
-
-
 }

@@ -62,6 +62,10 @@ import picocli.CommandLine.Spec;
 public final class ProtocolCommand implements Callable<Integer> {
 
     private static final int MAX_SEEDS = 10_000;
+
+    /// In a longer table, the reasons for tests that do not apply would bury the failures.
+    private static final int MAX_SHORT_TABLE = 20;
+
     private static final int MIN_COLUMN_WIDTH = 21;
 
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -316,6 +320,8 @@ public final class ProtocolCommand implements Callable<Integer> {
                 if (table.servers().get(server).isBaseline()
                         && cell.result().status().compareTo(Status.CANNOT_TELL) < 0) continue;
                 if (cell.explanation().isEmpty()) continue;
+                if (cell.result().status() == Status.NOT_APPLICABLE
+                        && table.rows().size() > MAX_SHORT_TABLE) continue;
                 out.printf(
                         "%n%s, %s: %s%n",
                         row.test().name(), table.servers().get(server).label(), cell.word());
