@@ -1,6 +1,5 @@
 package hearsay.simulations.eventlog;
 
-import hearsay.gossip.eventlog.Level;
 import hearsay.gossip.model.NodeId;
 import hearsay.node.port.Log;
 import hearsay.simulations.serverlog.ServerEvent;
@@ -28,13 +27,6 @@ public record EventLogEntry(
 
     public EventLogEntry(long nanos, String source, Log.Level level, EntryContent content) {
         this(nanos, source, level, content, Optional.empty());
-    }
-
-    /// Returns the line in the server's own log; empty if servers do not log this entry.
-    public Optional<String> serverLine() {
-        if (content instanceof MemberEvent(var event) && event.level() != Level.UNLOGGED)
-            return Optional.of(parsedLine.orElseGet(event::line));
-        return is(LogLine.TYPE) ? Optional.of(text()) : parsedLine;
     }
 
     public String type() {

@@ -1,7 +1,9 @@
 package hearsay.simulations.protocol;
 
+import hearsay.gossip.eventlog.Level;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.LogLine;
+import hearsay.simulations.eventlog.MemberEvent;
 import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.fault.Topology;
 import hearsay.simulations.serverlog.SentinelLine;
@@ -134,7 +136,7 @@ public final class ProtocolEvents {
     /// Returns the event of a log entry, and then the line that the server has logged for it.
     public static List<Occurrence> allOf(EventLogEntry entry) {
         if (!entry.source().matches("\\d{1,5}")) return List.of();
-        Optional<String> line = entry.serverLine();
+        Optional<String> line = serverLineOf(entry);
         return Stream.concat(
                         of(entry).filter(event -> !event.name().equals(LOG)).stream(),
                         line.map(text -> create(entry, LOG, (field, index) -> text)).stream())
@@ -175,5 +177,12 @@ public final class ProtocolEvents {
         for (String field : fieldsOf(name))
             fields.put(field, valueOf.apply(field, fields.size()).toString());
         return new Occurrence(entry.nanos(), name, Integer.parseInt(entry.source()), 0, fields);
+    }
+
+    /// Returns the line in the server's own log; empty if servers do not log the entry.
+    private static Optional<String> serverLineOf(EventLogEntry entry) {
+        if (entry.content() instanceof MemberEvent(var event) && event.level() != Level.UNLOGGED)
+            return Optional.of(entry.parsedLine().orElseGet(event::line));
+        return entry.is(LOG) ? Optional.of(entry.text()) : entry.parsedLine();
     }
 }

@@ -48,7 +48,7 @@ final class CommandSteps {
         if (client == null) return selected;
         if (!selected.contains(client.port))
             context.warn(
-                    step,
+                    step.line(),
                     "goes to %s, where its client is connected, although '%s' is now another node."
                             .formatted(client.port, send.nodes().format()));
         return List.of(client.port);
@@ -217,7 +217,7 @@ final class CommandSteps {
                             && !client.isStalled();
             if (mayStillCome && isShuttingDown && remainingNanos() <= 0)
                 context.warn(
-                        step,
+                        step.line(),
                         "has sent SHUTDOWN, but %s has not exited yet. Add 'within' to wait for that."
                                 .formatted(port));
             if (mayStillCome
@@ -245,7 +245,7 @@ final class CommandSteps {
                     && send.within().isPositive()
                     && takenNanos > send.within().toNanos() + RETRY_NANOS)
                 context.warn(
-                        step,
+                        step.line(),
                         "got its reply later than 'within' says, because a send waits at least 2s. To limit that time, use pending = yes and expect = reply.");
             pass(answer.detail);
         }

@@ -25,12 +25,12 @@ final class OccurrenceWatch extends Watch {
         if (isNever()) {
             runningSamples = context.sample(step.timeLimit(), this::canOccur);
             if (pattern.fields().contains("reason"))
-                context.warn(step, "also passes if a server words its reason differently.");
+                context.warn(step.line(), "also passes if a server words its reason differently.");
             for (FieldCondition condition : pattern.conditions())
                 if (FieldType.of(condition.field()) == FieldType.TEXT
                         && condition.text().contains(" or "))
                     context.warn(
-                            step,
+                            step.line(),
                             "takes 'or' as a part of the text. Use any-order for alternatives.");
         }
         context.testbed.at(

@@ -80,7 +80,7 @@ final class StepContext {
         return samples;
     }
 
-    void warn(Step step, String text) {
-        warnings.add("The step in line %s %s".formatted(step.line(), text));
+    void warn(int line, String text) {
+        warnings.add("The step in line %s %s".formatted(line, text));
     }
 }

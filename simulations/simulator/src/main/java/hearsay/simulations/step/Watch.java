@@ -69,7 +69,7 @@ abstract sealed class Watch permits OccurrenceWatch, ViewWatch {
                 && !filter.hasQuantifier()
                 && !filter.isNegated())
             context.warn(
-                    step,
+                    step.line(),
                     "is met by any one node of '%s'. Join the nodes with 'or' if you mean that, or with 'and' if each must match."
                             .formatted(filter.format()));
         return selection;
