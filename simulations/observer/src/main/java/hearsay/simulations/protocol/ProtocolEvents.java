@@ -148,6 +148,9 @@ public final class ProtocolEvents {
         if (!(DEFINITIONS.containsKey(entry.type()) || isPodEvent(entry.type()))
                 || entry.is(Fact.Kind.INITIAL_ROLE)
                 || !entry.source().matches("\\d{1,5}")) return Optional.empty();
+        // A managed service logs events of the cluster's names, but without their details.
+        if (!entry.is(LOG) && entry.details().size() < fieldsOf(entry.type()).size())
+            return Optional.empty();
         if (!entry.is(LOG))
             return Optional.of(
                     create(

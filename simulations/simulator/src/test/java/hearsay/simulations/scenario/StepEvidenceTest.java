@@ -195,4 +195,13 @@ class StepEvidenceTest {
         assertThat(Verdict.of(run).notObservable().get("votes-suffice"))
                 .contains("promoted a second time");
     }
+
+    @Test
+    void event_of_a_managed_service_needs_no_details() {
+        String text =
+                "about = test, world.managed {}, steps = [{ failover = master }, { expect = becomes-master }]";
+        var run = ScenarioRun.of(ScenarioFile.read(text, "test.conf", new TreeMap<>()), 1);
+
+        assertThat(run.steps().failure()).isEmpty();
+    }
 }
