@@ -8,7 +8,7 @@ import java.util.List;
 /// The nodes that can have an event or exchange a message. At any others, a `never` would pass in
 /// vain.
 public final class Participants {
-    /// How often a `never` checks that its nodes run.
+    /// The number of times that a `never` checks whether its nodes run.
     public static final int SAMPLE_COUNT = 10;
 
     private Participants() {}

@@ -140,7 +140,7 @@ final class ViewWatch extends Watch {
             next();
         }
 
-        /// One failure is normal, because a Sentinel closes the clients of a node that it
+        /// A query may fail once, because a Sentinel closes the clients of a node that it
         /// reconfigures.
         private void onFailure(String reason) {
             isAsking = false;
