@@ -2,10 +2,10 @@ package hearsay.node.host;
 
 import com.sun.management.OperatingSystemMXBean;
 import hearsay.node.config.LoadedConfig;
+import hearsay.node.config.SizeSyntax;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /// Chooses the heap size and garbage collector for a JVM that hosts nodes. Used by the launcher
 /// script for `hearsay node`, and by `hearsay up` for each of its JVMs.
@@ -119,11 +119,13 @@ public final class HeapSize {
 
     /// Returns the options for a heap of the given size.
     ///
-    /// @param size in `-Xmx` syntax: `256m`, `4g`
+    /// @param size a size such as `256m` or `1.5gb`
     public static List<String> options(String size) {
-        List<String> options = new ArrayList<>(List.of("-Xmx" + size));
+        String jvmSize =
+                size.matches("(?i)[0-9]+[kmgt]?") ? size : formatMegabytes(parseBytes(size));
+        List<String> options = new ArrayList<>(List.of("-Xmx" + jvmSize));
         if (parseBytes(size) < LARGE_HEAP_BYTES) return options;
-        options.add("-Xms" + size);
+        options.add("-Xms" + jvmSize);
         options.add("-XX:+UseTransparentHugePages");
         options.addAll(DEFAULT_COMPILE_THRESHOLDS);
         if (Runtime.version().feature() >= MIN_JDK_FOR_GENERATIONAL_SHENANDOAH && hasShenandoah()) {
@@ -161,18 +163,7 @@ public final class HeapSize {
 
     /// Parses a size to bytes. Returns 0 if it is malformed.
     static long parseBytes(String size) {
-        var text = size.toLowerCase(Locale.ROOT);
-        if (!text.matches("[0-9]{1,12}[kmgt]?")) return 0;
-        int digits = text.length();
-        int shift =
-                switch (text.charAt(digits - 1)) {
-                    case 'k' -> 10;
-                    case 'm' -> 20;
-                    case 'g' -> 30;
-                    case 't' -> 40;
-                    default -> 0;
-                };
-        return Long.parseLong(shift == 0 ? text : text.substring(0, digits - 1)) << shift;
+        return SizeSyntax.BINARY.parse(size).orElse(0);
     }
 
     private static String formatMegabytes(long bytes) {

@@ -25,6 +25,11 @@ class HeapSizeTest {
     }
 
     @Test
+    void rewrites_sizes_that_the_jvm_would_refuse() {
+        assertThat(HeapSize.options("1.5gb")).startsWith("-Xmx1536m", "-Xms1536m");
+    }
+
+    @Test
     void sets_initial_size_only_for_large_heaps() {
         assertThat(HeapSize.options("256m")).containsExactly("-Xmx256m");
         assertThat(HeapSize.options("2g")).startsWith("-Xmx2g", "-Xms2g");

@@ -112,13 +112,14 @@ public final class Launcher {
                     ClientsCommand.class);
 
     /// A command that only groups others.
-    private record Noun(String name, String description, List<Class<?>> commands) {}
+    private record Noun(String name, String description, String example, List<Class<?>> commands) {}
 
     private static final List<Noun> NOUNS =
             List.of(
                     new Noun(
                             "cluster",
                             "Adds and removes nodes, and moves slots.",
+                            "add --replica-of 7000",
                             List.of(
                                     AddCommand.class,
                                     RemoveCommand.class,
@@ -128,6 +129,7 @@ public final class Launcher {
                     new Noun(
                             "check",
                             "Tests the protocol, client libraries, or common claims about Redis.",
+                            "protocol election",
                             List.of(
                                     ProtocolCommand.class,
                                     ClientsCommand.class,
@@ -215,6 +217,11 @@ public final class Launcher {
     private static CommandLine group(Noun noun) {
         var spec = CommandSpec.create().name(noun.name()).mixinStandardHelpOptions(true);
         spec.usageMessage().description(noun.description()).synopsisSubcommandLabel("COMMAND");
+        spec.usageMessage()
+                .footer(
+                        "",
+                        "Example:",
+                        "  ${ROOT-COMMAND-NAME} " + noun.name() + " " + noun.example());
         var group = new CommandLine(spec);
         for (Class<?> command : noun.commands()) group.addSubcommand(command);
         return group;
@@ -227,6 +234,7 @@ public final class Launcher {
                 new Noun(
                         "dev",
                         "Benchmarks Hearsay, and checks its accuracy against real servers.",
+                        "compare failovers",
                         List.of(tools)));
     }
 
@@ -280,7 +288,8 @@ public final class Launcher {
                 "Installs the test kit in the local Maven repository, for Maven and Gradle, and"
                         + " prints the dependency to add to your project. In a checkout it builds the kit"
                         + " first, without tests."
-            })
+            },
+            footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} testkit"})
     static final class TestkitCommand implements Runnable {
         @Override
         public void run() {

@@ -14,9 +14,8 @@ import picocli.CommandLine;
 class FlagsTest {
 
     /// Flags with one meaning whose values differ by command: where it runs, the file or directory
-    /// for its scenarios, a range or a number of seeds, and one or several versions.
-    private static final Set<String> SEVERAL_FORMS =
-            Set.of("--on", "--save", "--seeds", "--version");
+    /// for its scenarios, and one or several versions.
+    private static final Set<String> SEVERAL_FORMS = Set.of("--on", "--save", "--version");
 
     @Test
     void a_flag_takes_the_same_kind_of_value_in_every_command_for_users() {

@@ -105,8 +105,17 @@ class ProcessExperimentIT {
                 .contains(
                         "--on must be virtual, jvms, redis-server, mixed, network or network-jvms, but was 'moon'.")
                 .endsWith("exit 64");
-        assertThat(run("experiment", "pause-master", "--on", "virtual", "--seeds", "5"))
-                .contains("requires several worlds")
+        assertThat(
+                        run(
+                                "experiment",
+                                "pause-master",
+                                "--on",
+                                "virtual",
+                                "--seeds",
+                                "5",
+                                "--runs",
+                                "2"))
+                .contains("--runs does not apply to --seeds")
                 .endsWith("exit 64");
         assertThat(run("experiment", "sentinel-failover.conf", "--on", "virtual,mixed"))
                 .contains("it needs Sentinels")

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.CliResult;
 import hearsay.simulations.Launcher;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
 @DisplayName("hearsay --help")
 class HelpPageTest {
@@ -16,7 +19,11 @@ class HelpPageTest {
     private static final Pattern COMMAND =
             Pattern.compile("(?m)^(?:[A-Z][a-z]+ +| {10})([a-z]+) +[A-Z]");
 
-    private final String page = Launcher.commandLine().getUsageMessage();
+    private static final Pattern EXAMPLE = Pattern.compile("hearsay ([^#\\n]+)");
+    private static final Pattern WORD = Pattern.compile("\"[^\"]*\"|\\S+");
+
+    private final CommandLine parser = Launcher.commandLine();
+    private final String page = parser.getUsageMessage();
 
     @Test
     void fits_on_one_screen() {
@@ -40,6 +47,48 @@ class HelpPageTest {
             help.append(CliResult.run(name, "--help").assertSuccess());
         for (String name : commands)
             if (!listed.contains(name)) assertThat(help).containsPattern("\\b" + name + "\\b");
+    }
+
+    @Test
+    void begins_with_an_example_of_each_use() {
+        String beginning = String.join("\n", page.lines().limit(7).toList());
+
+        assertThat(parseExamples(beginning.substring(beginning.indexOf("Launch"))))
+                .containsExactly("up", "sim", "check", "protocol");
+    }
+
+    @Test
+    void the_help_of_every_command_has_a_valid_example() {
+        Launcher.commandLine().getSubcommands().values().forEach(this::assertHasExample);
+    }
+
+    private void assertHasExample(CommandLine command) {
+        var usage = command.getCommandSpec().usageMessage();
+        String name = command.getCommandName();
+        // A node and a Sentinel print their own help.
+        if (usage.hidden() || name.equals("node") || name.equals("sentinel")) return;
+        // A command may complete its help while it parses.
+        assertThat(command.parseArgs("--help").isUsageHelpRequested()).as(name).isTrue();
+        assertThat(parseExamples(String.join("\n", usage.footer())))
+                .as("the examples of %s", name)
+                .contains(name);
+        command.getSubcommands().values().forEach(this::assertHasExample);
+    }
+
+    /// Parses the examples in a text, and returns the names of the commands that they call.
+    private List<String> parseExamples(String text) {
+        var names = new ArrayList<String>();
+        for (MatchResult example : EXAMPLE.matcher(text).results().toList()) {
+            String[] words =
+                    WORD.matcher(example.group(1))
+                            .results()
+                            .map(word -> word.group().replace("\"", ""))
+                            .toArray(String[]::new);
+            parser.parseArgs(words).asCommandLineList().stream()
+                    .skip(1)
+                    .forEach(command -> names.add(command.getCommandName()));
+        }
+        return names;
     }
 
     @Test

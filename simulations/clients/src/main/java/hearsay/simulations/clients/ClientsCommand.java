@@ -28,6 +28,7 @@ import hearsay.simulations.console.OutputPath;
 import hearsay.simulations.console.OwnedFiles;
 import hearsay.simulations.console.ProgramVersion;
 import hearsay.simulations.console.Table;
+import hearsay.simulations.console.TimeOption;
 import hearsay.simulations.embedded.EmbeddedHosting;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.fault.Topology;
@@ -63,16 +64,20 @@ import picocli.CommandLine.Spec;
             "Puts client libraries through failovers, lost replies and redirections, and judges them by the servers' command log."
                     + " Installs the libraries on first use. With --app, runs the situations against your own application."
         },
-        footer =
-                "Exit codes: 0 nothing wrong; 1 a verdict is wrong; 2 usage error; 4 nothing wrong, but something was not measured."
-                        + " With --known-bugs or --compare, 1 means that a bug was not reproduced or a verdict differs.")
+        footer = {
+            "Exit codes: 0 nothing wrong; 1 a verdict is wrong; 2 usage error; 4 nothing wrong, but something was not measured."
+                    + " With --known-bugs or --compare, 1 means that a bug was not reproduced or a verdict differs.",
+            "",
+            "Example:",
+            "  ${ROOT-COMMAND-NAME} check clients jedis lettuce"
+        })
 public final class ClientsCommand implements Callable<Integer> {
 
     private static final int INCOMPLETE = 4;
     private static final Duration MAX_TIME = Duration.ofHours(1);
 
     /// Longer than the 60 s after which several libraries time out by default.
-    private static final String DEFAULT_WATCH = "75s";
+    private static final Duration DEFAULT_WATCH = Duration.ofSeconds(75);
 
     private static final int MAX_PARALLEL = 256;
     private static final int MAX_IN_PROCESS_NODES = 120;
@@ -131,14 +136,16 @@ public final class ClientsCommand implements Callable<Integer> {
     @Option(
             names = "--recovery-timeout",
             paramLabel = "TIME",
-            description = "The time that a client has to recover (default: " + DEFAULT_WATCH + ").")
-    private String watch = DEFAULT_WATCH;
+            converter = TimeOption.WithUnit.class,
+            description = "The time that a client has to recover (default: 75s).")
+    private Duration watch = DEFAULT_WATCH;
 
     @Option(
             names = "--start-timeout",
             paramLabel = "TIME",
+            converter = TimeOption.WithUnit.class,
             description = "The time that a client has to work before the fault (default: 90s).")
-    private String startTimeout = "90s";
+    private Duration startTimeout = Duration.ofSeconds(90);
 
     @Option(
             names = "--parallel",
@@ -182,8 +189,8 @@ public final class ClientsCommand implements Callable<Integer> {
                     "--known-bugs chooses the situations and settings itself; leave those options out.");
         var limits =
                 new Limits(
-                        parseTime("--start-timeout", startTimeout),
-                        parseTime("--recovery-timeout", watch),
+                        checkTime("--start-timeout", startTimeout),
+                        checkTime("--recovery-timeout", watch),
                         parallel,
                         usesRealServers() ? MAX_REAL_SERVERS : MAX_IN_PROCESS_NODES);
         List<Manifest> manifests = clients.manifests(runsKnownBugs);
@@ -268,7 +275,7 @@ public final class ClientsCommand implements Callable<Integer> {
         long startedAt = System.nanoTime();
         showProgress(
                 "Running %s cells; a client that does not recover is watched for %s."
-                        .formatted(cells.size(), watch));
+                        .formatted(cells.size(), Quantities.of(watch)));
         new TableRun(
                         factory,
                         usesRealServers(),
@@ -315,7 +322,7 @@ public final class ClientsCommand implements Callable<Integer> {
                                 seconds,
                                 cores,
                                 Durations.formatDecimal(load, 1),
-                                watch);
+                                Quantities.of(watch));
         report.writeSummary(conditions, plan.skipped(), summary);
         JsonReport.putAll(output, summary.members());
         if (!runsKnownBugs && !cells.isEmpty())
@@ -430,7 +437,7 @@ public final class ClientsCommand implements Callable<Integer> {
         var views = new ArrayList<ServerView>();
         try (var run =
                 new ApplicationRun(
-                        topology, factory(firstPort), parseTime("--recovery-timeout", watch))) {
+                        topology, factory(firstPort), checkTime("--recovery-timeout", watch))) {
             output.println(
                     "Point your application at %s, and keep it busy. Situations to run: %s."
                             .formatted(run.describeAddresses(), selected.size()));
@@ -495,7 +502,8 @@ public final class ClientsCommand implements Callable<Integer> {
         var arguments = new ArrayList<String>();
         if (isReal) arguments.add("--real");
         server.ifPresent(program -> arguments.addAll(List.of("--server", program)));
-        if (!watch.equals(DEFAULT_WATCH)) arguments.addAll(List.of("--recovery-timeout", watch));
+        if (!watch.equals(DEFAULT_WATCH))
+            arguments.addAll(List.of("--recovery-timeout", Quantities.of(watch)));
         return arguments;
     }
 
@@ -513,16 +521,10 @@ public final class ClientsCommand implements Callable<Integer> {
         }
     }
 
-    private static Duration parseTime(String option, String text) {
-        var error =
-                CommandFailedException.usage(
-                        "%s must be a time from 2s to 1h, but was '%s'.".formatted(option, text));
-        try {
-            Duration time = Quantities.parseDuration(text);
-            if (time.toSeconds() >= 2 && time.compareTo(MAX_TIME) <= 0) return time;
-        } catch (IllegalArgumentException e) {
-            throw error;
-        }
-        throw error;
+    private static Duration checkTime(String option, Duration time) {
+        if (time.toSeconds() >= 2 && time.compareTo(MAX_TIME) <= 0) return time;
+        throw CommandFailedException.usage(
+                "%s must be a time from 2s to 1h, but was %s."
+                        .formatted(option, Quantities.of(time)));
     }
 }

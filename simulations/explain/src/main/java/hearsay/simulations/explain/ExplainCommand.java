@@ -6,6 +6,7 @@ import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.OutputPath;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.console.ShellQuoting;
+import hearsay.simulations.console.TimeOption;
 import hearsay.simulations.explain.read.LogCollector;
 import hearsay.simulations.explain.read.Logs;
 import hearsay.simulations.explain.read.Printable;
@@ -58,7 +59,7 @@ import picocli.CommandLine.Spec;
             "",
             "Examples:",
             "  ${ROOT-COMMAND-NAME} explain redis-*.log sentinel-*.log --report incident.html",
-            "  docker compose logs | ${ROOT-COMMAND-NAME} explain - --down-after 5000"
+            "  docker compose logs | ${ROOT-COMMAND-NAME} explain - --down-after 5s"
         })
 public final class ExplainCommand implements Callable<Integer> {
 
@@ -78,13 +79,15 @@ public final class ExplainCommand implements Callable<Integer> {
 
     @Option(
             names = "--cluster-node-timeout",
-            paramLabel = "MILLIS",
+            paramLabel = "TIME",
+            converter = TimeOption.Millis.class,
             description = "The cluster's node timeout, which tells when a master fell silent.")
     private Optional<Long> nodeTimeoutMillis = Optional.empty();
 
     @Option(
             names = "--down-after",
-            paramLabel = "MILLIS",
+            paramLabel = "TIME",
+            converter = TimeOption.Millis.class,
             description = "The Sentinels' down-after-milliseconds, for the same purpose.")
     private Optional<Long> downAfterMillis = Optional.empty();
 

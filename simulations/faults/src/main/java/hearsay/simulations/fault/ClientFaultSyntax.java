@@ -1,6 +1,7 @@
 package hearsay.simulations.fault;
 
 import hearsay.node.command.Commands;
+import hearsay.node.config.SizeSyntax;
 import hearsay.node.dispatch.Command;
 import hearsay.node.dispatch.CommandTable;
 import hearsay.node.fault.ClientFaultRule;
@@ -80,9 +81,7 @@ public final class ClientFaultSyntax {
                             "cut-reply",
                             List.of("bytes", "then"),
                             options ->
-                                    new CutReply(
-                                            integer(options, "bytes", 1, CutReply.HALF),
-                                            keepsOpen(options)),
+                                    new CutReply(bytes(options, CutReply.HALF), keepsOpen(options)),
                             "executes the command and sends only the start of its reply"),
                     new Word(
                             "delay-reply",
@@ -283,7 +282,7 @@ public final class ClientFaultSyntax {
 
     private static long rate(Map<String, String> options) {
         if (!options.containsKey("bytes")) throw invalid("bytes", "bytes per second", null);
-        return integer(options, "bytes", 1, 1);
+        return bytes(options, 1);
     }
 
     private static boolean keepsOpen(Map<String, String> options) {
@@ -299,6 +298,14 @@ public final class ClientFaultSyntax {
         } catch (IllegalArgumentException notAFraction) {
             throw invalid("probability", "a number up to 1 or a percentage", text);
         }
+    }
+
+    private static long bytes(Map<String, String> options, long fallback) {
+        var text = options.get("bytes");
+        if (text == null) return fallback;
+        long bytes = SizeSyntax.REDIS_CONF.parse(text).orElse(0);
+        if (bytes < 1) throw invalid("bytes", "a size such as 100 or 4kb", text);
+        return bytes;
     }
 
     private static long integer(Map<String, String> options, String name, long min, long fallback) {

@@ -1,8 +1,9 @@
 package hearsay.simulations.fault;
 
+import hearsay.node.config.SizeSyntax;
 import java.math.BigDecimal;
 import java.time.Duration;
-import java.util.Locale;
+import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -11,8 +12,6 @@ public final class Quantities {
 
     private static final Pattern DURATION =
             Pattern.compile("(-?[0-9]+(?:\\.[0-9]+)?)\\s*([a-zµ]+)");
-
-    private static final Pattern SIZE = Pattern.compile("([0-9.]+) ?([kmg])(b?)");
 
     private Quantities() {}
 
@@ -89,14 +88,10 @@ public final class Quantities {
 
     /// Parses a number of bytes with the units of redis.conf: `4k` is 4000, and `4kb` is 4096.
     public static long parseBytes(String text) {
-        Matcher size = SIZE.matcher(text.strip().toLowerCase(Locale.ROOT));
-        double number =
-                size.matches()
-                        ? parseNumber(size.group(1))
-                                * Math.pow(
-                                        size.group(3).isEmpty() ? 1000 : 1024,
-                                        "kmg".indexOf(size.group(2)) + 1)
-                        : parseNumber(text);
+        OptionalLong size = SizeSyntax.REDIS_CONF.parse(text);
+        if (size.isPresent()) return size.getAsLong();
+        // HOCON also has numbers such as 1e6.
+        double number = parseNumber(text);
         if (number >= 0 && number <= Long.MAX_VALUE && number == Math.rint(number))
             return (long) number;
         throw new IllegalArgumentException("'" + text + "' is not a number of bytes");

@@ -11,6 +11,7 @@ import hearsay.simulations.launch.CommandLines;
 import hearsay.simulations.page.ReportOption;
 import hearsay.simulations.page.RunData;
 import hearsay.simulations.scenario.ScenarioFormatter;
+import hearsay.simulations.sim.SeedsOption;
 import hearsay.simulations.sim.ServerOption;
 import hearsay.simulations.sim.SimCommand;
 import java.io.IOException;
@@ -82,13 +83,15 @@ public final class ClaimsCommand implements Callable<Integer> {
     private Optional<Integer> port = Optional.empty();
 
     @Option(names = "--seed", paramLabel = "N", description = "The seed of the first run.")
-    private OptionalLong seed = OptionalLong.empty();
+    private Optional<Long> seed = Optional.empty();
 
     @Option(
             names = "--seeds",
-            paramLabel = "N",
-            description = "Maximum number of runs, for claims that run in virtual time.")
-    private int seeds = Integer.MAX_VALUE;
+            paramLabel = SeedsOption.LABEL,
+            converter = SeedsOption.Converter.class,
+            description =
+                    "Maximum number of runs, for claims that run in virtual time. A range also names the first seed.")
+    private SeedsOption seeds = SeedsOption.ofCount(Integer.MAX_VALUE);
 
     @Option(
             names = "--fault",
@@ -111,7 +114,8 @@ public final class ClaimsCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         PrintWriter out = spec.commandLine().getOut();
-        if (seeds < 1) throw usageError("--seeds must be at least 1, but was " + seeds + ".");
+        seeds.checkAgainstSeed(spec);
+
         if (watch && claimIds.size() != 1)
             throw usageError("--watch needs exactly one claim, as in: claim R01 --watch");
         if (port.isPresent() && !watch) throw usageError("--port requires --watch.");
@@ -146,7 +150,7 @@ public final class ClaimsCommand implements Callable<Integer> {
         for (Claim claim : claims) {
             try (var progress = new ProgressLine(spec.commandLine().getErr())) {
                 ClaimOutcome outcome =
-                        new ClaimExperiment(claim, scale(), seed, faults, progress::show)
+                        new ClaimExperiment(claim, scale(), firstSeed(), faults, progress::show)
                                 .on(servers.programs())
                                 .run();
                 outcomes.add(outcome);
@@ -201,9 +205,13 @@ public final class ClaimsCommand implements Callable<Integer> {
                 .toList();
     }
 
+    private OptionalLong firstSeed() {
+        return seed.map(OptionalLong::of).orElse(seeds.first());
+    }
+
     private ClaimScale scale() {
         ClaimScale base = all ? ClaimScale.FULL_REPORT : ClaimScale.FULL;
-        return new ClaimScale(Math.min(seeds, base.seeds()), base.dataSetPercent());
+        return new ClaimScale(Math.min(seeds.count(), base.seeds()), base.dataSetPercent());
     }
 
     private static Table claimTable() {
@@ -226,7 +234,7 @@ public final class ClaimsCommand implements Callable<Integer> {
         file.toFile().deleteOnExit();
         Files.writeString(file, ScenarioFormatter.of(scenario));
         List<String> args = new ArrayList<>(List.of(file.toString(), "--watch"));
-        if (seed.isPresent()) args.addAll(List.of("--seed", Long.toString(seed.getAsLong())));
+        firstSeed().ifPresent(first -> args.addAll(List.of("--seed", Long.toString(first))));
         port.ifPresent(number -> args.addAll(List.of("--port", Integer.toString(number))));
         args.addAll(servers.toArguments());
         var sim = CommandLines.of(new SimCommand());

@@ -21,7 +21,8 @@ import picocli.CommandLine.Command;
             "According to the specification, each node pings every other node within half the node timeout. In practice there"
                     + " are fewer pings, because a node skips peers that gossip reports as reachable.",
             ""
-        })
+        },
+        footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} dev gossip-cost --nodes 6,30"})
 final class GossipCostCommand extends ClusterSizeCommand {
 
     private static final String PING_RATE_TITLE = "pings/s of a node";

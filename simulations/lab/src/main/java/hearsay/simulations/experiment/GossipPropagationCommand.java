@@ -18,7 +18,8 @@ import picocli.CommandLine.Command;
             "",
             "Failures, elections and moved slots are broadcast, and known within milliseconds.",
             ""
-        })
+        },
+        footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} dev late-news --nodes 6,30"})
 final class GossipPropagationCommand extends ClusterSizeCommand {
 
     private static final String PLOT_TITLE = "seconds until the change is known";

@@ -12,6 +12,7 @@ import hearsay.gossip.routing.HashSlot;
 import hearsay.gossip.topology.ClusterPlan;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.console.CommandFailedException;
+import hearsay.simulations.console.TimeOption;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.experiment.MasterCrashJson.Field;
 import hearsay.simulations.launch.CommandLines;
@@ -46,6 +47,11 @@ import picocli.CommandLine.Option;
             "Measures the time until a replica accepts a write (probed every 5 ms) and until all nodes agree,"
                     + " the outage of the other shards, lost writes, and the time from the restart until the node is in sync.",
             ""
+        },
+        footer = {
+            "",
+            "Example:",
+            "  ${ROOT-COMMAND-NAME} dev kill-master --runs 3 --node-timeout 2s"
         })
 final class KillMasterCommand extends MasterCrashCommand {
 
@@ -123,7 +129,8 @@ final class KillMasterCommand extends MasterCrashCommand {
 
     @Option(
             names = "--cut-replication",
-            paramLabel = "MILLIS",
+            paramLabel = "TIME",
+            converter = TimeOption.IntMillis.class,
             defaultValue = "0",
             description =
                     "Disconnects the master's replicas this long before the kill. All writes then go to"

@@ -49,7 +49,8 @@ import picocli.CommandLine.Spec;
             "Data that a killed process has passed to the operating system survives. For a power cut, which"
                     + " loses more, see ${ROOT-COMMAND-NAME} sim aof-everysec-crash.",
             ""
-        })
+        },
+        footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} dev lost-writes --appendfsync everysec"})
 final class LostWritesCommand implements Callable<Integer> {
 
     private static final List<String> POLICIES = List.of("always", "everysec", "no");

@@ -56,7 +56,8 @@ import picocli.CommandLine.Spec;
             "0:without a crash, no request failed and no key was lost, duplicated or changed",
             "1:otherwise",
             "2:invalid command line"
-        })
+        },
+        footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} dev migration --keys 100000"})
 final class MigrationExperimentCommand implements Callable<Integer> {
 
     private static final int MASTER_COUNT = 3;

@@ -10,6 +10,7 @@ import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.Table;
+import hearsay.simulations.console.TimeOption;
 import hearsay.simulations.deployment.ReportedVersion;
 import hearsay.simulations.page.CurvesData;
 import hearsay.simulations.page.CurvesData.Curve;
@@ -58,7 +59,8 @@ import picocli.CommandLine.Spec;
                     + RecoveryCommand.ARTICLE_URL
                     + "). Its results, counted from the first suspicion, are in the last column.",
             ""
-        })
+        },
+        footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} dev recovery --masters 30 --dead 10"})
 final class RecoveryCommand implements Callable<Integer> {
 
     /// Seconds from the first suspicion until all slots were served, by percentage of dead masters.
@@ -111,7 +113,8 @@ final class RecoveryCommand implements Callable<Integer> {
 
     @Option(
             names = "--stall",
-            paramLabel = "MILLIS",
+            paramLabel = "TIME",
+            converter = TimeOption.IntMillis.class,
             description =
                     "Pauses one surviving master once the dead ones are suspected. After half the node timeout all"
                             + " nodes have pinged it, which gives it every failure report (default: 0).")

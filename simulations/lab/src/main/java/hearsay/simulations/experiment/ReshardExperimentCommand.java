@@ -49,7 +49,8 @@ import picocli.CommandLine.Spec;
             "0:no request of Hearsay's client failed and no key was lost, duplicated or changed; with --failover, the cluster was repaired",
             "1:otherwise",
             "2:invalid command line"
-        })
+        },
+        footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} dev reshard --keys 100000"})
 final class ReshardExperimentCommand implements Callable<Integer> {
 
     private static final List<String> TOOLS = List.of("hearsay", "redis-cli");

@@ -7,6 +7,7 @@ import static hearsay.simulations.run.option.NumberOption.RUNS;
 import static hearsay.simulations.run.option.NumberOption.TIMEOUT;
 
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.console.TimeOption;
 import hearsay.simulations.experiment.MasterCrashJson.Field;
 import hearsay.simulations.realtime.RealRunOutcome;
 import hearsay.simulations.realtime.Recovery;
@@ -39,7 +40,8 @@ import picocli.CommandLine.Option;
                     + " it accepts a write (all probed every 5 ms), lost writes, and the time from the restart until"
                     + " the node is in sync. --on both compares Hearsay with Redis.",
             ""
-        })
+        },
+        footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} dev sentinel-failover --down-after 2s"})
 final class SentinelFailoverCommand extends MasterCrashCommand {
 
     /// The crash comes at a random time, so that runs are not synchronized with the Sentinels'
@@ -87,8 +89,9 @@ final class SentinelFailoverCommand extends MasterCrashCommand {
 
     @Option(
             names = "--down-after",
-            paramLabel = "MILLIS",
-            defaultValue = "2000",
+            paramLabel = "TIME",
+            converter = TimeOption.IntMillis.class,
+            defaultValue = "2s",
             description = "down-after-milliseconds (default: ${DEFAULT-VALUE}).")
     private int downAfterMillis;
 

@@ -45,7 +45,8 @@ import picocli.CommandLine.Spec;
             "  simulator  speed of virtual time by number of nodes; needs no redis-server",
             "  binaries   speed of virtual time with the real server; only if named, and on Linux",
             ""
-        })
+        },
+        footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} dev measure --scale 10 --heap 1gb"})
 public final class MeasureCommand implements Callable<Integer> {
 
     /// The available measurements.

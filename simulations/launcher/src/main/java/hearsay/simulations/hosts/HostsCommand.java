@@ -28,6 +28,7 @@ import picocli.CommandLine.Spec;
 /// `hearsay host list`: lists the machines and shows how to add another.
 @Command(
         name = "list",
+        footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} host list"},
         mixinStandardHelpOptions = true,
         description =
                 "Lists the machines that run an agent, and prints the command to add another.",
@@ -52,6 +53,7 @@ public final class HostsCommand implements Callable<Integer> {
 
     @Command(
             name = "drain",
+            footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} host drain 10.0.0.2:7900"},
             mixinStandardHelpOptions = true,
             description =
                     "Drains a machine: its masters fail over to replicas on other machines, and its nodes stop. They keep their data.")
@@ -66,6 +68,7 @@ public final class HostsCommand implements Callable<Integer> {
 
     @Command(
             name = "remove",
+            footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} host remove 10.0.0.2:7900"},
             mixinStandardHelpOptions = true,
             description =
                     "Removes a machine from the group for good. Its agent exits, now or when it next reaches another.")

@@ -5,6 +5,7 @@ import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.ProgramName;
+import hearsay.simulations.console.TimeOption;
 import hearsay.simulations.process.AkkaOverview;
 import hearsay.simulations.process.ClusterOverview;
 import hearsay.simulations.process.ClusterOverview.Row;
@@ -49,7 +50,8 @@ import picocli.CommandLine.Spec;
             "1:the node could not join, and was stopped",
             "2:usage error",
             "3:there is no cluster"
-        })
+        },
+        footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} cluster add --replica-of 7000"})
 public final class AddCommand implements Callable<Integer> {
 
     private static final int REPLY_TIMEOUT_MILLIS = 5_000;
@@ -76,8 +78,9 @@ public final class AddCommand implements Callable<Integer> {
 
     @Option(
             names = "--timeout",
-            paramLabel = "SECONDS",
-            defaultValue = "60",
+            paramLabel = "TIME",
+            converter = TimeOption.Seconds.class,
+            defaultValue = "60s",
             description = "The timeout (default: ${DEFAULT-VALUE}).")
     private int timeoutSeconds;
 

@@ -31,7 +31,7 @@ final class ClientFaultOptions {
             Map.entry("probability", new Help("P", "Applies to a match with this probability: 0.1 or 10%%.")),
             Map.entry("error",       new Help("TEXT", "For error-reply: the error, such as 'LOADING try later'.")),
             Map.entry("by",          new Help("TIME", "For delay-command and delay-reply: the delay, such as 500ms.")),
-            Map.entry("bytes",       new Help("N", "For cut-reply: the bytes to send (default: half); for slow-reply: per second.")),
+            Map.entry("bytes",       new Help("SIZE", "For cut-reply: the bytes to send (default: half); for slow-reply: per second.")),
             Map.entry("then",        new Help("close|keep-open", "For drop-reply and cut-reply: the connection's fate (default: close).")),
             Map.entry("signal",      new Help("kill|term", "For restart and rolling-restart: how a node is stopped.")),
             Map.entry("disk",        new Help("kept|lost", "For restart: whether the node keeps its data (default: kept).")),

@@ -3,6 +3,7 @@ package hearsay.simulations.launch;
 import hearsay.client.connection.Endpoint;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.ShellQuoting;
+import hearsay.simulations.console.TimeOption;
 import hearsay.simulations.process.StateFile;
 import hearsay.simulations.process.reshard.ClusterConnections;
 import hearsay.simulations.program.NodeAccess;
@@ -38,8 +39,9 @@ public final class ClusterAddressOptions {
 
     @Option(
             names = "--timeout",
-            paramLabel = "SECONDS",
-            defaultValue = "15",
+            paramLabel = "TIME",
+            converter = TimeOption.Seconds.class,
+            defaultValue = "15s",
             description =
                     "The timeout of one MIGRATE. Other commands time out after twice this plus two"
                             + " seconds (default: ${DEFAULT-VALUE}).")

@@ -8,6 +8,7 @@ import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.ProgramName;
+import hearsay.simulations.console.ValueConverter;
 import hearsay.simulations.runtime.SimulationBlockedException;
 import hearsay.simulations.story.BadStory;
 import hearsay.simulations.text.InputException;
@@ -17,6 +18,7 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -142,13 +144,22 @@ public final class CommandLines {
                     "No command was given. %1$s up launches a cluster; %1$s --help lists all commands."
                             .formatted(ProgramName.NAME));
         } else {
-            err.println(error.getMessage());
+            err.println(messageOf(error));
             if (!UnmatchedArgumentException.printSuggestions(error, err))
                 err.println(name + " --help lists the options.");
         }
         int exitCode = command.getCommandSpec().exitCodeOnInvalidInput();
-        printJsonError(command, List.of(arguments), String.valueOf(error.getMessage()), exitCode);
+        printJsonError(command, List.of(arguments), messageOf(error), exitCode);
         return exitCode;
+    }
+
+    /// Shortens picocli's introduction of a wrong time, size or seed to the name of the option.
+    private static String messageOf(ParameterException error) {
+        String message = String.valueOf(error.getMessage());
+        if (error.getArgSpec() instanceof OptionSpec option
+                && Stream.of(option.converters()).anyMatch(ValueConverter.class::isInstance))
+            return message.replaceFirst("^Invalid value for [^:]*", option.longestName());
+        return message;
     }
 
     private static int handleExecutionError(

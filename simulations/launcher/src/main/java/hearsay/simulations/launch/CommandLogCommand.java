@@ -44,6 +44,12 @@ import picocli.CommandLine.Spec;
             "1:the log of a node is off, full or lost, or count cannot tell whether a command was executed",
             "2:usage error",
             "3:there is no cluster"
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  ${ROOT-COMMAND-NAME} log start",
+            "  ${ROOT-COMMAND-NAME} log count --command INCR"
         })
 public final class CommandLogCommand implements Callable<Integer> {
 

@@ -25,7 +25,8 @@ import picocli.CommandLine.Spec;
             "zsh, in ~/.zshrc:    source <(hearsay completion zsh)     after compinit",
             "fish, once:          hearsay completion fish > ~/.config/fish/completions/hearsay.fish",
             ""
-        })
+        },
+        footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} completion bash"})
 public final class CompletionCommand implements Callable<Integer> {
 
     @Spec private CommandSpec spec = CommandSpec.create();

@@ -41,7 +41,8 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description =
                 "Stops every node, gracefully if possible, and removes the files of the cluster except"
-                        + " the logs. At a terminal it asks before it deletes data.")
+                        + " the logs. At a terminal it asks before it deletes data.",
+        footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} down --keep-data"})
 public final class DownCommand implements Callable<Integer> {
 
     private static final int TIMEOUT_SECONDS = 120;

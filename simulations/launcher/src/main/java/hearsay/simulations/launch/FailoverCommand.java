@@ -50,7 +50,8 @@ import picocli.CommandLine.Spec;
         exitCodeList = {
             "0:the replica is the master now",
             "1:the failover was refused or timed out"
-        })
+        },
+        footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} failover 7003"})
 public final class FailoverCommand implements Callable<Integer> {
 
     private static final int POLL_MILLIS = 20;

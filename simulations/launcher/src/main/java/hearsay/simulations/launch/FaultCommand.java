@@ -7,6 +7,7 @@ import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.ProgramName;
+import hearsay.simulations.console.TimeOption;
 import hearsay.simulations.fault.ClientFaultSyntax;
 import hearsay.simulations.fault.InvalidFaultException;
 import hearsay.simulations.fault.Quantities;
@@ -72,9 +73,10 @@ public final class FaultCommand implements Callable<Integer> {
     @Option(
             names = "--for",
             paramLabel = "TIME",
+            converter = TimeOption.WithUnit.class,
             description =
                     "Waits this long, and then ends the fault: a crashed node starts, a partition heals.")
-    private Optional<String> forOption = Optional.empty();
+    private Optional<Duration> forOption = Optional.empty();
 
     @Mixin private FaultScope scope = new FaultScope();
 
@@ -104,14 +106,9 @@ public final class FaultCommand implements Callable<Integer> {
     }
 
     private Optional<Duration> duration() {
-        try {
-            var duration = forOption.map(Quantities::parseDuration);
-            if (duration.filter(time -> !time.isPositive()).isPresent())
-                throw new IllegalArgumentException("expected a time above 0");
-            return duration;
-        } catch (IllegalArgumentException e) {
-            throw CommandFailedException.usage("--for: " + e.getMessage() + ".");
-        }
+        if (forOption.filter(time -> !time.isPositive()).isPresent())
+            throw CommandFailedException.usage("--for: expected a time above 0.");
+        return forOption;
     }
 
     private void inject() throws IOException, InterruptedException {
@@ -294,7 +291,11 @@ public final class FaultCommand implements Callable<Integer> {
                             "  crash, stop, pause, restart, rolling-restart, lose-file, heal",
                             "  isolate, halves, ring, bridge, mute, deaf, hold",
                             "  delay, loss (after up --own-network)",
-                            "  failover, reshard, move-slots, send (with --command)"));
+                            "  failover, reshard, move-slots, send (with --command)",
+                            "",
+                            "Examples:",
+                            "  ${ROOT-COMMAND-NAME} fault pause 7000 --for 5s",
+                            "  ${ROOT-COMMAND-NAME} fault drop-reply --command INCR --times 1"));
             command.usageMessage()
                     .footerHeading("%nClient faults:%n")
                     .footer(lines.toArray(String[]::new));

@@ -27,7 +27,8 @@ import picocli.CommandLine.Option;
             ""
         },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:the cluster is consistent now", "1:problems remain", "2:usage error"})
+        exitCodeList = {"0:the cluster is consistent now", "1:problems remain", "2:usage error"},
+        footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} cluster fix --dry-run"})
 public final class FixCommand extends SlotMoveCommand {
 
     private static final int MAX_KEYS_SHOWN = 10;

@@ -19,7 +19,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "heal",
         mixinStandardHelpOptions = true,
-        description = "Removes all partitions, packet loss, delays and client faults.")
+        description = "Removes all partitions, packet loss, delays and client faults.",
+        footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} heal"})
 public final class HealCommand implements Callable<Integer> {
 
     @Spec private CommandSpec spec = CommandSpec.create();

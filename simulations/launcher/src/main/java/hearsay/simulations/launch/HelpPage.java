@@ -5,8 +5,8 @@ import java.util.HashMap;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/// The top-level `hearsay --help` page: the first commands to try and one line per command, on one
-/// screen. Details are in each command's own help.
+/// The top-level `hearsay --help` page: the three uses with an example each, and one line per
+/// command, on one screen. Details are in each command's own help.
 public final class HelpPage {
 
     private HelpPage() {}
@@ -32,7 +32,11 @@ public final class HelpPage {
 
     private static String page() {
         return """
-        First steps: %1$s up, then kill master of slot 0, status and down.
+
+        Launch a cluster of JVMs:   %1$s up --cluster-bus akka
+        Run a failover experiment:  %1$s sim kill-master --sweep timeout=1s,5s --seeds 10
+        Test protocol behaviour:    %1$s check protocol election
+
         Launch    up          Launches a cluster, a Sentinel group or a managed primary, or resumes one
                   down        Stops every node and deletes the data, unless --keep-data is given
                   node        Runs one node with redis-server's command line; sentinel runs a Sentinel
@@ -46,17 +50,18 @@ public final class HelpPage {
                   heal        Removes all partitions, packet loss, delays and client faults
         Change    failover    Promotes a replica with a manual failover
                   cluster     Adds and removes nodes, and moves slots: add, remove, reshard, rebalance, fix
-        Simulate  sim         Runs a scenario in virtual time, with one seed or many
+        Simulate  sim         Runs a scenario in virtual time, with many seeds or a sweep of settings
                   replay      Runs a seed again and prints what happened
                   review      Simulates your own cluster, and reports which failures would take it down
                   search      Searches for protocol bugs in a real server, in virtual time
         Compare   run         Runs a scenario on real processes, and compares Hearsay with redis-server
-                  check       Tests client libraries or your application, and common claims about Redis
+                  check       Tests the protocol, client libraries, or common claims about Redis
         Machines  host        Adds this machine to a group that shares campaigns and clusters
         Test      serve       Starts nodes and injects faults over HTTP, for tests in any language
                   testkit     Installs the test kit in the local Maven repository
         %1$s COMMAND --help has the details; up --help also the environment variables and files.
         %1$s completion prints a completion script for your shell.
+        Write times as 500ms or 30s, sizes as 256mb, and seeds as 20 or 5..9.
         Exit codes: 0 success; 1 failure; 2 usage error; 3 no cluster here.
         """
                 .formatted(ProgramName.NAME);

@@ -13,7 +13,13 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true,
         description =
                 "Kills nodes immediately (SIGKILL): they save nothing and notify no other node."
-                        + " Nodes in the same JVM are killed with them.")
+                        + " Nodes in the same JVM are killed with them.",
+        footer = {
+            "",
+            "Examples:",
+            "  ${ROOT-COMMAND-NAME} kill master of slot 0",
+            "  ${ROOT-COMMAND-NAME} kill 7001 7004"
+        })
 public final class KillCommand extends NodeTargetCommand {
 
     @Override

@@ -13,7 +13,8 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true,
         description =
                 "Pauses nodes (SIGSTOP): their connections stay open, but no data passes. Nodes"
-                        + " in the same JVM are paused with them.")
+                        + " in the same JVM are paused with them.",
+        footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} pause master of slot 0"})
 public final class PauseCommand extends NodeTargetCommand {
 
     @Override

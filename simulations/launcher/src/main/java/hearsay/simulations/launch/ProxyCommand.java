@@ -36,7 +36,8 @@ import picocli.CommandLine.Spec;
                     + " of Cluster and Sentinel, and opens a port for each server that they name. It does"
                     + " not support TLS.",
             ""
-        })
+        },
+        footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} proxy 6379 --port 6380"})
 public final class ProxyCommand implements Callable<Integer> {
 
     private static final int COMMAND_TIMEOUT_MILLIS = 2_000;

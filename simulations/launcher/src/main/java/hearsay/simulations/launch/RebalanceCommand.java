@@ -25,7 +25,8 @@ import picocli.CommandLine.Option;
             "0:the slots are balanced",
             "1:the rebalance was refused or interrupted",
             "2:usage error"
-        })
+        },
+        footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} cluster rebalance --use-empty-masters"})
 public final class RebalanceCommand extends SlotMoveCommand {
 
     @Option(

@@ -35,7 +35,8 @@ import picocli.CommandLine.Parameters;
             ""
         },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:the node was removed", "1:the node was not removed", "2:usage error"})
+        exitCodeList = {"0:the node was removed", "1:the node was not removed", "2:usage error"},
+        footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} cluster remove 7005"})
 public final class RemoveCommand extends SlotMoveCommand {
 
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);

@@ -29,6 +29,11 @@ import picocli.CommandLine.Option;
             "0:all slots were moved, or are held",
             "1:the reshard was refused and moved no slot, or was interrupted and listed the half-moved slots",
             "2:usage error"
+        },
+        footer = {
+            "",
+            "Example:",
+            "  ${ROOT-COMMAND-NAME} cluster reshard --from 7000 --to 7001 --slots 100"
         })
 public final class ReshardCommand extends SlotMoveCommand {
 

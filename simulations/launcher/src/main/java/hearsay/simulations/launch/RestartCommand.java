@@ -1,5 +1,6 @@
 package hearsay.simulations.launch;
 
+import hearsay.simulations.console.TimeOption;
 import hearsay.simulations.nemesis.NodeControl;
 import hearsay.simulations.process.LaunchedMember;
 import java.io.IOException;
@@ -15,13 +16,15 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description =
                 "Restarts nodes in their directories, with their old IDs. Running nodes are"
-                        + " stopped gracefully first. Nodes in the same JVM are restarted with them.")
+                        + " stopped gracefully first. Nodes in the same JVM are restarted with them.",
+        footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} restart 7000"})
 public final class RestartCommand extends NodeTargetCommand {
 
     @Option(
             names = "--timeout",
-            paramLabel = "SECONDS",
-            defaultValue = "60",
+            paramLabel = "TIME",
+            converter = TimeOption.Seconds.class,
+            defaultValue = "60s",
             description = "The timeout for a node to answer PING (default: ${DEFAULT-VALUE}).")
     private int timeoutSeconds;
 

@@ -10,7 +10,8 @@ import picocli.CommandLine.Command;
 @Command(
         name = "resume",
         mixinStandardHelpOptions = true,
-        description = "Resumes paused nodes (SIGCONT), and the others in the same JVM.")
+        description = "Resumes paused nodes (SIGCONT), and the others in the same JVM.",
+        footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} resume 7000"})
 public final class ResumeCommand extends NodeTargetCommand {
 
     @Override

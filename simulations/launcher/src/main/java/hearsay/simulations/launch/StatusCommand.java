@@ -33,6 +33,12 @@ import picocli.CommandLine.Spec;
             "0:all nodes are healthy",
             "1:a node is not healthy",
             "3:there is no cluster"
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  ${ROOT-COMMAND-NAME} status",
+            "  ${ROOT-COMMAND-NAME} status --json"
         })
 public final class StatusCommand implements Callable<Integer> {
 

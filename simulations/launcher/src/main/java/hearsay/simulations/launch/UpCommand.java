@@ -8,6 +8,7 @@ import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.PasswordPrompt;
 import hearsay.simulations.console.ProgramName;
+import hearsay.simulations.console.TimeOption;
 import hearsay.simulations.deployment.ReportedVersion;
 import hearsay.simulations.fault.Topology;
 import hearsay.simulations.process.ClusterConditions;
@@ -54,8 +55,14 @@ import picocli.CommandLine.Unmatched;
             "Directives of redis.conf are passed to every node: ${ROOT-COMMAND-NAME} up --cluster-node-timeout 2000",
             ""
         },
-        footerHeading = "%nEnvironment (for all commands):%n",
         footer = {
+            "",
+            "Examples:",
+            "  ${ROOT-COMMAND-NAME} up --masters 3 --replicas 2 --cluster-node-timeout 2s",
+            "  ${ROOT-COMMAND-NAME} up --cluster-bus akka",
+            "  ${ROOT-COMMAND-NAME} up --sentinels 3 --down-after 2s",
+            "",
+            "Environment (for all commands):",
             "  HEARSAY_JAVA_HOME      the JDK to use; otherwise 25, or else the newest from 21 on, in",
             "                         JAVA_HOME, the PATH, then the usual directories",
             "  HEARSAY_JAVA_OPTS      options for the JVMs of nodes and of sim, added after the defaults:",
@@ -167,8 +174,9 @@ public final class UpCommand implements Callable<Integer> {
 
     @Option(
             names = "--timeout",
-            paramLabel = "SECONDS",
-            defaultValue = "60",
+            paramLabel = "TIME",
+            converter = TimeOption.Seconds.class,
+            defaultValue = "60s",
             description = "The timeout of each step of the launch (default: ${DEFAULT-VALUE}).")
     private int timeoutSeconds;
 
@@ -209,8 +217,9 @@ public final class UpCommand implements Callable<Integer> {
 
     @Option(
             names = "--down-after",
-            paramLabel = "MILLIS",
-            defaultValue = "5000",
+            paramLabel = "TIME",
+            converter = TimeOption.Millis.class,
+            defaultValue = "5s",
             description =
                     "The time without an answer after which the Sentinels or --managed replace the"
                             + " master (default: ${DEFAULT-VALUE}).")
@@ -218,8 +227,9 @@ public final class UpCommand implements Callable<Integer> {
 
     @Option(
             names = "--failover-timeout",
-            paramLabel = "MILLIS",
-            defaultValue = "60000",
+            paramLabel = "TIME",
+            converter = TimeOption.Millis.class,
+            defaultValue = "60s",
             description = "The Sentinels' failover-timeout (default: ${DEFAULT-VALUE}).")
     private long failoverTimeoutMillis;
 

@@ -3,6 +3,7 @@ package hearsay.simulations.launch;
 import hearsay.node.config.ConfigTokenizer;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.ProgramName;
+import hearsay.simulations.console.TimeOption;
 import hearsay.simulations.program.NodeKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import picocli.CommandLine.TypeConversionException;
 
 /// Parses redis.conf directives on the command line of `up`, in redis-server's `--name value ...`
 /// form.
@@ -74,7 +76,19 @@ final class UpDirectives {
                 directives.getLast().add(arg);
             }
         }
+        directives.forEach(UpDirectives::convertNodeTimeout);
         return complete(directives, program);
+    }
+
+    /// Accepts a unit in `--cluster-node-timeout`, as the other commands with that option do.
+    private static void convertNodeTimeout(List<String> directive) {
+        if (directive.size() != 2 || !directive.getFirst().equals("cluster-node-timeout")) return;
+        if (directive.get(1).matches("[0-9]+")) return;
+        try {
+            directive.set(1, new TimeOption.Millis().convert(directive.get(1)).toString());
+        } catch (TypeConversionException e) {
+            throw CommandFailedException.usage("--cluster-node-timeout: " + e.getMessage());
+        }
     }
 
     /// Checks directives, and returns them with the login that replicas need.

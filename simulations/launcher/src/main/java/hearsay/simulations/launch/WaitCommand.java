@@ -3,6 +3,7 @@ package hearsay.simulations.launch;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.JsonReport;
+import hearsay.simulations.console.TimeOption;
 import hearsay.simulations.live.FailoverProgress;
 import hearsay.simulations.process.ClusterConditions;
 import hearsay.simulations.process.ClusterOverview;
@@ -46,7 +47,8 @@ import picocli.CommandLine.Spec;
             "1:the timeout has passed",
             "2:usage error",
             "3:there is no cluster"
-        })
+        },
+        footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} wait failover --timeout 30s"})
 public final class WaitCommand implements Callable<Integer> {
 
     private static final int POLL_MILLIS = 25;
@@ -62,8 +64,9 @@ public final class WaitCommand implements Callable<Integer> {
 
     @Option(
             names = "--timeout",
-            paramLabel = "SECONDS",
-            defaultValue = "60",
+            paramLabel = "TIME",
+            converter = TimeOption.Seconds.class,
+            defaultValue = "60s",
             description = "The timeout; 0 checks once (default: ${DEFAULT-VALUE}).")
     private int timeoutSeconds;
 

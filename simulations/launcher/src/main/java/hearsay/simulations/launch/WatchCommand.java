@@ -24,7 +24,8 @@ import picocli.CommandLine.Spec;
             "Shows the live cluster in a browser: suspicions, votes, failovers, and their"
                     + " effect on clients. The page can also kill, pause, partition, fail over and"
                     + " reshard. Ctrl-C stops the page; the cluster keeps running."
-        })
+        },
+        footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} watch --port 8080"})
 public final class WatchCommand implements Callable<Integer> {
 
     @Spec private CommandSpec spec = CommandSpec.create();

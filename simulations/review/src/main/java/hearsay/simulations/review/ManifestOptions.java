@@ -11,8 +11,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
 /// The options of `hearsay review` that concern Kubernetes.
@@ -31,24 +33,27 @@ final class ManifestOptions {
     @Option(
             names = "--data",
             paramLabel = "SIZE",
+            converter = SizeOption.WithUnit.class,
             description = "With manifests: used_memory of the largest shard, such as 20gb.")
-    private Optional<String> size = Optional.empty();
+    private Optional<Long> size = Optional.empty();
 
     @Option(
             names = "--writes",
             paramLabel = "SIZE",
+            converter = SizeOption.WithUnitOrZero.class,
             description =
                     "With manifests: a master's peak replication traffic per second, such as 5mb.")
-    private Optional<String> writes = Optional.empty();
+    private Optional<Long> writes = Optional.empty();
 
     @Option(
             names = "--rates",
             paramLabel = "NAME=SIZE",
+            converter = {CommandLine.UseDefaultConverter.class, SizeOption.WithUnit.class},
             split = ",",
             description =
                     "With manifests: bytes per second for fork, snapshot, transfer, load and free, as"
                             + " experiment calibrate prints them.")
-    private Map<String, String> rates = new LinkedHashMap<>();
+    private Map<String, Long> rates = new LinkedHashMap<>();
 
     @Option(
             names = "--assume",
@@ -112,7 +117,7 @@ final class ManifestOptions {
     }
 
     DataProfile data() {
-        Map<String, String> unused = new LinkedHashMap<>(rates);
+        Map<String, Long> unused = new LinkedHashMap<>(rates);
         DataRates defaults = DataRates.DEFAULT;
         var given =
                 new DataRates(
@@ -126,23 +131,18 @@ final class ManifestOptions {
                     "--rates takes fork, snapshot, transfer, load and free, but was given %s."
                             .formatted(String.join(", ", unused.keySet())));
         return new DataProfile(
-                size.map(text -> OptionalLong.of(SizeOption.parse("--data", text)))
-                        .orElse(OptionalLong.empty()),
-                writes.map(text ->
-                                OptionalLong.of(
-                                        text.equals("0") ? 0 : SizeOption.parse("--writes", text)))
-                        .orElse(OptionalLong.empty()),
+                size.map(OptionalLong::of).orElse(OptionalLong.empty()),
+                writes.map(OptionalLong::of).orElse(OptionalLong.empty()),
                 given,
                 rates.keySet()
                         .containsAll(List.of("fork", "snapshot", "transfer", "load", "free")));
     }
 
-    private static long takeRate(Map<String, String> rates, String name, long defaultValue) {
-        String text = rates.remove(name);
-        long rate = text == null ? defaultValue : SizeOption.parse("--rates " + name, text);
+    private static long takeRate(Map<String, Long> rates, String name, long defaultValue) {
+        long rate = Objects.requireNonNullElse(rates.remove(name), defaultValue);
         if (rate < MIN_RATE)
             throw CommandFailedException.usage(
-                    "--rates %s must be at least 1kb, but was %s.".formatted(name, text));
+                    "--rates %s must be at least 1kb, but was %sb.".formatted(name, rate));
         return rate;
     }
 }

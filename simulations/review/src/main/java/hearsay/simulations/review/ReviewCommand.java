@@ -5,6 +5,7 @@ import hearsay.simulations.console.InterruptHook;
 import hearsay.simulations.console.OutputPath;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.console.ShellQuoting;
+import hearsay.simulations.console.TimeOption;
 import hearsay.simulations.deployment.Inventory;
 import hearsay.simulations.deployment.Setting;
 import hearsay.simulations.deployment.input.InventoryReader;
@@ -69,11 +70,11 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Examples:",
-            "  hearsay review --port 7000",
-            "  hearsay review --port 7000 --places pods.txt --ok-to-stop worker-3",
-            "  redis-cli -h 10.2.0.1 cluster nodes | hearsay review -",
-            "  helm template shop ./chart | hearsay review - --data 20gb --writes 5mb",
-            "  hearsay review nodes.txt --places pods.txt --manifests redis.yaml --data 20gb --writes 5mb"
+            "  ${ROOT-COMMAND-NAME} review --port 7000",
+            "  ${ROOT-COMMAND-NAME} review --port 7000 --places pods.txt --ok-to-stop worker-3",
+            "  redis-cli -h 10.2.0.1 cluster nodes | ${ROOT-COMMAND-NAME} review -",
+            "  helm template shop ./chart | ${ROOT-COMMAND-NAME} review - --data 20gb --writes 5mb",
+            "  ${ROOT-COMMAND-NAME} review nodes.txt --places pods.txt --manifests redis.yaml --data 20gb --writes 5mb"
         })
 public final class ReviewCommand implements Callable<Integer> {
 
@@ -105,8 +106,9 @@ public final class ReviewCommand implements Callable<Integer> {
 
     @Option(
             names = "--node-timeout",
-            paramLabel = "MS",
-            description = "With FILE: the cluster's cluster-node-timeout (default: 15000).")
+            paramLabel = "TIME",
+            converter = TimeOption.IntMillis.class,
+            description = "With FILE: the cluster's cluster-node-timeout (default: 15s).")
     private Optional<Integer> nodeTimeout = Optional.empty();
 
     @Option(

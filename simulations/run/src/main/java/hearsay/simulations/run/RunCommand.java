@@ -89,6 +89,12 @@ import picocli.CommandLine.Spec;
             "2:an invariant or a limit could not be decided",
             "4:inconclusive: what the scenario set out to try did not happen",
             "64:the scenario cannot be run"
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  ${ROOT-COMMAND-NAME} run kill-master --on jvms --seeds 3",
+            "  ${ROOT-COMMAND-NAME} run kill-master --on virtual,redis-server --runs 3 --seeds 100"
         })
 public class RunCommand implements Callable<Integer> {
 
@@ -109,7 +115,7 @@ public class RunCommand implements Callable<Integer> {
                     .withOption(RUNS, 1)
                     .withOptional(
                             SEEDS,
-                            "With several worlds, the number of runs in virtual time (default: as --runs).")
+                            "The seeds to run, in place of --runs. With several worlds, only virtual time runs them all, and the others follow --runs.")
                     .withSeed()
                     .withOption(AT_ONCE, 1, "Number of clusters that share the runs, in each world")
                     .withOptional(
@@ -188,8 +194,8 @@ public class RunCommand implements Callable<Integer> {
         List<WorldKind> worlds = options.worlds();
         boolean isVirtualOnly = worlds.equals(List.of(WorldKind.VIRTUAL));
         if (options.find(SEEDS).isPresent() && worlds.size() == 1)
-            throw options.usageError(
-                    "--seeds requires several worlds, as in --on virtual,redis-server.");
+            CommandOptions.refuse(
+                    spec, "--seeds in one world, where each seed is one run", "--runs");
         if (!virtualSettings.isEmpty() && (isVirtualOnly || !worlds.contains(WorldKind.VIRTUAL)))
             throw options.usageError(
                     "--set-virtual requires virtual time and another world, as in --on virtual,redis-server.");
@@ -263,7 +269,7 @@ public class RunCommand implements Callable<Integer> {
         RealRuns runs = realRuns(loaded, world, newPortAllocator(loaded));
         if (outputDir != null) {
             Optional<String> conflict =
-                    options.get(RUNS) == 1
+                    runCount() == 1
                             ? OutputDirectory.findConflict(outputDir, false)
                             : OutputDirectory.findSummaryConflict(outputDir);
             if (conflict.isPresent()) throw options.usageError(conflict.get());
@@ -308,8 +314,13 @@ public class RunCommand implements Callable<Integer> {
                 .run(TerminalRunner.local(journal, spec.commandLine().getErr()), directory, report);
     }
 
+    private int runCount() {
+        int runs = options.get(RUNS);
+        return options.worlds().size() == 1 ? options.find(SEEDS).orElse(runs) : runs;
+    }
+
     private SeedRange seeds() {
-        return SeedRange.of(options.seed(), options.get(RUNS));
+        return SeedRange.of(options.seed(), runCount());
     }
 
     private RealRuns realRuns(Scenario scenario, WorldKind world, PortRangeAllocator ports) {
@@ -434,14 +445,14 @@ public class RunCommand implements Callable<Integer> {
                         versions.resolve(spec),
                         spec.commandLine().getOut(),
                         spec.commandLine().getErr())
-                .run(options.get(RUNS), options.seed(), Optional.ofNullable(outputDir));
+                .run(runCount(), options.seed(), Optional.ofNullable(outputDir));
     }
 
     private int runVirtual(String name) {
         List<String> arguments = new ArrayList<>();
         arguments.add(name);
         arguments.add("--seeds");
-        arguments.add(options.seed() + ".." + (options.seed() + options.get(RUNS) - 1));
+        arguments.add(options.seed() + ".." + (options.seed() + runCount() - 1));
         settings.forEach((key, value) -> {
             arguments.add("--set");
             arguments.add(key + "=" + value);

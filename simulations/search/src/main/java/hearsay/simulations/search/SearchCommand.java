@@ -4,6 +4,7 @@ import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.console.InterruptHook;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.OutputPath;
+import hearsay.simulations.console.TimeOption;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.hosts.HostExplorer;
 import hearsay.simulations.runner.Explorer;
@@ -66,8 +67,9 @@ public final class SearchCommand implements Callable<Integer> {
     @Option(
             names = "--for",
             paramLabel = "TIME",
+            converter = TimeOption.WithUnit.class,
             description = "How long to search (default: 10m).")
-    private String duration = "10m";
+    private Duration duration = Duration.ofMinutes(10);
 
     @Option(names = "--runs", paramLabel = "N", description = "Ends the search after so many runs.")
     private long maxRuns = Long.MAX_VALUE;
@@ -115,7 +117,7 @@ public final class SearchCommand implements Callable<Integer> {
         var plan =
                 new Search.Plan(
                         seed,
-                        parseDuration(),
+                        positiveDuration(),
                         atLeast("--runs", 1, maxRuns),
                         (int) atLeast("--examples", 0, examples));
         Explorer explorer = parseExplorer();
@@ -200,14 +202,9 @@ public final class SearchCommand implements Callable<Integer> {
         throw usageError("--on: '%s' is unknown; expected hosts.".formatted(runOn.get()));
     }
 
-    private Duration parseDuration() {
-        try {
-            Duration parsed = Quantities.parseDuration(duration);
-            if (parsed.isPositive()) return parsed;
-        } catch (IllegalArgumentException e) {
-            throw usageError("--for: " + e.getMessage());
-        }
-        throw usageError("--for must be positive, but was %s.".formatted(duration));
+    private Duration positiveDuration() {
+        if (duration.isPositive()) return duration;
+        throw usageError("--for must be positive, but was %s.".formatted(Quantities.of(duration)));
     }
 
     private long atLeast(String option, long min, long value) {

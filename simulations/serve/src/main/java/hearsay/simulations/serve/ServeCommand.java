@@ -21,7 +21,8 @@ import picocli.CommandLine.Spec;
                     + " inject faults and query the command log. Prints one JSON line with its url and"
                     + " token when it is ready, and exits when its parent does. GET /openapi.json"
                     + " describes the API."
-        })
+        },
+        footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} serve --port 8400"})
 public final class ServeCommand implements Callable<Integer> {
 
     /// The script's own parent, which may have exited by the time this JVM has started.

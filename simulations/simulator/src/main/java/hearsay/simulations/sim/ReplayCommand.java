@@ -9,10 +9,10 @@ import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.ProgramName;
+import hearsay.simulations.console.TimeOption;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventLogFormatter;
 import hearsay.simulations.eventlog.Excerpt;
-import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.page.ReportOption;
 import hearsay.simulations.page.RunData;
 import hearsay.simulations.report.OutputDirectory;
@@ -29,6 +29,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -105,17 +106,23 @@ public final class ReplayCommand implements Callable<Integer> {
     @Option(
             names = "--since",
             paramLabel = "TIME",
+            converter = TimeOption.Moment.class,
             description = "Prints nothing before this time, for instance 12s.")
-    private @Nullable String from;
+    private @Nullable Duration from;
 
-    @Option(names = "--until", paramLabel = "TIME", description = "Prints nothing after this time.")
-    private @Nullable String until;
+    @Option(
+            names = "--until",
+            paramLabel = "TIME",
+            converter = TimeOption.Moment.class,
+            description = "Prints nothing after this time.")
+    private @Nullable Duration until;
 
     @Option(
             names = "--around",
             paramLabel = "TIME",
+            converter = TimeOption.Moment.class,
             description = "Prints only some lines around this time.")
-    private @Nullable String around;
+    private @Nullable Duration around;
 
     @Option(
             names = "--node",
@@ -207,7 +214,7 @@ public final class ReplayCommand implements Callable<Integer> {
         List<EventLogEntry> entries = result.eventLog().entries();
         List<EventLogEntry> shown;
         if (around != null) {
-            long nanos = parseNanos("--around", around);
+            long nanos = around.toNanos();
             Excerpt excerpt =
                     Excerpt.around(
                             entries.stream().filter(entryFilter()).toList(),
@@ -231,8 +238,8 @@ public final class ReplayCommand implements Callable<Integer> {
     }
 
     private Predicate<EventLogEntry> entryFilter() {
-        long fromNanos = from == null ? 0 : parseNanos("--since", from);
-        long untilNanos = until == null ? Long.MAX_VALUE : parseNanos("--until", until);
+        long fromNanos = from == null ? 0 : from.toNanos();
+        long untilNanos = until == null ? Long.MAX_VALUE : until.toNanos();
         String nodeFilter = node;
         return entry ->
                 entry.nanos() >= fromNanos
@@ -333,14 +340,6 @@ public final class ReplayCommand implements Callable<Integer> {
             return SeedRange.parseSeed(text);
         } catch (IllegalArgumentException e) {
             throw usageError(String.valueOf(e.getMessage()));
-        }
-    }
-
-    private long parseNanos(String option, String text) {
-        try {
-            return Quantities.parseDuration(text).toNanos();
-        } catch (IllegalArgumentException e) {
-            throw usageError(option + ": " + e.getMessage());
         }
     }
 

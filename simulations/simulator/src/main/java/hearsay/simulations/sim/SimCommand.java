@@ -11,7 +11,7 @@ import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.OutputPath;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.console.ShellQuoting;
-import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.console.TimeOption;
 import hearsay.simulations.museum.KnownBug;
 import hearsay.simulations.page.BranchData;
 import hearsay.simulations.page.RunData;
@@ -88,9 +88,10 @@ import picocli.CommandLine.Spec;
             "Examples:",
             "  ${ROOT-COMMAND-NAME} sim kill-master --seed 7 --out /tmp/seven",
             "  ${ROOT-COMMAND-NAME} sim kill-master --seeds 1..1000 --set timeout=5s",
+            "  ${ROOT-COMMAND-NAME} sim choose-node-timeout --sweep timeout=1s,5s --limit \"worst outage < 10s\"",
             "  ${ROOT-COMMAND-NAME} sim kill-master --at 27.5 --fault \"pause = 7003, for = 5s\"",
             "  ${ROOT-COMMAND-NAME} sim my-scenario.conf --shrink",
-            "  ${ROOT-COMMAND-NAME} sim museum     lists former Redis bugs that can be reproduced"
+            "  ${ROOT-COMMAND-NAME} sim museum     # lists former Redis bugs that can be reproduced"
         })
 public final class SimCommand implements Callable<Integer> {
 
@@ -121,16 +122,18 @@ public final class SimCommand implements Callable<Integer> {
 
     @Option(
             names = "--seeds",
-            paramLabel = "A..B",
+            paramLabel = SeedsOption.LABEL,
+            converter = SeedsOption.Converter.class,
             description = "Runs these seeds on all cores; N means 1..N.")
-    private @Nullable String seeds;
+    private @Nullable SeedsOption seeds;
 
     @Option(
             names = "--at",
             paramLabel = "TIME",
+            converter = TimeOption.Moment.class,
             description =
                     "Branches the run at this time of the event log, and injects --fault there.")
-    private @Nullable String at;
+    private @Nullable Duration at;
 
     @Option(
             names = "--fault",
@@ -213,11 +216,9 @@ public final class SimCommand implements Callable<Integer> {
         Scenario scenario = options.loadScenario(scenarioName);
 
         if (!scenario.schedule().cases().isEmpty()) return runSweep();
-        if (seeds != null) return runSeeds(scenario, parseRange(seeds));
+        if (seeds != null) return runSeeds(scenario, seeds.toRange(1));
         long seedValue = seed == null ? scenario.seed().orElse(1) : parseSeed(seed);
-        return at == null
-                ? runSeed(scenario, seedValue)
-                : runBranch(scenario, seedValue, parseTime(at));
+        return at == null ? runSeed(scenario, seedValue) : runBranch(scenario, seedValue, at);
     }
 
     private int runSweep() throws IOException, InterruptedException {
@@ -234,7 +235,7 @@ public final class SimCommand implements Callable<Integer> {
                 "--all");
         Sweep grid = sweep.toSweep(options.settings());
         SeedRange range =
-                seeds == null ? SeedRange.of(1, Sweep.DEFAULT_SEED_COUNT) : parseRange(seeds);
+                seeds == null ? SeedRange.of(1, Sweep.DEFAULT_SEED_COUNT) : seeds.toRange(1);
         List<Variant> variants =
                 grid.variants(
                         settings -> options.loadScenario(scenarioName, settings),
@@ -287,7 +288,7 @@ public final class SimCommand implements Callable<Integer> {
         if (seeds != null) {
             CommandOptions.ignore(
                     spec, "a museum scenario with --seeds", "--report", "--watch", "--all");
-            return run.runSeeds(parseRange(seeds), runner(), Optional.ofNullable(outputDirectory));
+            return run.runSeeds(seeds.toRange(1), runner(), Optional.ofNullable(outputDirectory));
         }
         CommandOptions.refuse(
                 spec, "a museum scenario without --seeds", "--confidence", "--strict");
@@ -564,31 +565,11 @@ public final class SimCommand implements Callable<Integer> {
         new ShrinkRunner(writer(), errors(), outputDirectory).shrinkAndPrint(scenario, result);
     }
 
-    /// Parses a time. A bare number means seconds, as printed in the event log.
-    private Duration parseTime(String text) {
-        try {
-            return Quantities.parseDuration(
-                    text.strip().matches("[0-9.]+") ? text.strip() + "s" : text);
-        } catch (IllegalArgumentException e) {
-            throw usageError(
-                    "--at: '%s' is not a time; expected seconds, as in the event log: 27.5, or 27500ms"
-                            .formatted(text));
-        }
-    }
-
     private long parseSeed(String text) {
         try {
             return SeedRange.parseSeed(text);
         } catch (IllegalArgumentException e) {
             throw usageError("--seed: " + e.getMessage());
-        }
-    }
-
-    private SeedRange parseRange(String text) {
-        try {
-            return SeedRange.parse(text);
-        } catch (IllegalArgumentException e) {
-            throw usageError("--seeds: " + e.getMessage());
         }
     }
 

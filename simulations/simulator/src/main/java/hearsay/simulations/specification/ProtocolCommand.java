@@ -13,6 +13,7 @@ import hearsay.simulations.runner.Results;
 import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.sim.CriteriaOptions;
+import hearsay.simulations.sim.SeedsOption;
 import hearsay.simulations.specification.RuleResult.Status;
 import hearsay.simulations.story.BadStory;
 import java.io.IOException;
@@ -93,9 +94,10 @@ public final class ProtocolCommand implements Callable<Integer> {
 
     @Option(
             names = "--seeds",
-            paramLabel = "N",
-            description = "Runs each test with this many seeds (default: 1).")
-    private int seedCount = 1;
+            paramLabel = SeedsOption.LABEL,
+            converter = SeedsOption.Converter.class,
+            description = "Runs each test with this many seeds, or with this range (default: 1).")
+    private SeedsOption seeds = SeedsOption.ofCount(1);
 
     @Option(
             names = "--seed",
@@ -152,11 +154,12 @@ public final class ProtocolCommand implements Callable<Integer> {
     }
 
     private void validateOptions() {
+        seeds.checkAgainstSeed(spec);
         String error = report.validationError();
         if (baseline != null && serverNames.isEmpty())
             error = "--baseline needs a --server to compare with it.";
-        if (seedCount < 1 || seedCount > MAX_SEEDS)
-            error = "--seeds must be from 1 to %s, but was %s.".formatted(MAX_SEEDS, seedCount);
+        if (seeds.count() > MAX_SEEDS)
+            error = "--seeds must be from 1 to %s, but was %s.".formatted(MAX_SEEDS, seeds.count());
         if (junitFile != null)
             error =
                     Files.isDirectory(junitFile)
@@ -182,16 +185,14 @@ public final class ProtocolCommand implements Callable<Integer> {
             throws IOException, InterruptedException {
         List<RuleRuns> runs = new ArrayList<>();
         for (ProtocolTest test : tests) {
-            var seeds =
-                    SeedRange.of(
-                            firstSeed != null ? firstSeed : test.scenario().seed().orElse(1),
-                            seedCount);
+            SeedRange range =
+                    seeds.toRange(firstSeed != null ? firstSeed : test.scenario().seed().orElse(1));
             for (ServerColumn server : servers)
                 runs.add(
                         new RuleRuns(
                                 criteria.applyTo(test.scenario()),
                                 server.server(),
-                                seeds,
+                                range,
                                 report.isRequested()));
         }
         // CI must not publish the results of an earlier command if this one is interrupted.
@@ -240,7 +241,7 @@ public final class ProtocolCommand implements Callable<Integer> {
         serverNames.forEach(name -> arguments.addAll(List.of("--server", name)));
         if (firstSeed != null) arguments.addAll(List.of("--seed", firstSeed.toString()));
         arguments.addAll(criteria.criteria().toArguments());
-        arguments.addAll(List.of("--seeds", Integer.toString(seedCount), "--report"));
+        arguments.addAll(List.of("--seeds", seeds.toString(), "--report"));
         Verdict verdict =
                 RuleTable.hasNoRun(rows)
                         ? Verdict.of(List.of(), List.of(RuleTable.NO_RUN))

@@ -49,6 +49,11 @@ import picocli.CommandLine.Spec;
             "A scenario runs on the --server of the version that it names, or else on the first.",
             "A suspected difference gets more seeds. Exits with 1 if verdicts, failovers or the loss of writes then differ, if the median outage differs by more than 10 %%, or if no scenario could be compared.",
             ""
+        },
+        footer = {
+            "",
+            "Example:",
+            "  ${ROOT-COMMAND-NAME} dev compare catalogue kill-master --server redis-server"
         })
 final class CatalogueCommand implements Callable<Integer> {
 
@@ -202,7 +207,7 @@ final class CatalogueCommand implements Callable<Integer> {
             return new PlainComparison(programs.getFirst())
                     .compare(
                             scenario,
-                            seedCount,
+                            options.seedRange(),
                             options.get(NumberOption.RUNS),
                             spec.commandLine().getErr());
         ServerVersion version = ReportedVersion.modelOf(programs.getFirst().release());

@@ -17,5 +17,6 @@ import picocli.CommandLine.Command;
             FailoversCommand.class,
             ResyncsCommand.class,
             GossipCommand.class
-        })
+        },
+        footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} dev compare failovers"})
 public final class CompareCommand {}

@@ -10,6 +10,7 @@ import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.experiment.compare.FailoverRunner.Job;
 import hearsay.simulations.realtime.WorldKind;
 import hearsay.simulations.run.option.ExperimentOptions;
+import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioMetrics;
 import hearsay.simulations.statistics.Sample;
@@ -40,7 +41,8 @@ import picocli.CommandLine.Spec;
             "",
             "Several clusters run at the same time, because they are mostly idle.",
             ""
-        })
+        },
+        footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} dev compare failovers --seeds 20"})
 final class FailoversCommand implements Callable<Integer> {
 
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -122,9 +124,11 @@ final class FailoversCommand implements Callable<Integer> {
     private List<Run> runVirtual(FailoverCase failoverCase, PrintWriter out)
             throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
-        int seedCount = options.worlds().contains(WorldKind.VIRTUAL) ? options.get(SEEDS) : 1;
-        List<Run> results =
-                VirtualRuns.of(failoverCase.scenario(), seedCount, FailoversCommand::run);
+        SeedRange seeds =
+                options.worlds().contains(WorldKind.VIRTUAL)
+                        ? options.seedRange()
+                        : SeedRange.of(1, 1);
+        List<Run> results = VirtualRuns.of(failoverCase.scenario(), seeds, FailoversCommand::run);
         out.printf(
                 Locale.ROOT,
                 "%s, virtual: %s runs in %.1f s%n",

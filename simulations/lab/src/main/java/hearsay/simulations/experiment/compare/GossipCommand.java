@@ -50,7 +50,8 @@ import picocli.CommandLine.Spec;
             "",
             "The worlds run one after another. With the defaults, real processes take five minutes.",
             ""
-        })
+        },
+        footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} dev compare gossip --seeds 3"})
 final class GossipCommand implements Callable<Integer> {
 
     /// The samples of one world.

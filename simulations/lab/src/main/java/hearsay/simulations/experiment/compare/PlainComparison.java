@@ -10,6 +10,7 @@ import hearsay.simulations.realtime.ProcessGroup;
 import hearsay.simulations.realtime.RealScenarioRun;
 import hearsay.simulations.realtime.ScenarioLauncher;
 import hearsay.simulations.realtime.WorldKind;
+import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
@@ -71,7 +72,7 @@ final class PlainComparison {
     }
 
     /// @throws BadStory if either runtime cannot run the scenario
-    ComparisonRow compare(Scenario scenario, int seedCount, int runCount, PrintWriter out)
+    ComparisonRow compare(Scenario scenario, SeedRange seeds, int runCount, PrintWriter out)
             throws IOException, InterruptedException {
         if (!scenario.invariants().contains(Invariants.ACKNOWLEDGED_WRITES.name()))
             throw refusal("only acknowledged-writes counts the lost writes, but it is off");
@@ -81,7 +82,7 @@ final class PlainComparison {
         List<Ending> simulated =
                 VirtualRuns.of(
                         RealServers.apply(scenario, List.of(Optional.of(program))),
-                        seedCount,
+                        seeds,
                         run -> Ending.of(run, world.firstPort()));
         var runs = new ArrayList<Callable<Ending>>();
         for (long seed : LongStream.rangeClosed(1, runCount).toArray())
@@ -103,7 +104,7 @@ final class PlainComparison {
                                     .formatted(
                                             ending,
                                             Collections.frequency(simulated, ending),
-                                            seedCount,
+                                            seeds.count(),
                                             Collections.frequency(real, ending),
                                             runCount));
         return new ComparisonRow(

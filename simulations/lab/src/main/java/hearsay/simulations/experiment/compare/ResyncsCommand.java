@@ -5,10 +5,11 @@ import static hearsay.simulations.run.option.NumberOption.PORT;
 import static hearsay.simulations.run.option.NumberOption.SEEDS;
 import static hearsay.simulations.run.option.NumberOption.TIMEOUT;
 
-import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.JsonReport;
+import hearsay.simulations.console.SizeOption;
 import hearsay.simulations.console.Table;
+import hearsay.simulations.console.TimeOption;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.fault.Topology;
@@ -48,6 +49,11 @@ import picocli.CommandLine.Spec;
             "Cuts a replica off from a master that receives 130 kB of writes per second, with repl-timeout 3. Shows the"
                     + " resynchronization that follows (none, partial or full) by length of the cut and repl-backlog-size.",
             ""
+        },
+        footer = {
+            "",
+            "Example:",
+            "  ${ROOT-COMMAND-NAME} dev compare resyncs --cut 5s --backlog 1mb"
         })
 final class ResyncsCommand implements Callable<Integer> {
 
@@ -61,6 +67,7 @@ final class ResyncsCommand implements Callable<Integer> {
     @Option(
             names = "--cut",
             paramLabel = "TIME",
+            converter = TimeOption.AsWritten.class,
             split = ",",
             description = "Lengths of the cut (default: 1s,5s,12s,24s).")
     private List<String> cutDurations = new ArrayList<>(List.of("1s", "5s", "12s", "24s"));
@@ -68,6 +75,7 @@ final class ResyncsCommand implements Callable<Integer> {
     @Option(
             names = "--backlog",
             paramLabel = "SIZE",
+            converter = SizeOption.Directive.class,
             split = ",",
             description = "repl-backlog-size (default: 500kb,1mb,2mb,4mb).")
     private List<String> backlogSizes = new ArrayList<>(List.of("500kb", "1mb", "2mb", "4mb"));
@@ -136,26 +144,20 @@ final class ResyncsCommand implements Callable<Integer> {
     }
 
     private static Scenario scenario(String backlog, String cut) {
-        Duration runTime = CUT_AT.plus(parseCut(cut)).plusSeconds(10);
+        Duration runTime = CUT_AT.plus(Quantities.parseDuration(cut)).plusSeconds(10);
         var settings =
                 new TreeMap<>(
                         Map.of("backlog", backlog, "cut", cut, "lasts", Quantities.of(runTime)));
         return ScenarioCatalogue.scenario(SCENARIO_NAME, settings);
     }
 
-    private static Duration parseCut(String text) {
-        try {
-            return Quantities.parseDuration(text);
-        } catch (IllegalArgumentException e) {
-            throw CommandFailedException.usage("--cut: " + e.getMessage());
-        }
-    }
-
     /// Returns the result in virtual time, or each result with its count if the seeds disagree.
     private String runVirtual(String backlog, String cut) throws IOException, InterruptedException {
         List<ResyncKind> resyncs =
                 VirtualRuns.of(
-                        scenario(backlog, cut), options.get(SEEDS), ResyncsCommand::classifyResync);
+                        scenario(backlog, cut),
+                        options.seedRange(),
+                        ResyncsCommand::classifyResync);
         var distinct = new TreeSet<>(resyncs);
         return distinct.size() == 1
                 ? distinct.first().toString()
@@ -190,7 +192,7 @@ final class ResyncsCommand implements Callable<Integer> {
         scenario(cell.backlog(), cell.cut()).world().directives().forEach(up::directive);
         try (var pair = new ProcessGroup(out)) {
             pair.launch(up);
-            ResyncKind resync = ResyncTrial.run(pair, parseCut(cell.cut()));
+            ResyncKind resync = ResyncTrial.run(pair, Quantities.parseDuration(cell.cut()));
             pair.markSucceeded();
             out.println(
                     "%s, %s, cut for %s: %s"

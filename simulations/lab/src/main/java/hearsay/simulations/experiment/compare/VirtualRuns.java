@@ -1,6 +1,7 @@
 package hearsay.simulations.experiment.compare;
 
 import hearsay.simulations.process.ParallelTasks;
+import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioRun;
@@ -18,14 +19,14 @@ final class VirtualRuns {
     private VirtualRuns() {}
 
     /// @param extractor extracts the value from a run; the rest of the run is discarded
-    static <T> List<T> of(Scenario scenario, int seedCount, Function<RunResult, T> extractor)
+    static <T> List<T> of(Scenario scenario, SeedRange seeds, Function<RunResult, T> extractor)
             throws IOException, InterruptedException {
         // Initialize logging up front: it prints a warning if several threads race to initialize
         // it.
         LoggerFactory.getILoggerFactory();
         List<Callable<T>> runs = new ArrayList<>();
-        for (int i = 1; i <= seedCount; i++) {
-            long seed = i;
+        for (int i = 0; i < seeds.count(); i++) {
+            long seed = seeds.from() + i;
             runs.add(() -> extractor.apply(ScenarioRun.of(scenario, seed)));
         }
         return ParallelTasks.run(Runtime.getRuntime().availableProcessors(), runs);

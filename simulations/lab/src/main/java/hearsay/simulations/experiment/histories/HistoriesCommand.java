@@ -52,7 +52,8 @@ import picocli.CommandLine.Spec;
             ""
         },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:no difference", "1:a reproducible difference was found"})
+        exitCodeList = {"0:no difference", "1:a reproducible difference was found"},
+        footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} dev histories --steps 5"})
 public final class HistoriesCommand implements Callable<Integer> {
 
     private static final int NODE_TIMEOUT_MILLIS = 1_000;

@@ -47,7 +47,8 @@ import picocli.CommandLine.Spec;
         exitCodeList = {
             "0:measured",
             "1:with --check, a sync or load time was mispredicted by more than a quarter"
-        })
+        },
+        footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} dev calibrate --size 200mb"})
 public final class CalibrateCommand implements Callable<Integer> {
 
     private static final double TOLERANCE = 0.25;
@@ -76,21 +77,24 @@ public final class CalibrateCommand implements Callable<Integer> {
     @Option(
             names = "--size",
             paramLabel = "SIZE",
+            converter = SizeOption.WithUnit.class,
             description = "used_memory of the master (default: 200mb).")
-    private String size = "200mb";
+    private long bytes = 200L << 20;
 
     @Option(
             names = "--value-size",
             paramLabel = "SIZE",
+            converter = SizeOption.WithUnit.class,
             description = "Size of each value (default: 500b).")
-    private String valueSize = "500b";
+    private long valueBytes = 500;
 
     @Option(
             names = "--check",
             paramLabel = "SIZE",
+            converter = SizeOption.WithUnit.class,
             description =
                     "Then measures once at this size, such as 2gb, and compares with the predictions.")
-    private Optional<String> checkSize = Optional.empty();
+    private Optional<Long> checkBytes = Optional.empty();
 
     @Option(
             names = "--server",
@@ -106,12 +110,13 @@ public final class CalibrateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        long bytes = parseSize("--size", size);
-        Optional<Long> checkBytes = checkSize.map(text -> parseSize("--check", text));
-        long valueBytes = SizeOption.parse("--value-size", valueSize);
+        checkSize("--size", bytes);
+        checkBytes.ifPresent(size -> checkSize("--check", size));
         if (valueBytes > MAX_VALUE_SIZE)
             throw CommandFailedException.usage(
-                    "--value-size must be at most 1mb, but was " + valueSize + ".");
+                    "--value-size must be at most 1mb, but was "
+                            + ByteSizes.format(valueBytes)
+                            + ".");
         ServerProgram program = ServerProgram.probe(server);
         PrintWriter out = spec.commandLine().getOut();
         try (var directory = new WorkDirectory(out)) {
@@ -147,8 +152,7 @@ public final class CalibrateCommand implements Callable<Integer> {
         }
     }
 
-    private static long parseSize(String option, String text) {
-        long bytes = SizeOption.parse(option, text);
+    private static void checkSize(String option, long bytes) {
         long max =
                 ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class)
                                 .getTotalMemorySize()
@@ -156,8 +160,7 @@ public final class CalibrateCommand implements Callable<Integer> {
         if (bytes < MIN_SIZE || bytes > max)
             throw CommandFailedException.usage(
                     "%s must be from 10mb to a third of this machine's memory (%s), but was %s."
-                            .formatted(option, ByteSizes.format(max), text));
-        return bytes;
+                            .formatted(option, ByteSizes.format(max), ByteSizes.format(bytes)));
     }
 
     private static void printRates(DataRates rates, PrintWriter out) {

@@ -18,7 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -42,7 +42,8 @@ import picocli.CommandLine.Spec;
         exitCodeList = {
             "0:the outcomes are the same, and the times within a fifth",
             "1:they are not"
-        })
+        },
+        footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} dev kubernetes --seeds 5"})
 public final class KubernetesCommand implements Callable<Integer> {
 
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -85,7 +86,7 @@ public final class KubernetesCommand implements Callable<Integer> {
         for (FailureMode mode : modes) {
             int first = comparisons.size() * runCount;
             List<Timeline> simulated =
-                    IntStream.rangeClosed(1, options.get(SEEDS))
+                    LongStream.rangeClosed(options.seed(), options.seedRange().to())
                             .mapToObj(seed ->
                                     SimulatedPods.run(mode, program.emulatedVersion(), seed))
                             .toList();

@@ -56,7 +56,8 @@ import picocli.CommandLine.Spec;
             "0:the same failures are fatal in both",
             "1:a failure is fatal in only one",
             "2:invalid input or command line"
-        })
+        },
+        footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} dev review nodes.txt"})
 public final class ReviewExperimentCommand implements Callable<Integer> {
 
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -87,6 +88,8 @@ public final class ReviewExperimentCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        if (options.seed() != 1)
+            throw options.usageError("--seeds must begin with 1, because a review always does.");
         PrintWriter out = spec.commandLine().getOut();
         Deployment cluster = readCluster();
         List<SimulatedFailure> failures =

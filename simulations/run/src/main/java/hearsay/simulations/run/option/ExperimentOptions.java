@@ -4,6 +4,8 @@ import hearsay.simulations.console.IndentedJson;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.realtime.WorldKind;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.sim.SeedsOption;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -74,7 +76,10 @@ public final class ExperimentOptions {
     /// @param description replaces the option's general description
     public ExperimentOptions withOption(NumberOption option, int defaultValue, String description) {
         return add(
-                builder(option, "%s (default: %s).".formatted(description, defaultValue))
+                builder(
+                                option,
+                                "%s (default: %s)."
+                                        .formatted(description, option.format(defaultValue)))
                         .defaultValue(Integer.toString(defaultValue)));
     }
 
@@ -84,11 +89,11 @@ public final class ExperimentOptions {
     }
 
     private static OptionSpec.Builder builder(NumberOption option, String description) {
-        return OptionSpec.builder(option.flag)
-                .paramLabel(option.label)
-                .type(Integer.class)
-                .converters(option::parse)
-                .description(description);
+        var builder =
+                OptionSpec.builder(option.flag).paramLabel(option.label).description(description);
+        return option == NumberOption.SEEDS
+                ? builder.type(SeedsOption.class).converters(new SeedsOption.Converter())
+                : builder.type(Integer.class).converters(option::parse);
     }
 
     /// Adds `--seed`.
@@ -129,7 +134,20 @@ public final class ExperimentOptions {
     }
 
     public Optional<Integer> find(NumberOption option) {
+        if (option == NumberOption.SEEDS) return seeds().map(SeedsOption::count);
         return Optional.ofNullable(option(option.flag).getValue());
+    }
+
+    private Optional<SeedsOption> seeds() {
+        OptionSpec option = options.get(NumberOption.SEEDS.flag);
+        SeedsOption seeds = option == null ? null : option.getValue();
+        if (seeds != null) seeds.checkAgainstSeed(command);
+        return Optional.ofNullable(seeds);
+    }
+
+    /// Returns the seeds of `--seeds`, in a command where that option has a default.
+    public SeedRange seedRange() {
+        return SeedRange.of(seed(), get(NumberOption.SEEDS));
     }
 
     /// Sets the seed, unless the command line has one.
@@ -138,8 +156,10 @@ public final class ExperimentOptions {
             option(SEED).setValue(seed);
     }
 
+    /// Returns the first seed: that of a range in `--seeds`, or else that of `--seed`, or else 1.
     public long seed() {
-        return option(SEED).<Long>getValue();
+        long given = options.containsKey(SEED) ? option(SEED).<Long>getValue() : 1;
+        return seeds().map(seeds -> seeds.first().orElse(given)).orElse(given);
     }
 
     /// Returns the worlds of `--on` in command-line order, without duplicates.
