@@ -37,6 +37,7 @@
                 <include>hearsay/gossip/bus/*</include>
                 <include>hearsay/gossip/model/*</include>
                 <include>hearsay/gossip/routing/HashSlot.java</include>
+                <include>hearsay/rules/*</include>
               </includes>
             </configuration>
           </execution>

@@ -22,7 +22,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <!-- The oldest JUnit that the kit works with. -->
     <oldest.junit.version>5.10.0</oldest.junit.version>
-    <api.classes>hearsay/simulations/junit/*,hearsay/simulations/hosting/*,hearsay/simulations/reply/*,hearsay/client/connection/Reply.class,hearsay/client/connection/Reply$*,hearsay/client/connection/Pretty.class,hearsay/gossip/bus/*,hearsay/gossip/model/*,hearsay/gossip/routing/HashSlot.class,hearsay/node/resp/D*,hearsay/node/resp/Grisu*</api.classes>
+    <api.classes>hearsay/simulations/junit/*,hearsay/simulations/hosting/*,hearsay/simulations/reply/*,hearsay/client/connection/Reply.class,hearsay/client/connection/Reply$*,hearsay/client/connection/Pretty.class,hearsay/gossip/bus/*,hearsay/gossip/model/*,hearsay/gossip/routing/HashSlot.class,hearsay/rules/*,hearsay/node/resp/D*,hearsay/node/resp/Grisu*</api.classes>
   </properties>
 
   <dependencies>
@@ -238,6 +238,7 @@
                     <include>hearsay/gossip/bus/*</include>
                     <include>hearsay/gossip/model/*</include>
                     <include>hearsay/gossip/routing/HashSlot.java</include>
+                    <include>hearsay/rules/*</include>
                   </includes>
                 </resource>
                 <resource>

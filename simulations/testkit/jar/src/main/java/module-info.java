@@ -15,6 +15,7 @@ module hearsay.testkit {
     exports hearsay.client.connection;
     exports hearsay.gossip.bus;
     exports hearsay.gossip.model;
+    exports hearsay.rules;
 
     // Exported only for the nodes, whose class loader puts them in an unnamed module.
     exports hearsay.gossip.routing;

@@ -60,8 +60,6 @@ public final class Election {
         record RecordEvent(ClusterLogEvent event) implements Effect {}
     }
 
-    private static final long MIN_TIMEOUT_MILLIS = 2_000;
-
     private final RandomGenerator random;
     private final Rules rules;
     private final StalledFailoverLog stallLog = new StalledFailoverLog();
@@ -143,12 +141,8 @@ public final class Election {
 
     private List<Effect> schedule(ElectionInputs inputs, long nowMillis) {
         int rank = inputs.manualPending() ? 0 : inputs.rank();
-        var delay = rules.electionDelay(inputs.nodeTimeoutMillis());
         long delayMillis =
-                inputs.manualPending() || skipsDelay(inputs)
-                        ? 0
-                        : delay.of(rank, inputs.offset(), random.nextInt(delay.random()))
-                                + inputs.priorityDelayMillis();
+                inputs.manualPending() || skipsDelay(inputs) ? 0 : drawDelayMillis(inputs);
         long priorityDelayMillis = inputs.manualPending() ? 0 : inputs.priorityDelayMillis();
         lateVoteCount = 0;
         state = new Delayed(nowMillis + delayMillis, rank, priorityDelayMillis);
@@ -159,6 +153,12 @@ public final class Election {
         effects.add(new Effect.AnnounceOffset());
         if (delayMillis == 0) effects.addAll(requestVotes(nowMillis, inputs));
         return effects;
+    }
+
+    private long drawDelayMillis(ElectionInputs inputs) {
+        var delay = rules.electionDelay(inputs.nodeTimeoutMillis());
+        return delay.of(inputs.rank(), inputs.offset(), random.nextInt(delay.random()))
+                + inputs.priorityDelayMillis();
     }
 
     private boolean skipsDelay(ElectionInputs inputs) {
@@ -197,7 +197,10 @@ public final class Election {
         } else if (nowMillis - startsAt > timeoutMillis(inputs)) {
             effects.addAll(
                     expire(
-                            new Expired(startsAt + 2 * timeoutMillis(inputs), 0, 0),
+                            new Expired(
+                                    startsAt + rules.electionRetryMillis(timeoutMillis(inputs)),
+                                    0,
+                                    0),
                             inputs,
                             nowMillis));
         } else {
@@ -209,7 +212,7 @@ public final class Election {
     private List<Effect> requestVotes(long startedAtMillis, ElectionInputs inputs) {
         long epoch = rules.epochOfElection(inputs.currentEpoch());
         long expiresAt = startedAtMillis + timeoutMillis(inputs);
-        long retryAt = startedAtMillis + 2 * timeoutMillis(inputs);
+        long retryAt = startedAtMillis + rules.electionRetryMillis(timeoutMillis(inputs));
         requestedEpoch = epoch;
         state = new AwaitingVotes(epoch, expiresAt, retryAt, List.of());
         return List.of(
@@ -251,7 +254,7 @@ public final class Election {
         return effects;
     }
 
-    private static long timeoutMillis(ElectionInputs inputs) {
-        return Math.max(2 * inputs.nodeTimeoutMillis(), MIN_TIMEOUT_MILLIS);
+    private long timeoutMillis(ElectionInputs inputs) {
+        return rules.electionTimeoutMillis(inputs.nodeTimeoutMillis());
     }
 }

@@ -19,8 +19,6 @@ import hearsay.gossip.view.Node;
 public final class ClusterHealth {
 
     private static final long WRITABLE_DELAY_MILLIS = 2_000;
-    private static final long MIN_REJOIN_DELAY_MILLIS = 500;
-    private static final long MAX_REJOIN_DELAY_MILLIS = 5_000;
 
     private long firstUpdateAt = Node.NEVER;
     private long lastInMinorityAt = Node.NEVER;
@@ -46,9 +44,10 @@ public final class ClusterHealth {
         boolean ok = hasMajority && (!requireFullCoverage || counts.coveredSlots() == Slot.COUNT);
 
         if (ok == view.ok) return false;
-        long rejoinDelayMillis =
-                Math.clamp(nodeTimeoutMillis, MIN_REJOIN_DELAY_MILLIS, MAX_REJOIN_DELAY_MILLIS);
-        if (ok && isMaster && nowMillis - lastInMinorityAt < rejoinDelayMillis) return false;
+        boolean isRejoining = ok && isMaster && lastInMinorityAt != Node.NEVER;
+        if (isRejoining
+                && nowMillis - lastInMinorityAt < view.rules.rejoinDelayMillis(nodeTimeoutMillis))
+            return false;
         view.ok = ok;
         return true;
     }

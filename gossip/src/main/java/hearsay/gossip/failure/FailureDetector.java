@@ -24,12 +24,6 @@ import hearsay.gossip.view.Node;
 /// Source: Redis Cluster specification, "Failure detection".
 public final class FailureDetector {
 
-    /// Lifetime of a failure report, in node timeouts.
-    private static final int FAIL_REPORT_VALIDITY_MULT = 2;
-
-    /// Number of node timeouts after which a failed master that was not replaced may be cleared.
-    private static final int FAIL_UNDO_TIME_MULT = 2;
-
     private FailureDetector() {}
 
     /// Flags an unresponsive node as PFAIL.
@@ -51,10 +45,12 @@ public final class FailureDetector {
     public static boolean failOnQuorum(
             ClusterView view, Node node, long nowMillis, long nodeTimeoutMillis) {
         if (!node.isSuspected()) return false;
-        if (reportCount(node, nowMillis, nodeTimeoutMillis) < reportsNeeded(view)) return false;
+        if (reportCount(view.rules, node, nowMillis, nodeTimeoutMillis) < reportsNeeded(view))
+            return false;
         if (view.rules.has(Difference.FORMER_MASTERS_REPORTS_ARE_DROPPED)) {
             for (Node other : view.nodes) if (!other.isVoter()) node.removeFailureReport(other);
-            if (reportCount(node, nowMillis, nodeTimeoutMillis) < reportsNeeded(view)) return false;
+            if (reportCount(view.rules, node, nowMillis, nodeTimeoutMillis) < reportsNeeded(view))
+                return false;
         }
         node.markFailed(nowMillis);
         return true;
@@ -68,8 +64,8 @@ public final class FailureDetector {
         return view.rules.suspicionsNeeded(view.voterCount) - (countsItself ? 1 : 0);
     }
 
-    public static int reportCount(Node node, long nowMillis, long nodeTimeoutMillis) {
-        return node.countFailureReports(nowMillis, FAIL_REPORT_VALIDITY_MULT * nodeTimeoutMillis);
+    public static int reportCount(Rules rules, Node node, long nowMillis, long nodeTimeoutMillis) {
+        return node.countFailureReports(nowMillis, rules.reportLifetimeMillis(nodeTimeoutMillis));
     }
 
     /// The effect of a PONG from a suspected or failed node.
@@ -85,13 +81,15 @@ public final class FailureDetector {
         MASTER_NOT_REPLACED
     }
 
-    public static Recovery tryRecover(Node node, long nowMillis, long nodeTimeoutMillis) {
-        var recovery = recoveryOf(node, nowMillis, nodeTimeoutMillis);
+    public static Recovery tryRecover(
+            Rules rules, Node node, long nowMillis, long nodeTimeoutMillis) {
+        var recovery = recoveryOf(rules, node, nowMillis, nodeTimeoutMillis);
         if (recovery != Recovery.NONE) node.setHealth(Health.OK);
         return recovery;
     }
 
-    private static Recovery recoveryOf(Node node, long nowMillis, long nodeTimeoutMillis) {
+    private static Recovery recoveryOf(
+            Rules rules, Node node, long nowMillis, long nodeTimeoutMillis) {
         return switch (node.health()) {
             case OK -> Recovery.NONE;
             case PFAIL -> Recovery.UNSUSPECTED;
@@ -99,7 +97,7 @@ public final class FailureDetector {
                 if (node.isReplica()) yield Recovery.REPLICA;
                 if (node.slots().isEmpty()) yield Recovery.MASTER_WITHOUT_SLOTS;
                 boolean undoTimeElapsed =
-                        nowMillis - node.failedAt() > FAIL_UNDO_TIME_MULT * nodeTimeoutMillis;
+                        nowMillis - node.failedAt() > rules.failUndoDelayMillis(nodeTimeoutMillis);
                 yield node.isMaster() && undoTimeElapsed
                         ? Recovery.MASTER_NOT_REPLACED
                         : Recovery.NONE;

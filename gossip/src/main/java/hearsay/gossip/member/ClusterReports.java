@@ -49,7 +49,8 @@ final class ClusterReports {
     int countFailureReports(String id) {
         var node = state.view.node(id);
         if (node == null) throw ClusterCommandException.unknownNode(id);
-        return FailureDetector.reportCount(node, state.now, state.settings.nodeTimeoutMillis());
+        return FailureDetector.reportCount(
+                state.view.rules, node, state.now, state.settings.nodeTimeoutMillis());
     }
 
     String info() {

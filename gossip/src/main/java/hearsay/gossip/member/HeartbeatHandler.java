@@ -200,7 +200,8 @@ final class HeartbeatHandler {
 
     private void recoverNode(Node node) {
         var recovery =
-                FailureDetector.tryRecover(node, state.now, state.settings.nodeTimeoutMillis());
+                FailureDetector.tryRecover(
+                        state.view.rules, node, state.now, state.settings.nodeTimeoutMillis());
         switch (recovery) {
             case NONE -> {
                 return;
@@ -565,7 +566,8 @@ final class HeartbeatHandler {
     /// Returns whether the node has no pending PING and no failure reports.
     private boolean hasNoPingOrReports(Node node) {
         if (node.pingSent() != 0) return false;
-        return FailureDetector.reportCount(node, state.now, state.settings.nodeTimeoutMillis())
+        return FailureDetector.reportCount(
+                        state.view.rules, node, state.now, state.settings.nodeTimeoutMillis())
                 == 0;
     }
 

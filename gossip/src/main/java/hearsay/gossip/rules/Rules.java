@@ -28,6 +28,9 @@ public class Rules {
     protected static final int MIN_GOSSIP_ENTRIES = 3;
 
     private static final int NODES_PER_ENTRY = 10;
+    private static final long MIN_ELECTION_TIMEOUT_MILLIS = 2_000;
+    private static final long MIN_REJOIN_DELAY_MILLIS = 500;
+    private static final long MAX_REJOIN_DELAY_MILLIS = 5_000;
 
     private final Set<Difference> differences;
 
@@ -37,6 +40,10 @@ public class Rules {
 
     Rules(Set<Difference> differences) {
         this.differences = differences;
+    }
+
+    Rules(Rules sameVersion) {
+        this(sameVersion.differences);
     }
 
     /// Returns the rules of a server with these differences from Redis 7.2.
@@ -107,6 +114,17 @@ public class Rules {
         return true;
     }
 
+    /// Returns how long a failure report counts.
+    public long reportLifetimeMillis(long nodeTimeoutMillis) {
+        return 2 * nodeTimeoutMillis;
+    }
+
+    /// Returns how long a master with slots stays FAIL although it answers again. Its replicas may
+    /// be about to take over.
+    public long failUndoDelayMillis(long nodeTimeoutMillis) {
+        return 2 * nodeTimeoutMillis;
+    }
+
     // ---- Candidates ("Replica election and promotion", "Replica rank"). ----
 
     /// Returns whether a replica has been disconnected from its master for too long to replace it,
@@ -139,6 +157,16 @@ public class Rules {
         return has(Difference.FAILED_MASTERS_ARE_RANKED)
                 ? electionDelay(nodeTimeoutMillis).fixedMillis()
                 : 0;
+    }
+
+    /// Returns how long a candidate waits for votes.
+    public long electionTimeoutMillis(long nodeTimeoutMillis) {
+        return Math.max(2 * nodeTimeoutMillis, MIN_ELECTION_TIMEOUT_MILLIS);
+    }
+
+    /// Returns the time from the start of a failed election until the next one is scheduled.
+    public long electionRetryMillis(long electionTimeoutMillis) {
+        return 2 * electionTimeoutMillis;
     }
 
     /// Returns the epoch of a new attempt: one more than the greatest that the candidate has seen.
@@ -263,6 +291,12 @@ public class Rules {
     /// some.
     public boolean migratesReplicasToPromoted() {
         return true;
+    }
+
+    /// Returns how long a master that was in the minority waits before it serves again, so that
+    /// news of a failover reaches it before writes do.
+    public long rejoinDelayMillis(long nodeTimeoutMillis) {
+        return Math.clamp(nodeTimeoutMillis, MIN_REJOIN_DELAY_MILLIS, MAX_REJOIN_DELAY_MILLIS);
     }
 
     /// Returns whether a node may serve clients. It must reach a majority of the masters, because

@@ -101,10 +101,13 @@ class FailureDetectorTest {
     void failure_reports_expire_after_two_timeouts() {
         silentNode.addFailureReport(firstReporter, NOW);
         silentNode.addFailureReport(secondReporter, NOW + 500);
-        assertThat(FailureDetector.reportCount(silentNode, NOW + 2 * T, T)).isEqualTo(2);
-        assertThat(FailureDetector.reportCount(silentNode, NOW + 2 * T + 1, T)).isEqualTo(1);
+        assertThat(FailureDetector.reportCount(Rules.REDIS, silentNode, NOW + 2 * T, T))
+                .isEqualTo(2);
+        assertThat(FailureDetector.reportCount(Rules.REDIS, silentNode, NOW + 2 * T + 1, T))
+                .isEqualTo(1);
         silentNode.addFailureReport(firstReporter, NOW + 2 * T + 2);
-        assertThat(FailureDetector.reportCount(silentNode, NOW + 2 * T + 501, T)).isEqualTo(1);
+        assertThat(FailureDetector.reportCount(Rules.REDIS, silentNode, NOW + 2 * T + 501, T))
+                .isEqualTo(1);
     }
 
     @Test
@@ -115,7 +118,7 @@ class FailureDetectorTest {
         assertThat(silentNode.removeFailureReport(firstReporter)).isTrue();
         assertThat(silentNode.removeFailureReport(firstReporter)).isFalse();
         view.remove(secondReporter);
-        assertThat(FailureDetector.reportCount(silentNode, NOW, T)).isZero();
+        assertThat(FailureDetector.reportCount(Rules.REDIS, silentNode, NOW, T)).isZero();
     }
 
     @Test
@@ -147,7 +150,7 @@ class FailureDetectorTest {
     }
 
     private Recovery recover(long now) {
-        return FailureDetector.tryRecover(silentNode, now, T);
+        return FailureDetector.tryRecover(Rules.REDIS, silentNode, now, T);
     }
 
     private static Node node(char name, boolean myself) {

@@ -30,9 +30,6 @@ final class FailoverCoordinator {
             DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss yyyy", Locale.ROOT)
                     .withZone(ZoneOffset.UTC);
 
-    /// Minimum interval between two attempts, in multiples of failover-timeout.
-    private static final int RETRY_TIMEOUT_FACTOR = 2;
-
     private final SentinelCore core;
     private final InstanceConnections connections;
     private final LeaderElections elections;
@@ -63,7 +60,7 @@ final class FailoverCoordinator {
         if (!master.isObjectivelyDown() || master.failover.isInProgress()) return false;
         long notBeforeMillis =
                 master.lastFailoverAttemptMillis
-                        + master.failoverTimeoutMillis * RETRY_TIMEOUT_FACTOR;
+                        + core.rules.retryMillis(master.failoverTimeoutMillis);
         if (core.now < notBeforeMillis) {
             logDelay(master, notBeforeMillis);
             return false;
@@ -110,7 +107,8 @@ final class FailoverCoordinator {
         var election = elections.countVotes(master, attempt.epoch());
         if (!core.rules.canPromote(election.isElected(), attempt.forced())) {
             long timeoutMillis =
-                    Math.min(core.periods.electionTimeout(), master.failoverTimeoutMillis);
+                    core.rules.electionTimeoutMillis(
+                            core.periods.electionTimeout(), master.failoverTimeoutMillis);
             if (core.now - master.lastFailoverAttemptMillis > timeoutMillis) {
                 abort(master, "-failover-abort-not-elected");
             }

@@ -55,7 +55,7 @@ final class SentinelCore {
             SentinelRules rules,
             long nowMillis) {
         this.globalSettings = settings;
-        this.periods = periods;
+        this.periods = rules.initialPeriods(periods);
         this.machine = machine;
         this.random = random;
         this.rules = rules;

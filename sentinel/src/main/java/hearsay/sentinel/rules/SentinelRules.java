@@ -1,6 +1,7 @@
 package hearsay.sentinel.rules;
 
 import hearsay.gossip.version.Difference;
+import hearsay.sentinel.model.Periods;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
@@ -53,9 +54,18 @@ public class SentinelRules {
         this.differences = differences;
     }
 
+    SentinelRules(SentinelRules sameVersion) {
+        this(sameVersion.differences);
+    }
+
     /// Returns whether the Sentinel's version has this difference from Redis 7.2.
     public final boolean has(Difference difference) {
         return differences.contains(difference);
+    }
+
+    /// Returns the periods with which a Sentinel starts.
+    public Periods initialPeriods(Periods defaults) {
+        return defaults;
     }
 
     // ---- Failure detection ("SDOWN and ODOWN failure state"). ----
@@ -117,6 +127,16 @@ public class SentinelRules {
     /// epoch. If the quorum exceeds the majority, the votes must reach it too.
     public boolean isElected(int votes, int voters, int quorum) {
         return votes >= voters / 2 + 1 && votes >= quorum;
+    }
+
+    /// Returns how long a candidate waits for votes.
+    public long electionTimeoutMillis(long maxMillis, long failoverTimeoutMillis) {
+        return Math.min(maxMillis, failoverTimeoutMillis);
+    }
+
+    /// Returns the time from a failover attempt, or a vote for another's, until the next attempt.
+    public long retryMillis(long failoverTimeoutMillis) {
+        return 2 * failoverTimeoutMillis;
     }
 
     /// Returns whether a Sentinel may promote a replica: only if it was elected or an operator

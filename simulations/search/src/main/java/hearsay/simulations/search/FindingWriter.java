@@ -35,7 +35,8 @@ final class FindingWriter {
     private final Path directory;
     private final List<String> serverArguments;
 
-    /// @param serverArguments the options that name the servers on a command line
+    /// @param serverArguments the options that name the servers and the user's classes on a command
+    ///   line
     FindingWriter(Path directory, List<String> serverArguments) {
         this.directory = directory;
         this.serverArguments = serverArguments;
@@ -124,7 +125,8 @@ final class FindingWriter {
         %s\
         """
                 .formatted(
-                        String.join(" and ", result.scenario().world().servers().describe()),
+                        String.join(" and ", result.scenario().world().servers().describe())
+                                + result.scenario().world().describeRules(),
                         violation.invariant().description(),
                         result.eventLog().names().replaceIds(violation.text()),
                         result.seed(),

@@ -4,11 +4,13 @@ import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.check.Invariant;
 import hearsay.simulations.check.InvariantResult;
+import hearsay.simulations.check.MetricId;
 import hearsay.simulations.runner.Exploration;
 import hearsay.simulations.runner.LocalExplorer;
 import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFormatter;
+import hearsay.simulations.world.RulesPlan;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -44,6 +46,7 @@ final class Search implements Exploration {
 
     private final Plan plan;
     private final ServerPlan servers;
+    private final Optional<RulesPlan> rules;
     private final Journal journal;
     private final FindingWriter findings;
     private final Optional<RealTimeCheck> realTime;
@@ -61,11 +64,13 @@ final class Search implements Exploration {
     private long probeCount;
     private long trialCount;
     private long reportedMillis;
+    private boolean hasConsultedRules;
 
     /// @param earlier the lines of the journal from before an interruption
     Search(
             Plan plan,
             ServerPlan servers,
+            Optional<RulesPlan> rules,
             Journal journal,
             List<Journal.Line> earlier,
             FindingWriter findings,
@@ -73,6 +78,7 @@ final class Search implements Exploration {
             Consumer<String> progress) {
         this.plan = plan;
         this.servers = servers;
+        this.rules = rules;
         this.journal = journal;
         this.findings = findings;
         this.realTime = realTime;
@@ -107,6 +113,8 @@ final class Search implements Exploration {
         List<String> gaps = new ArrayList<>(failures.keySet());
         if (tally.runCount() == 0)
             gaps.add("No run was completed. Give the search more time with --for.");
+        else if (!hasConsultedRules && failures.isEmpty())
+            rules.map(RulesPlan::neverConsulted).ifPresent(gaps::add);
         return Verdict.of(violations, gaps);
     }
 
@@ -137,14 +145,14 @@ final class Search implements Exploration {
     }
 
     private Probe start(Run run) {
-        var probe = new Probe(++probeCount, ScenarioFormatter.of(run.trial().toScenario()));
+        var probe = new Probe(++probeCount, textOf(run.trial()));
         started.put(probe.number(), run);
         return probe;
     }
 
     @Override
     public void onComplete(SeedResult result) {
-        Run run = take(result.seed());
+        Run run = take(result);
         Optional<Symptom> symptom = Symptom.of(result.failedVerdicts());
         if (!result.isOfCompletedProbe() && symptom.isEmpty()) {
             onFailure(run.trial(), describeFailure(result));
@@ -158,8 +166,9 @@ final class Search implements Exploration {
         }
     }
 
-    private synchronized Run take(long number) {
-        return Objects.requireNonNull(started.remove(number));
+    private synchronized Run take(SeedResult result) {
+        hasConsultedRules |= MetricId.RULE_CALLS.find(result.metrics()).orElse(0) > 0;
+        return Objects.requireNonNull(started.remove(result.seed()));
     }
 
     private boolean has(Trial trial, Symptom symptom) {
@@ -168,8 +177,12 @@ final class Search implements Exploration {
 
     /// Returns a trial's scenario as an agent reads it.
     private Scenario scenarioOf(Trial trial) {
-        return LocalExplorer.scenarioOf(
-                new Probe(0, ScenarioFormatter.of(trial.toScenario())), servers);
+        return LocalExplorer.scenarioOf(new Probe(0, textOf(trial)), servers);
+    }
+
+    private String textOf(Trial trial) {
+        Scenario scenario = trial.toScenario();
+        return ScenarioFormatter.of(scenario.withWorld(scenario.world().withRules(rules)));
     }
 
     private static String describeFailure(SeedResult result) {

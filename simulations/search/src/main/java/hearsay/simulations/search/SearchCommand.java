@@ -8,17 +8,23 @@ import hearsay.simulations.console.TimeOption;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.hosts.HostExplorer;
 import hearsay.simulations.runner.Explorer;
+import hearsay.simulations.runner.Fingerprint;
 import hearsay.simulations.runner.LocalExplorer;
 import hearsay.simulations.runner.WorldPool;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
+import hearsay.simulations.sim.ClassPathOption;
 import hearsay.simulations.sim.ServerOption;
+import hearsay.simulations.world.RulesPlan;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
@@ -110,6 +116,14 @@ public final class SearchCommand implements Callable<Integer> {
             description = "Does not repeat the findings of a real server in real time.")
     private boolean skipsRealTime;
 
+    @Option(
+            names = "--set",
+            paramLabel = "rules=CLASS",
+            description = "Searches the model with your changes to the protocol.")
+    private Map<String, String> settings = new LinkedHashMap<>();
+
+    @Mixin private ClassPathOption classPath = new ClassPathOption();
+
     @Mixin JsonOption jsonOption = new JsonOption();
 
     @Override
@@ -130,7 +144,7 @@ public final class SearchCommand implements Callable<Integer> {
                                         runOn.isPresent() ? Integer.MAX_VALUE : WorldPool.CORES));
         Optional<String> problem = OutputPath.findWriteProblem(directory);
         if (problem.isPresent()) throw usageError("--out: " + problem.get() + ".");
-        Scenario example = servers.applyTo(ScenarioCatalogue.scenario("calm"));
+        Scenario example = servers.applyTo(loadExample());
         ServerPlan serverPlan =
                 new ServerPlan(
                         example.world().servers().initial().stream()
@@ -153,8 +167,17 @@ public final class SearchCommand implements Callable<Integer> {
             Explorer explorer,
             int threads)
             throws IOException, InterruptedException {
-        String subject = String.join(" and ", serverPlan.describe());
-        var findings = new FindingWriter(directory, servers.toArguments());
+        String subject =
+                String.join(" and ", serverPlan.describe()) + example.world().describeRules();
+        Optional<RulesPlan> rules = example.world().rules();
+        // The findings of a class say nothing about its next version.
+        String build =
+                rules.isEmpty()
+                        ? ""
+                        : ", compiled as " + Fingerprint.ofClasses(classPath.entries());
+        var arguments = new ArrayList<>(servers.toArguments());
+        arguments.addAll(classPath.toArguments());
+        var findings = new FindingWriter(directory, arguments);
         PrintWriter errors = spec.commandLine().getErr();
         Consumer<String> progress = line -> errors.printf("%s%n", line).flush();
         Optional<RealTimeCheck> realTime =
@@ -167,8 +190,9 @@ public final class SearchCommand implements Callable<Integer> {
                 new Search(
                         plan,
                         serverPlan,
+                        rules,
                         journal,
-                        journal.open(subject),
+                        journal.open(subject + build),
                         findings,
                         realTime,
                         progress);
@@ -194,6 +218,29 @@ public final class SearchCommand implements Callable<Integer> {
         }
         report.run();
         return search.verdict().exitCode();
+    }
+
+    /// Returns a scenario with the rules that all trials get.
+    private Scenario loadExample() {
+        for (String name : settings.keySet())
+            if (!name.equals(RulesPlan.KEY))
+                throw usageError(
+                        "--set: a search draws its own settings, so it cannot set %s; expected rules."
+                                .formatted(name));
+        classPath.install();
+        Scenario calm = ScenarioCatalogue.scenario("calm");
+        Optional<RulesPlan> rules;
+        try {
+            rules = Optional.ofNullable(settings.get(RulesPlan.KEY)).flatMap(RulesPlan::parse);
+        } catch (IllegalArgumentException e) {
+            throw usageError("--set rules: " + e.getMessage() + ".");
+        }
+        if (rules.isPresent() && runOn.isPresent())
+            throw usageError("Classes from --class-path run only on this machine; remove --on.");
+        if (rules.isPresent() && !rules.get().ports().isEmpty())
+            throw usageError(
+                    "--set rules: each trial has other ports; expected @masters or @replicas.");
+        return calm.withWorld(calm.world().withRules(rules));
     }
 
     private Explorer parseExplorer() {

@@ -33,7 +33,7 @@ final class SearchReport {
         search.failures()
                 .forEach((reason, count) ->
                         out.printf("%n%s runs could not be judged: %s%n", count, reason));
-        if (tally.runCount() == 0)
+        if (search.verdict().gaps().size() > search.failures().size())
             out.println("Inconclusive: " + search.verdict().gaps().getLast());
         out.flush();
     }

@@ -24,6 +24,7 @@ public record MetricId(String name, String unit) {
     public static final MetricId NEEDLESS_FAILOVERS    = register(count("needless failovers"));
     public static final MetricId ELECTIONS             = register(count("elections"));
     public static final MetricId REFUSED_VOTES         = register(count("refused votes"));
+    public static final MetricId RULE_CALLS            = register(count("calls of custom rules"));
 
     // Clients.
     public static final MetricId OPERATIONS            = register(count("operations"));

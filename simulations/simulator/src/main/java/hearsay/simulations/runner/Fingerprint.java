@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
@@ -52,12 +53,21 @@ public final class Fingerprint {
 
     /// @param paths executables, jars or directories
     public static String ofFiles(List<Path> paths) throws IOException {
+        // With `--class-path .`, an experiment's own output is below the directory.
+        return ofFiles(paths, Fingerprint::isOutput);
+    }
+
+    /// Covers jars, and only the class files in directories.
+    public static String ofClasses(List<Path> paths) throws IOException {
+        return ofFiles(paths, file -> !file.toString().endsWith(".class"));
+    }
+
+    private static String ofFiles(List<Path> paths, Predicate<Path> isIgnored) throws IOException {
         var listing = new StringBuilder();
         for (Path path : paths)
             try (Stream<Path> files = Files.walk(path, FileVisitOption.FOLLOW_LINKS)) {
                 for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-                    // With `--class-path .`, an experiment's own output is below the directory.
-                    if (!file.equals(path) && isOutput(file)) continue;
+                    if (!file.equals(path) && isIgnored.test(file)) continue;
                     listing.append(path.relativize(file))
                             .append(' ')
                             .append(checksumsOf(file))

@@ -4,6 +4,7 @@ import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.check.Invariant;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.story.BadStory;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
@@ -17,9 +18,13 @@ public record LocalSeedRunner(LongFunction<RunResult> run) {
             new Invariant("runs-to-its-end", "The simulator itself does not fail.");
 
     /// Runs one seed. If the simulator fails, the verdict is unknown and the other seeds continue.
+    ///
+    /// @throws BadStory if the run shows that the user's input is invalid
     public SeedResult runSeed(long seed) {
         try {
             return SeedResult.of(run.apply(seed));
+        } catch (BadStory invalid) {
+            throw invalid;
         } catch (RuntimeException | StackOverflowError | AssertionError e) {
             return failed(seed, e);
         }
@@ -36,7 +41,8 @@ public record LocalSeedRunner(LongFunction<RunResult> run) {
     }
 
     private static String describeFailure(Throwable e) {
-        if (e instanceof ServerException) return String.valueOf(e.getMessage());
+        if (e instanceof ServerException || e instanceof BadStory)
+            return String.valueOf(e.getMessage());
         var text = new StringBuilder("the simulator failed: ").append(e);
         StackTraceElement[] stack = e.getStackTrace();
         for (int i = 0; i < Math.min(stack.length, 5); i++)

@@ -6,6 +6,7 @@ import hearsay.simulations.answer.Uncertainty;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Metric;
+import hearsay.simulations.check.MetricId;
 import hearsay.simulations.scenario.RunResult;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,9 @@ public record SeedResult(
         return new SeedResult(
                 number,
                 failedVerdictsOf(result),
-                List.of(),
+                result.metrics().stream()
+                        .filter(metric -> metric.name().equals(MetricId.RULE_CALLS.name()))
+                        .toList(),
                 result.hash(),
                 result.nanos(),
                 Optional.empty());

@@ -28,6 +28,7 @@ public record Variant(
 
     public static Variant of(Scenario scenario, SeedRange seeds) {
         scenario.schedule().requireOneCase();
+        scenario.world().requireApplicableRules();
         boolean isStrict = !scenario.criteria().limits().isEmpty() && isStrictMode();
         Scenario judged =
                 isStrict

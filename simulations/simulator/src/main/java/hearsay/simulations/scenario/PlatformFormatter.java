@@ -23,6 +23,9 @@ final class PlatformFormatter {
     static List<String> lines(Platform platform) {
         List<String> lines = new ArrayList<>();
         if (platform.isStandalone()) lines.add("standalone = yes");
+        platform.rules()
+                .ifPresent(
+                        rules -> lines.add("rules = " + ConfigUtil.quoteString(rules.toString())));
         platform.data().ifPresent(data -> lines.add(format(data)));
         List<String> notes = platform.original().notes();
         if (!notes.isEmpty())

@@ -45,6 +45,7 @@ public final class RealServers {
                         .withNamed(scenario.world().servers().named());
         if (!servers.hasRealServers()) return scenario;
         WorldPlan world = scenario.world().withServers(servers);
+        world.requireApplicableRules();
         List<String> problems = findProblems(scenario, servers);
         scenario.allFaults()
                 .forEach(each -> checkRestart(each.fault(), each.target(), world, problems));

@@ -91,6 +91,11 @@ public record RunResult(
         List<String> gaps = new ArrayList<>(coverage.findGaps());
         gaps.addAll(workerGaps);
         gaps.addAll(steps.gaps());
+        world.rulesMonitor()
+                .ifPresent(rules -> {
+                    metrics.add(MetricId.RULE_CALLS.of(rules.callCount()));
+                    gaps.addAll(rules.gaps());
+                });
         RunCoverageCheck.describeRejectedClientFaults(testbed).ifPresent(gaps::add);
         List<String> caveats = new ArrayList<>(world.caveats());
         caveats.addAll(steps.warnings());

@@ -11,6 +11,7 @@ import hearsay.simulations.world.Layout;
 import hearsay.simulations.world.Location;
 import hearsay.simulations.world.ManagedPlan;
 import hearsay.simulations.world.ObservedNode;
+import hearsay.simulations.world.RulesPlan;
 import hearsay.simulations.world.SentinelPlan;
 import hearsay.simulations.world.WorldPlan;
 import java.time.Duration;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
 ///   nodes { 7000 { slots = 0-9999 } }  see NodesReader
 ///   like = "nodes.txt"                 see ClusterModelReader
 ///   version = redis-7.2
+///   rules = redis                      or a class; see RulesPlan
 ///   heartbeats = exact                 or fast, the default from 80 nodes
 ///   redis-conf { appendonly = yes }    see DirectiveReader
 ///   network {
@@ -180,6 +182,7 @@ final class WorldReader {
         var platform =
                 PlatformReader.read(world, sentinelCount == 0 && !world.has("managed"))
                         .withStandalone(isStandalone)
+                        .withRules(world.read(RulesPlan.KEY, defaults.rules(), RulesPlan::parse))
                         .copying(
                                 ClusterModelReader.originalOf(
                                         model, world, nodeTimeout, statedDirectives));

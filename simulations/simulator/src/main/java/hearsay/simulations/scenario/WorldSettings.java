@@ -2,12 +2,16 @@ package hearsay.simulations.scenario;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
+import hearsay.gossip.rules.RuleName;
 import hearsay.node.config.Directives;
+import hearsay.simulations.world.RulesPlan;
 import java.util.Map;
 import java.util.Optional;
 
 /// Lets `--set` and `--sweep` change the world of a scenario that has no parameter for it.
 public final class WorldSettings {
+    private static final String BUILT_IN_RULES = "world.redis-conf.hearsay-rules";
+
     private WorldSettings() {}
 
     /// Returns the key that a name stands for; empty for a parameter and for an unknown name.
@@ -15,7 +19,8 @@ public final class WorldSettings {
         if (parameters.root().containsKey(name)) return Optional.empty();
         if (name.matches("world(\\.[\\w-]+)+")) return Optional.of(name);
         return switch (name) {
-            case "version", "like", "places", "node-timeout" -> Optional.of("world." + name);
+            case "version", "like", "places", "node-timeout", RulesPlan.KEY ->
+                    Optional.of("world." + name);
             case "lasts", Schedule.EACH, Schedule.ENDS_WHEN_HEALTHY, Schedule.PAIRED_FAULTS ->
                     Optional.of(name);
             case "cluster-node-timeout" -> Optional.of("world.node-timeout");
@@ -29,7 +34,8 @@ public final class WorldSettings {
     }
 
     static Config apply(Config scenario, Map<String, String> settings, Config parameters) {
-        Config changed = scenario;
+        Config changed =
+                parameters.hasPath(RulesPlan.KEY) ? redirectRules(scenario, settings) : scenario;
         for (var setting : settings.entrySet()) {
             Optional<String> path = pathOf(setting.getKey(), parameters);
             boolean isMillis =
@@ -44,5 +50,20 @@ public final class WorldSettings {
                                         "--set " + setting.getKey()));
         }
         return changed;
+    }
+
+    /// Exhibits and some scenarios pass a parameter `rules` to `hearsay-rules`. A class that is
+    /// given for that parameter takes the place of the built-in variant.
+    private static Config redirectRules(Config scenario, Map<String, String> settings) {
+        String value = settings.getOrDefault(RulesPlan.KEY, "");
+        boolean isClass =
+                value.matches(".*[.A-Z].*")
+                        && RuleName.configNames().stream().noneMatch(value::equalsIgnoreCase);
+        if (!isClass
+                || !scenario.hasPath(BUILT_IN_RULES)
+                || !value.equals(scenario.getAnyRef(BUILT_IN_RULES))) return scenario;
+        return scenario.withValue("world." + RulesPlan.KEY, scenario.getValue(BUILT_IN_RULES))
+                .withValue(
+                        BUILT_IN_RULES, ConfigValueFactory.fromAnyRef(RuleName.REDIS.configName()));
     }
 }

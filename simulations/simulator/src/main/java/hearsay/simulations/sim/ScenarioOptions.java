@@ -1,13 +1,12 @@
 package hearsay.simulations.sim;
 
 import hearsay.simulations.check.Invariants;
+import hearsay.simulations.console.ShellQuoting;
 import hearsay.simulations.report.CommandLineBuilder;
 import hearsay.simulations.scenario.Fix;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.story.BadStory;
-import hearsay.simulations.usercode.UserClasses;
-import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -35,12 +33,7 @@ final class ScenarioOptions {
             description = "Switches an invariant on or off; may be repeated.")
     private Map<String, String> invariantOverrides = new LinkedHashMap<>();
 
-    @Option(
-            names = "--class-path",
-            paramLabel = "PATH",
-            description =
-                    "Directories and jars with the classes that a scenario runs (kind = class).")
-    private String classPath = "";
+    @Mixin private ClassPathOption classPath = new ClassPathOption();
 
     @Mixin private HeartbeatsOption heartbeats = new HeartbeatsOption();
 
@@ -55,7 +48,7 @@ final class ScenarioOptions {
 
     /// Loads the scenario with other values in place of those of `--set`.
     Scenario loadScenario(String nameOrFile, SortedMap<String, String> values) {
-        if (!classPath.isEmpty()) UserClasses.install(classPath);
+        classPath.install();
         Scenario scenario = ScenarioCatalogue.find(nameOrFile, values, servers.areAllReal());
         Scenario adjusted = applyOverrides(scenario);
         return scenario.fix()
@@ -85,13 +78,16 @@ final class ScenarioOptions {
     }
 
     List<Path> classPathEntries() {
-        return hasUserClasses()
-                ? Stream.of(classPath.split(File.pathSeparator)).map(Path::of).toList()
-                : List.of();
+        return classPath.entries();
+    }
+
+    /// Returns the text that a command needs after the name of a saved scenario.
+    String classPathSuffix() {
+        return hasUserClasses() ? " --class-path " + ShellQuoting.quote(classPath.text()) : "";
     }
 
     boolean hasUserClasses() {
-        return !classPath.isEmpty();
+        return !classPath.text().isEmpty();
     }
 
     /// Returns a copy with one more parameter set.
@@ -119,7 +115,7 @@ final class ScenarioOptions {
                 nameOrFile,
                 settings(),
                 overrides,
-                classPath,
+                classPath.text(),
                 heartbeats.mode(),
                 servers.names(),
                 criteria.criteria());

@@ -35,7 +35,9 @@ final class ShrinkRunner {
         this.outputDirectory = outputDirectory;
     }
 
-    void shrinkAndPrint(Scenario scenario, RunResult result) throws IOException {
+    /// @param replaySuffix the options to append to the command that replays the result
+    void shrinkAndPrint(Scenario scenario, RunResult result, String replaySuffix)
+            throws IOException {
         var firstViolated =
                 result.verdicts().stream()
                         .filter(InvariantResult.Violated.class::isInstance)
@@ -72,7 +74,8 @@ final class ShrinkRunner {
                     "%nreplay: %s replay %s %s%n",
                     ProgramName.NAME,
                     result.seed(),
-                    outputDirectory.resolve("smallest").resolve(OutputDirectory.SCENARIO_FILE));
+                    outputDirectory.resolve("smallest").resolve(OutputDirectory.SCENARIO_FILE)
+                            + replaySuffix);
         }
         writer.flush();
     }

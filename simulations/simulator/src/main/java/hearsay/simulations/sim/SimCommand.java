@@ -470,7 +470,11 @@ public final class SimCommand implements Callable<Integer> {
             writer().println("save it: " + replayCommand + " --save what-if.conf");
         else {
             save(branch.scenario(), saveFile);
-            replayCommand = ProgramName.NAME + " replay " + ShellQuoting.quote(saveFile.toString());
+            replayCommand =
+                    ProgramName.NAME
+                            + " replay "
+                            + ShellQuoting.quote(saveFile.toString())
+                            + options.classPathSuffix();
         }
         writer().flush();
         int code = finishRun(branch.scenario(), branch.changed(), replayCommand);
@@ -484,7 +488,10 @@ public final class SimCommand implements Callable<Integer> {
         Files.writeString(file, ScenarioFormatter.of(scenario), StandardOpenOption.CREATE_NEW);
         writer().println(
                         "saved: %s sim %s"
-                                .formatted(ProgramName.NAME, ShellQuoting.quote(file.toString())));
+                                .formatted(
+                                        ProgramName.NAME,
+                                        ShellQuoting.quote(file.toString())
+                                                + options.classPathSuffix()));
     }
 
     private int finishRun(Scenario scenario, RunResult result, String replayCommand)
@@ -562,7 +569,8 @@ public final class SimCommand implements Callable<Integer> {
     }
 
     private void shrink(Scenario scenario, RunResult result) throws IOException {
-        new ShrinkRunner(writer(), errors(), outputDirectory).shrinkAndPrint(scenario, result);
+        new ShrinkRunner(writer(), errors(), outputDirectory)
+                .shrinkAndPrint(scenario, result, options.classPathSuffix());
     }
 
     private long parseSeed(String text) {

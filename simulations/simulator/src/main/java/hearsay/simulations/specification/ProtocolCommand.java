@@ -12,6 +12,7 @@ import hearsay.simulations.runner.Experiment;
 import hearsay.simulations.runner.Results;
 import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.runner.VariantResults;
+import hearsay.simulations.sim.ClassPathOption;
 import hearsay.simulations.sim.CriteriaOptions;
 import hearsay.simulations.sim.SeedsOption;
 import hearsay.simulations.specification.RuleResult.Status;
@@ -123,6 +124,8 @@ public final class ProtocolCommand implements Callable<Integer> {
             description = "Writes the results as JUnit XML.")
     private @Nullable Path junitFile;
 
+    @Mixin private ClassPathOption classPath = new ClassPathOption();
+
     @Mixin private CriteriaOptions criteria = new CriteriaOptions();
 
     @Mixin JsonOption jsonOption = new JsonOption();
@@ -134,6 +137,7 @@ public final class ProtocolCommand implements Callable<Integer> {
         validateOptions();
         PrintWriter out = spec.commandLine().getOut();
         try {
+            classPath.install();
             List<ServerColumn> servers =
                     ServerColumn.parseAll(
                             Optional.ofNullable(baseline),
@@ -244,7 +248,7 @@ public final class ProtocolCommand implements Callable<Integer> {
         arguments.addAll(List.of("--seeds", seeds.toString(), "--report"));
         Verdict verdict =
                 RuleTable.hasNoRun(rows)
-                        ? Verdict.of(List.of(), List.of(RuleTable.NO_RUN))
+                        ? Verdict.of(List.of(), List.of(RuleTable.whyNoRun(rows)))
                         : results.verdict();
         var table = new RuleTable(servers, rows, verdict, command(arguments.stream()));
         return baseline == null ? table : table.judgedByBaseline();
@@ -305,7 +309,7 @@ public final class ProtocolCommand implements Callable<Integer> {
 
     private String command(Stream<String> arguments) {
         return Stream.concat(
-                        arguments,
+                        Stream.concat(arguments, classPath.toArguments().stream()),
                         settings.entrySet().stream()
                                 .flatMap(entry ->
                                         Stream.of(

@@ -36,7 +36,8 @@ public record RuleResult(Status status, long seed, String detail, Optional<JsonO
 
         /// The test is marked as failing on this release, but has passed.
         PASSED_DESPITE_MARK,
-        /// The test requires another server, so it has not run.
+        /// The test requires another server, so it has not run. Or it never consulted the user's
+        /// rules, so it says nothing about them.
         NOT_APPLICABLE,
         KNOWN_DIFFERENCE,
         KNOWN_BUG,

@@ -3,6 +3,8 @@ package hearsay.simulations.specification;
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.binary.ServerException;
+import hearsay.simulations.check.InvariantResult;
+import hearsay.simulations.check.MetricId;
 import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.limit.Limit;
 import hearsay.simulations.runner.LocalSeedRunner;
@@ -15,6 +17,7 @@ import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.specification.RuleResult.Status;
 import hearsay.simulations.step.Step;
+import hearsay.simulations.world.RulesPlan;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -34,6 +37,7 @@ public final class RuleRuns {
     private final boolean needsDiagram;
     private final SortedMap<Long, RuleResult> runs = new ConcurrentSkipListMap<>();
     private final CheckCounts counts = new CheckCounts();
+    private volatile boolean hasConsultedRules;
 
     /// @throws hearsay.simulations.story.BadStory if the test cannot run on the server
     public RuleRuns(Scenario test, TestedServer server, SeedRange seeds, boolean needsDiagram) {
@@ -60,7 +64,8 @@ public final class RuleRuns {
         if (unmet.isPresent())
             return new SeedResult(seed, List.of(), List.of(), 0, 0, Optional.empty());
         try {
-            RunResult run = ScenarioRun.of(scenario, seed);
+            RunResult run = excuseUnusedRules(ScenarioRun.of(scenario, seed));
+            if (MetricId.RULE_CALLS.find(run.metrics()).orElse(0) > 0) hasConsultedRules = true;
             SeedResult summary = SeedResult.of(run);
             RuleResult result = RuleResult.of(run, summary.verdict(), server.releaseIn(scenario));
             counts.add(run, result.status());
@@ -76,6 +81,18 @@ public final class RuleRuns {
         }
     }
 
+    /// Most tests have nothing to do with a given rule, which does not make them inconclusive.
+    private RunResult excuseUnusedRules(RunResult run) {
+        boolean hasNoOtherGap =
+                scenario.world()
+                        .rules()
+                        .filter(rules -> run.coverageGaps().equals(List.of(rules.neverConsulted())))
+                        .isPresent();
+        return hasNoOtherGap && run.verdicts().stream().noneMatch(InvariantResult::isFailure)
+                ? run.excused()
+                : run;
+    }
+
     /// Presents the verdict on the [#variant], with the first of its worst runs.
     public RuleResult resultOf(VariantResults results) {
         return resultOf(results, Optional.empty());
@@ -86,6 +103,10 @@ public final class RuleRuns {
         if (unmet.isPresent())
             return new RuleResult(Status.NOT_APPLICABLE, seeds.from(), unmet.get().describe());
         Verdict verdict = results.verdict();
+        Optional<RulesPlan> rules = scenario.world().rules();
+        if (rules.isPresent() && !hasConsultedRules && verdict.outcome() == Outcome.PASSED)
+            return new RuleResult(
+                    Status.NOT_APPLICABLE, seeds.from(), rules.get().neverConsulted());
         RuleResult worst = shownSeed.map(runs::get).orElseGet(() -> worstRunOf(results));
         List<String> lines = new ArrayList<>();
         long count = runs.values().stream().filter(run -> run.status() == worst.status()).count();

@@ -9,6 +9,7 @@ import hearsay.simulations.page.PageData;
 import hearsay.simulations.specification.BaselineComparison.Change;
 import hearsay.simulations.specification.RuleResult.Status;
 import hearsay.simulations.syntax.ScenarioSection;
+import hearsay.simulations.world.RulesPlan;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -97,7 +98,18 @@ record RuleTable(List<ServerColumn> servers, List<Row> rows, Verdict verdict, St
         }
     }
 
-    static final String NO_RUN = "No test applies to these servers. Choose another with --server.";
+    private static final String NO_RUN =
+            "No test applies to these servers. Choose another with --server.";
+
+    static String whyNoRun(List<Row> rows) {
+        return rows.getFirst()
+                .test
+                .scenario()
+                .world()
+                .rules()
+                .map(RulesPlan::neverConsulted)
+                .orElse(NO_RUN);
+    }
 
     static boolean hasNoRun(List<Row> rows) {
         return rows.stream()
@@ -151,7 +163,7 @@ record RuleTable(List<ServerColumn> servers, List<Row> rows, Verdict verdict, St
     }
 
     String describeServers() {
-        if (hasNoRun(rows)) return NO_RUN;
+        if (hasNoRun(rows)) return whyNoRun(rows);
         List<Row> run = rows.stream().filter(row -> !hasNoRun(List.of(row))).toList();
         List<Row> uniform = run.stream().filter(row -> !row.test.choosesServers()).toList();
         if (uniform.isEmpty() || uniform.size() == run.size()) return describeServers(run);

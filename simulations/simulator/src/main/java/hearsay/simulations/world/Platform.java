@@ -11,6 +11,7 @@ import java.util.Optional;
 /// @param loopback present if the world simulates a group of the test kit
 /// @param servers the real servers that run in place of the model
 /// @param isStandalone true for a master with replicas, which nothing replaces if it fails
+/// @param rules a user's changes to the protocols
 public record Platform(
         Optional<DataPlan> data,
         Optional<KubernetesPlan> kubernetes,
@@ -18,26 +19,43 @@ public record Platform(
         Optional<LoopbackPlan> loopback,
         ServerPlan servers,
         Original original,
-        boolean isStandalone) {
+        boolean isStandalone,
+        Optional<RulesPlan> rules) {
 
     /// Data weighs nothing, and nothing supervises the processes.
     public static final Platform NONE =
             new Platform(Optional.empty(), Optional.empty(), DnsPlan.DEFAULT);
 
     public Platform(Optional<DataPlan> data, Optional<KubernetesPlan> kubernetes, DnsPlan dns) {
-        this(data, kubernetes, dns, Optional.empty(), ServerPlan.MODEL, Original.NONE, false);
+        this(
+                data,
+                kubernetes,
+                dns,
+                Optional.empty(),
+                ServerPlan.MODEL,
+                Original.NONE,
+                false,
+                Optional.empty());
     }
 
     Platform withServers(ServerPlan newServers) {
-        return new Platform(data, kubernetes, dns, loopback, newServers, original, isStandalone);
+        return new Platform(
+                data, kubernetes, dns, loopback, newServers, original, isStandalone, rules);
     }
 
     public Platform copying(Original newOriginal) {
-        return new Platform(data, kubernetes, dns, loopback, servers, newOriginal, isStandalone);
+        return new Platform(
+                data, kubernetes, dns, loopback, servers, newOriginal, isStandalone, rules);
     }
 
     public Platform withStandalone(boolean newIsStandalone) {
-        return new Platform(data, kubernetes, dns, loopback, servers, original, newIsStandalone);
+        return new Platform(
+                data, kubernetes, dns, loopback, servers, original, newIsStandalone, rules);
+    }
+
+    public Platform withRules(Optional<RulesPlan> newRules) {
+        return new Platform(
+                data, kubernetes, dns, loopback, servers, original, isStandalone, newRules);
     }
 
     public boolean hasDataOrKubernetes() {

@@ -9,6 +9,9 @@ import hearsay.gossip.member.FastPath;
 import hearsay.gossip.member.FastPathAccess;
 import hearsay.gossip.member.Member;
 import hearsay.gossip.member.NodesConf;
+import hearsay.gossip.rules.CustomRules;
+import hearsay.gossip.rules.RuleVariants;
+import hearsay.gossip.rules.Rules;
 import hearsay.node.actor.NodeActor;
 import hearsay.node.bus.Bus;
 import hearsay.node.bus.BusListener;
@@ -25,6 +28,7 @@ import hearsay.node.parts.NodeComponents;
 import hearsay.node.port.DeclaredData;
 import hearsay.node.port.Environment;
 import hearsay.node.server.Conditions;
+import hearsay.rules.ProtocolRules;
 import hearsay.simulations.disk.ProcessDisk;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.network.Dns;
@@ -89,6 +93,7 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
             ClientFaults clientFaults,
             HeartbeatMode heartbeatMode,
             ProcessBehavior behavior,
+            Optional<ProtocolRules> customRules,
             RandomGenerator rng,
             @Nullable String directives,
             NodesConfLoader loader)
@@ -139,13 +144,23 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
                         this::createBus,
                         nodesConf,
                         ConfigWriter.of(nodesConf, disk),
-                        behavior.rules());
+                        customRules
+                                .map(custom -> rulesOf(config, custom))
+                                .orElse(behavior.rules()));
         var node =
                 NodeActor.create(environment, config, directives == null ? null : clustered, this);
         actor =
                 simulation.spawn(
                         Behaviors.intercept(() -> pausableMailbox, node),
                         "node-" + host.name() + "-" + host.startCount());
+    }
+
+    private static Rules rulesOf(LoadedConfig config, ProtocolRules custom) {
+        var settings = config.settings();
+        var standard =
+                RuleVariants.of(
+                        settings.cluster().rules(), settings.server().version().differences());
+        return new CustomRules(standard, custom);
     }
 
     private void send(NodeActor.Message message) {

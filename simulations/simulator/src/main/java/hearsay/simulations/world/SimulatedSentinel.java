@@ -3,6 +3,7 @@ package hearsay.simulations.world;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.Behaviors;
 import hearsay.node.config.CommandLine;
+import hearsay.node.config.LoadedConfig;
 import hearsay.node.config.RedisConf;
 import hearsay.node.disk.AtomicFile;
 import hearsay.node.durable.ConfigWriter;
@@ -11,12 +12,15 @@ import hearsay.node.link.LinkListener;
 import hearsay.node.parts.NodeComponents;
 import hearsay.node.port.DeclaredData;
 import hearsay.node.port.Environment;
+import hearsay.rules.ProtocolRules;
 import hearsay.sentinel.actor.SentinelActor;
 import hearsay.sentinel.actor.SentinelListener;
 import hearsay.sentinel.config.SentinelConf;
 import hearsay.sentinel.member.Sentinel;
 import hearsay.sentinel.member.SentinelMachine;
 import hearsay.sentinel.model.Milestone;
+import hearsay.sentinel.rules.CustomSentinelRules;
+import hearsay.sentinel.rules.SentinelRuleVariants;
 import hearsay.sentinel.rules.SentinelRules;
 import hearsay.sentinel.script.ProgramRunner;
 import hearsay.simulations.disk.ProcessDisk;
@@ -69,6 +73,7 @@ final class SimulatedSentinel implements SimulatedProcess, SentinelListener {
             @Nullable Dns dns,
             ClientFaults clientFaults,
             SentinelRules rules,
+            Optional<ProtocolRules> customRules,
             RandomGenerator rng,
             Consumer<Milestone> onMilestone) {
         this.host = host;
@@ -101,7 +106,7 @@ final class SimulatedSentinel implements SimulatedProcess, SentinelListener {
                         NO_PROGRAMS,
                         file,
                         () -> ConfigWriter.of(file, disk),
-                        rules);
+                        customRules.map(custom -> rulesOf(config, custom)).orElse(rules));
         var behavior =
                 SentinelActor.create(
                         sentinelWorld, config, SentinelConf.read(config, machine), this);
@@ -117,6 +122,14 @@ final class SimulatedSentinel implements SimulatedProcess, SentinelListener {
                         disk,
                         endpoint,
                         clientGate);
+    }
+
+    private static SentinelRules rulesOf(LoadedConfig config, ProtocolRules custom) {
+        var settings = config.settings();
+        var standard =
+                SentinelRuleVariants.of(
+                        settings.cluster().rules(), settings.server().version().differences());
+        return new CustomSentinelRules(standard, custom);
     }
 
     /// Resolves names as Redis does: the Sentinel stalls until it has the answer.

@@ -8,6 +8,7 @@ import hearsay.gossip.topology.NodesConfGenerator;
 import hearsay.node.disk.AtomicFile;
 import hearsay.node.durable.ConfigWriter;
 import hearsay.node.fault.ClientFaults;
+import hearsay.rules.ProtocolRules;
 import hearsay.sentinel.model.Milestone;
 import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.binary.ServerLaunch;
@@ -19,6 +20,7 @@ import hearsay.simulations.network.Network;
 import hearsay.simulations.protocol.Wiretap;
 import hearsay.simulations.runtime.EventQueue;
 import hearsay.simulations.runtime.Simulation;
+import hearsay.simulations.story.BadStory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -60,6 +62,7 @@ public final class World implements AutoCloseable {
     private final EventLog eventLog;
     private final WorldPlan plan;
     private final ProcessBehavior behavior;
+    private final Optional<RulesMonitor> rulesMonitor;
     private final InfrastructureSetup infrastructure;
     private final Map<Integer, Host> hosts = new LinkedHashMap<>();
     private final Map<Integer, Host> sentinels = new LinkedHashMap<>();
@@ -92,9 +95,11 @@ public final class World implements AutoCloseable {
     }
 
     public World(WorldPlan plan, long seed, ProcessBehavior behavior) {
+        plan.requireApplicableRules();
         this.plan = plan;
         this.behavior = behavior;
         simulation = new Simulation(seed);
+        rulesMonitor = plan.rules().map(rules -> new RulesMonitor(rules, eventQueue(), seed));
         infrastructure = new InfrastructureSetup(plan);
         network = new Network(simulation.eventQueue(), simulation.nextRandom());
         infrastructure.configureNetwork(network);
@@ -121,7 +126,7 @@ public final class World implements AutoCloseable {
         infrastructure.applyPlacement(network, locationsByIp());
         try {
             start(simulation.nextRandom());
-        } catch (ServerException e) {
+        } catch (ServerException | BadStory e) {
             close();
             throw e;
         }
@@ -351,9 +356,15 @@ public final class World implements AutoCloseable {
                         clientFaults,
                         plan.heartbeatMode(),
                         behavior,
+                        customRulesOf(host),
                         rng,
                         isCluster() ? directives(host) : null,
                         file -> loadNodesConf(host, file));
+    }
+
+    private Optional<ProtocolRules> customRulesOf(Host host) {
+        if (!plan.followsRules(host.port())) return Optional.empty();
+        return rulesMonitor.map(monitor -> monitor.newInstance(host.name()));
     }
 
     private @Nullable SimulatedData declaredData(Host host) {
@@ -380,6 +391,7 @@ public final class World implements AutoCloseable {
                         dns,
                         clientFaults,
                         behavior.sentinelRules(),
+                        customRulesOf(host),
                         rng,
                         milestone -> reached(host, milestone));
     }
@@ -466,6 +478,11 @@ public final class World implements AutoCloseable {
         return eventLog;
     }
 
+    /// Returns the monitor of a user's rules, if the plan has any.
+    public Optional<RulesMonitor> rulesMonitor() {
+        return rulesMonitor;
+    }
+
     public WorldPlan plan() {
         return plan;
     }
@@ -505,6 +522,12 @@ public final class World implements AutoCloseable {
                 && hosts.values().stream().anyMatch(host -> host.disk().wasSlowedDown()))
             caveats.add(
                     "With fast heartbeats, a slow disk does not stall the saves of nodes.conf, as it does on real servers. Use heartbeats = exact.");
+        plan.rules()
+                .ifPresent(rules ->
+                        caveats.add(
+                                "Results with the rules %s do not describe a real server."
+                                        .formatted(rules)));
+        rulesMonitor.ifPresent(monitor -> caveats.addAll(monitor.caveats()));
         var improvements = new TreeSet<String>();
         for (var host : hosts.values()) improvements.addAll(host.improvementNotices());
         caveats.addAll(improvements);

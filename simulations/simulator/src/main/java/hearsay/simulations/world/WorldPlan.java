@@ -219,7 +219,47 @@ public record WorldPlan(
     public String describeServers() {
         return String.join(" and ", servers().describe())
                         .replace("the model", "the model of " + modelVersion())
-                + describeOwnServers();
+                + describeOwnServers()
+                + describeRules();
+    }
+
+    /// Names a user's rules, as in ` with the rules my.Rules`; "" if there are none.
+    public String describeRules() {
+        return rules().map(rules -> " with the rules " + rules).orElse("");
+    }
+
+    public Optional<RulesPlan> rules() {
+        return platform.rules();
+    }
+
+    /// Returns whether a node or Sentinel follows a user's rules.
+    boolean followsRules(int port) {
+        if (rules().isEmpty()) return false;
+        List<String> targets = rules().get().targets();
+        if (targets.isEmpty()) return true;
+        if (port < firstPort || port > lastPort()) return rules().get().ports().contains(port);
+        int index = port - firstPort;
+        boolean isMaster =
+                observedNodes.isEmpty() ? index < masters : observedNodes.get(index).isMaster();
+        return !Collections.disjoint(targets, RulesPlan.namesOfNode(port, isMaster));
+    }
+
+    /// @throws hearsay.simulations.story.BadStory if this world would ignore or bypass its rules
+    public void requireApplicableRules() {
+        if (rules().isEmpty()) return;
+        RulesPlan rules = rules().get();
+        if (servers().hasRealServers())
+            throw RulesPlan.error(
+                    "%s changes the model, so it cannot run with real servers; remove the rules or the servers"
+                            .formatted(rules));
+        if (heartbeatMode() == HeartbeatMode.FAST)
+            throw RulesPlan.error(
+                    "fast heartbeats would bypass %s; set world.heartbeats=exact".formatted(rules));
+        for (int port : rules.ports())
+            if (!allPorts().contains(port))
+                throw RulesPlan.error(
+                        "no node or Sentinel has the port %s; expected one of %s"
+                                .formatted(port, allPorts()));
     }
 
     /// Names the nodes that have their own version or server, as in ` (7003: Redis 7.2.11)`.
@@ -346,11 +386,20 @@ public record WorldPlan(
                         Optional.of(loopback),
                         platform.servers(),
                         platform.original(),
-                        platform.isStandalone()));
+                        platform.isStandalone(),
+                        platform.rules()));
     }
 
     /// Returns a copy in which real servers run.
     public WorldPlan withServers(ServerPlan servers) {
+        return withPlatform(platform.withServers(servers));
+    }
+
+    public WorldPlan withRules(Optional<RulesPlan> rules) {
+        return withPlatform(platform.withRules(rules));
+    }
+
+    private WorldPlan withPlatform(Platform newPlatform) {
         return new WorldPlan(
                 masters,
                 replicas,
@@ -373,7 +422,7 @@ public record WorldPlan(
                 layout,
                 heartbeats,
                 managed,
-                platform.withServers(servers));
+                newPlatform);
     }
 
     /// Returns what can be seen of this world in virtual time.

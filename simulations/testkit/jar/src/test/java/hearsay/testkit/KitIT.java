@@ -41,6 +41,7 @@ class KitIT {
                         "hearsay/gossip/model",
                         "hearsay/gossip/routing",
                         "hearsay/node/resp",
+                        "hearsay/rules",
                         "hearsay/simulations/hosting",
                         "hearsay/simulations/junit",
                         "hearsay/simulations/reply");

@@ -55,7 +55,8 @@ public final class Experiment {
         return new Experiment(tests, true);
     }
 
-    /// Sets a parameter, a directive, the `version` or a key of the world.
+    /// Sets a parameter, a directive, the `version` or a key of the world. The value of `rules` is
+    /// `redis`, or the name of a class that implements [hearsay.rules.ProtocolRules].
     public Experiment set(String name, String value) {
         return add(Option.SET, name, value);
     }

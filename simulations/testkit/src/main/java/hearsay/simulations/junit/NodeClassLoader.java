@@ -1,5 +1,6 @@
 package hearsay.simulations.junit;
 
+import hearsay.rules.ProtocolRules;
 import hearsay.simulations.hosting.Hosting;
 import java.io.IOException;
 import java.net.URL;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The class loader in which nodes run, isolated from the application's. It has its own versions of
 /// Akka, Netty and the nodes' other dependencies, and sees nothing of the application's class path
-/// except the boundary, [Hosting]'s package.
+/// except the boundary, [Hosting]'s package, and [ProtocolRules].
 final class NodeClassLoader extends ClassLoader {
 
     static {
@@ -35,6 +36,7 @@ final class NodeClassLoader extends ClassLoader {
 
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        if (name.equals(ProtocolRules.class.getName())) return ProtocolRules.class;
         if (name.startsWith(BOUNDARY_PREFIX))
             return Class.forName(name, false, Hosting.class.getClassLoader());
         if (name.startsWith(FLIGHT_RECORDER_PREFIX)) throw new ClassNotFoundException(name);

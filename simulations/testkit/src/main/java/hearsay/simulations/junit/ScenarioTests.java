@@ -44,7 +44,9 @@ final class ScenarioTests {
                 name,
                 () -> {
                     Results results = runner.apply(plan);
-                    results.assertPassed();
+                    // A protocol test that never consults the user's rules is skipped too.
+                    if (results.verdict() != Verdict.INCONCLUSIVE
+                            || results.knownFailure().isEmpty()) results.assertPassed();
                     results.knownFailure().ifPresent(Assumptions::abort);
                 });
     }

@@ -47,7 +47,12 @@ record ExperimentAnswer(
 
     @Override
     public String outcome() {
-        return results.verdict().outcome().name();
+        boolean hasUntriedRules =
+                results.first().scenario().world().rules().isPresent()
+                        && rule.filter(result ->
+                                        result.status() == RuleResult.Status.NOT_APPLICABLE)
+                                .isPresent();
+        return (hasUntriedRules ? Outcome.INCONCLUSIVE : results.verdict().outcome()).name();
     }
 
     @Override

@@ -66,13 +66,16 @@ record PlannedExperiment(Plan plan) {
                         .asChoice()
                         .journal(
                                 directory.map(path ->
-                                        new RunJournal(path, List.of(), /* resumes= */ true)))
+                                        new RunJournal(
+                                                path,
+                                                RulesClassPath.withDependencies(variants),
+                                                /* resumes= */ true)))
                         .run();
         var answer =
                 new ExperimentAnswer(
                         results,
                         sweep,
-                        commandOf(plan.scenario(), all(Option.SERVER)),
+                        commandOf(variants, plan.scenario(), all(Option.SERVER)),
                         Optional.empty());
         if (directory.isPresent()) answer.save(directory.get());
         return answer;
@@ -123,6 +126,7 @@ record PlannedExperiment(Plan plan) {
             settings.put("world.version", results.first().scenario().world().modelVersion());
         var command =
                 commandOf(
+                        List.of(results.first().variant()),
                         tests.getFirst().name(),
                         server.program().isEmpty() ? List.of() : all(Option.SERVER));
         return new ExperimentAnswer(
@@ -137,9 +141,16 @@ record PlannedExperiment(Plan plan) {
                 .threads(last(Option.PARALLEL).map(Integer::parseInt).orElse(WorldPool.CORES));
     }
 
-    private CommandLineBuilder commandOf(String scenario, List<String> servers) {
+    private CommandLineBuilder commandOf(
+            List<Variant> variants, String scenario, List<String> servers) {
         return new CommandLineBuilder(
-                scenario, settings(), List.of(), "", Optional.empty(), servers, criteria());
+                scenario,
+                settings(),
+                List.of(),
+                RulesClassPath.of(variants),
+                Optional.empty(),
+                servers,
+                criteria());
     }
 
     private Criteria criteria() {

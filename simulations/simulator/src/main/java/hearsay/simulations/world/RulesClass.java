@@ -1,0 +1,100 @@
+package hearsay.simulations.world;
+
+import hearsay.rules.ProtocolRules;
+import hearsay.simulations.runtime.SocketGuard;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/// A user's implementation of [ProtocolRules].
+///
+/// @param overrides the names of the rules that it changes, sorted
+public record RulesClass(Class<? extends ProtocolRules> type, List<String> overrides) {
+
+    /// Loads a class with the thread's context class loader, and checks that it can be used.
+    ///
+    /// @throws IllegalArgumentException if it cannot
+    static RulesClass load(String name) {
+        try {
+            Class<?> type =
+                    Class.forName(name, false, Thread.currentThread().getContextClassLoader());
+            if (!ProtocolRules.class.isAssignableFrom(type))
+                throw new IllegalArgumentException(
+                        "%s does not implement %s".formatted(name, ProtocolRules.class.getName()));
+            var loaded = new RulesClass(type.asSubclass(ProtocolRules.class), overridesOf(type));
+            var unused = loaded.instantiate();
+            return loaded;
+        } catch (ClassNotFoundException e) {
+            throw new IllegalArgumentException(
+                    "there is no class '%s'; expected redis, or a class on the class path. Only Experiment, and sim, replay, search and check protocol with --class-path, can run such a class"
+                            .formatted(name),
+                    e);
+        } catch (LinkageError | SocketGuard.RealSocketError e) {
+            throw new IllegalArgumentException(
+                    "%s cannot be loaded: %s".formatted(name, causeOf(e)), e);
+        }
+    }
+
+    private static List<String> overridesOf(Class<?> type) {
+        List<String> names =
+                Stream.of(type.getMethods())
+                        .filter(method -> method.getDeclaringClass() != ProtocolRules.class)
+                        .filter(method ->
+                                Stream.of(ProtocolRules.class.getMethods())
+                                        .anyMatch(rule -> haveSameSignature(rule, method)))
+                        .map(Method::getName)
+                        .sorted()
+                        .toList();
+        // Without @Override, a method with wrong parameters compiles and is never called.
+        for (Method method : type.getDeclaredMethods())
+            if (!Modifier.isPrivate(method.getModifiers())
+                    && isRuleName(method.getName())
+                    && !names.contains(method.getName()))
+                throw new IllegalArgumentException(
+                        "%s.%s would never be consulted, because its parameters differ from the rule's; add @Override"
+                                .formatted(type.getName(), method.getName()));
+        if (names.isEmpty())
+            throw new IllegalArgumentException(
+                    "%s would never be consulted; expected it to override a method of ProtocolRules"
+                            .formatted(type.getName()));
+        return names;
+    }
+
+    private static boolean isRuleName(String name) {
+        return Stream.of(ProtocolRules.class.getMethods())
+                .map(Method::getName)
+                .anyMatch(name::equals);
+    }
+
+    private static boolean haveSameSignature(Method first, Method second) {
+        return first.getName().equals(second.getName())
+                && List.of(first.getParameterTypes()).equals(List.of(second.getParameterTypes()));
+    }
+
+    public String name() {
+        return type.getName();
+    }
+
+    /// @throws IllegalArgumentException if the constructor is missing or throws
+    ProtocolRules instantiate() {
+        try {
+            var constructor = type.getDeclaredConstructor();
+            constructor.trySetAccessible();
+            return constructor.newInstance();
+        } catch (NoSuchMethodException | InstantiationException e) {
+            throw new IllegalArgumentException(
+                    "%s cannot be created; expected a top-level or static class that is not abstract and has a constructor without parameters"
+                            .formatted(name()),
+                    e);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalArgumentException(
+                    "%s cannot be created: %s".formatted(name(), causeOf(e)), e);
+        }
+    }
+
+    static Throwable causeOf(Throwable wrapper) {
+        return Objects.requireNonNullElse(wrapper.getCause(), wrapper);
+    }
+}

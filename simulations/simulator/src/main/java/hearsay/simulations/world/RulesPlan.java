@@ -1,0 +1,67 @@
+package hearsay.simulations.world;
+
+import hearsay.gossip.rules.RuleName;
+import hearsay.simulations.story.BadStory;
+import java.util.List;
+import java.util.Optional;
+
+/// The value of the setting `rules`: a user's class, and the processes that follow it.
+///
+/// @param targets ports, `masters` and `replicas`; empty for all nodes and Sentinels
+public record RulesPlan(RulesClass rulesClass, List<String> targets) {
+
+    public static final String KEY = "rules";
+
+    private static final String MASTERS = "masters";
+    private static final String REPLICAS = "replicas";
+    private static final String PORT = "[1-9][0-9]{0,4}";
+
+    /// Parses `my.Rules`, `my.Rules@replicas` or `my.Rules@7000+7003`. The result for `redis` is
+    /// empty.
+    ///
+    /// @throws IllegalArgumentException if the text or its class is invalid
+    public static Optional<RulesPlan> parse(String text) {
+        String value = text.strip();
+        if (value.equals(RuleName.REDIS.configName())) return Optional.empty();
+        if (RuleName.configNames().contains(value))
+            throw new IllegalArgumentException(
+                    "%s is a built-in variant, not a class; select it with hearsay-rules=%s"
+                            .formatted(value, value));
+        String[] parts = value.split("@", 2);
+        List<String> targets = parts.length == 1 ? List.of() : List.of(parts[1].split("\\+", -1));
+        for (String target : targets)
+            if (!target.matches(String.join("|", MASTERS, REPLICAS, PORT)))
+                throw new IllegalArgumentException(
+                        "'%s' names no nodes; expected masters, replicas or ports, as in %s@7000+7003"
+                                .formatted(target, parts[0]));
+        return Optional.of(new RulesPlan(RulesClass.load(parts[0]), targets));
+    }
+
+    public static BadStory error(String text) {
+        return new BadStory(List.of(new BadStory.Mistake(KEY, 0, text)));
+    }
+
+    /// Returns the targets that stand for a node with this initial role.
+    static List<String> namesOfNode(int port, boolean isMaster) {
+        return List.of(Integer.toString(port), isMaster ? MASTERS : REPLICAS);
+    }
+
+    public List<Integer> ports() {
+        return targets.stream()
+                .filter(target -> target.matches(PORT))
+                .map(Integer::valueOf)
+                .toList();
+    }
+
+    /// Returns the sentence for runs in which no process called the class.
+    public String neverConsulted() {
+        return "The rules %s were never consulted: no node or Sentinel that follows them needed %s."
+                .formatted(this, String.join(" or ", rulesClass.overrides()));
+    }
+
+    /// Returns the text that [#parse] reads.
+    @Override
+    public String toString() {
+        return rulesClass.name() + (targets.isEmpty() ? "" : "@" + String.join("+", targets));
+    }
+}
