@@ -1,17 +1,22 @@
 package hearsay.sentinel.actor;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import akka.actor.testkit.typed.javadsl.ManualTime;
+import akka.actor.testkit.typed.javadsl.TestInbox;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.testkit.CallingThreadDispatcher;
+import hearsay.client.actor.NodeMessage;
+import hearsay.client.actor.NodeMessage.Execute;
+import hearsay.client.connection.Reply;
+import hearsay.client.mailbox.NodeMailbox;
 import hearsay.node.config.CommandLine;
 import hearsay.node.config.DiskConfigFiles;
 import hearsay.node.config.RedisConf;
@@ -54,15 +59,19 @@ class SentinelActorTest {
     private static final String VOTE_REQUEST =
             "SENTINEL IS-MASTER-DOWN-BY-ADDR 10.0.0.1 6379 7 " + CANDIDATE_ID;
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final DispatcherSelector CALLING_THREAD =
+            DispatcherSelector.fromConfig(CallingThreadDispatcher.Id());
 
     private final ActorTestKit testKit = ActorTestKit.create(ManualTime.config());
     private final TestProbe<ConfigWriter.Command> writer = testKit.createTestProbe();
+    private final NodeMailbox mailbox =
+            new NodeMailbox(26379, () -> fail("no test asks for a view"));
     private final RecordingListener sentinelListener = new RecordingListener();
     private final List<String> log = new ArrayList<>();
     private final List<LinkListener> outbound = new ArrayList<>();
     private List<String> arguments = List.of();
     private int writerCount;
-    private ActorRef<SentinelActor.Message> actor;
+    private ActorRef<NodeMessage> actor;
 
     @TempDir Path directory;
 
@@ -97,33 +106,33 @@ class SentinelActorTest {
     @Test
     void holds_all_replies_until_vote_is_saved() throws IOException {
         spawnAndAwaitReady();
-        var candidate = new Client(VOTE_REQUEST);
-        var bystander = new Client("PING");
+        var candidate = execute(VOTE_REQUEST);
+        var bystander = execute("PING");
         var save = nextSave();
         while (!save.text().contains("sentinel leader-epoch mymaster 7")) {
             save.replyTo().tell(new Saved());
             save = nextSave();
         }
         assertThat(save.sync()).isTrue();
-        assertThat(candidate.replies).isEmpty();
-        assertThat(bystander.replies).isEmpty();
+        assertThat(candidate.getAllReceived()).isEmpty();
+        assertThat(bystander.getAllReceived()).isEmpty();
 
         save.replyTo().tell(new Saved());
-        assertThat(candidate.replies).contains(CANDIDATE_ID);
-        assertThat(bystander.replies).hasToString("+PONG\r\n");
+        assertThat(candidate.receiveMessage().pretty()).contains(CANDIDATE_ID);
+        assertThat(bystander.getAllReceived()).containsExactly(new Reply.Status("PONG"));
     }
 
     @Test
     void logs_failed_save_and_replaces_writer() throws IOException {
         spawnAndAwaitReady();
-        var first = new Client("SENTINEL FLUSHCONFIG");
+        var first = execute("SENTINEL FLUSHCONFIG");
         nextSave().replyTo().tell(new SaveFailed("No space left on device"));
-        assertThat(first.replies).startsWith("-ERR");
+        assertThat(first.receiveMessage().pretty()).startsWith("(error) ERR");
         assertThat(log).anyMatch(line -> line.endsWith("on disk!!!: No space left on device"));
 
-        var second = new Client("SENTINEL FLUSHCONFIG");
+        var second = execute("SENTINEL FLUSHCONFIG");
         nextSave().replyTo().tell(new Saved());
-        assertThat(second.replies).hasToString("+OK\r\n");
+        assertThat(second.getAllReceived()).containsExactly(new Reply.Status("OK"));
         assertThat(writerCount).isEqualTo(2);
     }
 
@@ -132,7 +141,7 @@ class SentinelActorTest {
     void info_counts_tilts_since_valkey_9(String version, boolean isCounted) throws IOException {
         arguments = List.of("--hearsay-version", version);
         spawnAndAwaitReady();
-        var info = new Client("INFO sentinel").replies.toString();
+        var info = execute("INFO sentinel").receiveMessage().text();
         assertThat(info).contains("sentinel_tilt:0");
         assertThat(info.contains("sentinel_total_tilt:0\r\n")).isEqualTo(isCounted);
     }
@@ -146,12 +155,24 @@ class SentinelActorTest {
         outbound.get(0).opened(commands);
         outbound.get(1).opened(pubsub);
 
-        assertThat(new Client("PING").replies).hasToString("+PONG\r\n");
+        assertThat(execute("PING").getAllReceived()).containsExactly(new Reply.Status("PONG"));
         assertThat(commands.flushCount).isEqualTo(1);
 
         tick(); // Repeats the unanswered INFO.
         assertThat(commands.flushCount).isEqualTo(2);
         assertThat(pubsub.flushCount).isEqualTo(1);
+    }
+
+    /// Sends a command on a new connection. Unlike a probe, an inbox has the reply as soon as it is
+    /// sent.
+    private TestInbox<Reply> execute(String command) {
+        TestInbox<Reply> replies = TestInbox.create();
+        var client =
+                testKit.spawn(
+                        Behaviors.monitor(Reply.class, replies.getRef(), Behaviors.ignore()),
+                        CALLING_THREAD);
+        actor.tell(new Execute(List.of(command.split(" ")), client));
+        return replies;
     }
 
     private void tick() {
@@ -164,8 +185,9 @@ class SentinelActorTest {
     }
 
     private void spawn() throws IOException {
-        var callingThread = DispatcherSelector.fromConfig(CallingThreadDispatcher.Id());
-        actor = testKit.spawn(behavior(), callingThread);
+        var sentinel =
+                mailbox.around(behavior(), SentinelActor.Message.class, SentinelActor.Signal.SERVE);
+        actor = testKit.spawn(sentinel, CALLING_THREAD);
     }
 
     private Save nextSave() {
@@ -209,14 +231,13 @@ class SentinelActorTest {
         return Behaviors.monitor(ConfigWriter.Command.class, writer.ref(), Behaviors.ignore());
     }
 
-    private static final class RecordingListener implements SentinelListener {
+    private final class RecordingListener implements SentinelListener {
 
         final List<String> events = new ArrayList<>();
-        LinkListener clients;
 
         @Override
         public void onReady(LinkListener listener) {
-            clients = listener;
+            mailbox.open(listener);
             events.add("ready");
         }
 
@@ -231,41 +252,12 @@ class SentinelActorTest {
         }
     }
 
-    private record Request(byte[] bytes) implements LinkListener.Incoming {
+    private static final class RecordingLink implements Link {
 
-        @Override
-        public int length() {
-            return bytes.length;
-        }
-
-        @Override
-        public void copyTo(byte[] target, int offset) {
-            System.arraycopy(bytes, 0, target, offset, bytes.length);
-        }
-    }
-
-    /// A client that connects and sends one inline command.
-    private final class Client extends RecordingLink {
-
-        Client(String command) {
-            sentinelListener.clients.opened(this);
-            sentinelListener.clients.received(
-                    this, new Request((command + "\r\n").getBytes(UTF_8)));
-            // The SERVE that the link triggered ran synchronously, before the request was queued,
-            // so send another.
-            actor.tell(SentinelActor.Signal.SERVE);
-        }
-    }
-
-    private static class RecordingLink implements Link {
-
-        final StringBuilder replies = new StringBuilder();
         int flushCount;
 
         @Override
-        public void write(byte[] bytes, int offset, int length) {
-            replies.append(new String(bytes, offset, length, UTF_8));
-        }
+        public void write(byte[] bytes, int offset, int length) {}
 
         @Override
         public void flush() {

@@ -91,6 +91,8 @@ class ArchitectureIT {
         "hearsay.node.net..",
         "hearsay.node.remote..",
         "hearsay.node.host..",
+        "hearsay.client.actor..",
+        "hearsay.client.mailbox..",
         "hearsay.sentinel.actor..",
         "hearsay.sentinel.host..",
         "hearsay.simulations.."
