@@ -46,6 +46,7 @@
     <module>simulations/virtual</module>
     <module>simulations/virtual/engine</module>
     <module>simulations/virtual/jar</module>
+    <module>simulations/actors</module>
     <module>simulations/install</module>
   </modules>
 

@@ -32,6 +32,11 @@
       <artifactId>virtual-time</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>hearsay</groupId>
+      <artifactId>actors</artifactId>
+      <version>${project.version}</version>
+    </dependency>
   </dependencies>
 
   <build>

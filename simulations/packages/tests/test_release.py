@@ -22,7 +22,7 @@ def test_no_link_is_dead():
     assert [f"{page}: {link}" for page, link in links if not (page.parent / link).exists()] == []
 
 
-@pytest.mark.parametrize("name", JARS)
+@pytest.mark.parametrize("name", [*JARS, "hearsay-actors.jar"])
 def test_a_restored_jar_has_the_entries_of_the_original(name, tmp_path):
     assert restore(name, RELEASE / "app", tmp_path / name).returncode == 0
     with ZipFile(tmp_path / name) as restored, ZipFile(original_of(name)) as original:

@@ -21,6 +21,8 @@
     <file><source>../testkit/jar/target/kit.pom</source><outputDirectory>testkit</outputDirectory></file>
     <file><source>../virtual/jar/target/hearsay-virtual-time.jar</source><outputDirectory>testkit</outputDirectory></file>
     <file><source>../virtual/jar/target/virtual-time.pom</source><outputDirectory>testkit</outputDirectory></file>
+    <file><source>../actors/target/hearsay-actors.jar</source><outputDirectory>testkit</outputDirectory></file>
+    <file><source>../actors/target/actors.pom</source><outputDirectory>testkit</outputDirectory></file>
   </files>
   <fileSets>
     <fileSet><directory>../../docs</directory><outputDirectory>docs</outputDirectory></fileSet>
@@ -40,12 +42,15 @@
         <include>simulations/packages/recipes/**</include>
         <include>simulations/serve/src/main/resources/hearsay/simulations/serve/openapi.json</include>
         <include>simulations/simulator/src/main/resources/scenarios/**</include>
+        <include>simulations/starter/**</include>
         <include>simulations/virtual/example/**</include>
         <include>simulations/virtual/src/test/java/example/shop/**</include>
       </includes>
       <excludes>
         <exclude>.*/**</exclude>
         <exclude>**/target/**</exclude>
+        <exclude>simulations/starter/build/**</exclude>
+        <exclude>**/.gradle/**</exclude>
         <exclude>**/dist*/**</exclude>
         <exclude>**/node_modules/**</exclude>
         <exclude>**/__pycache__/**</exclude>

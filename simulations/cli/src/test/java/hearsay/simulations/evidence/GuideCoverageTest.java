@@ -28,7 +28,8 @@ class GuideCoverageTest {
                     "test-in-node.md",
                     "test-in-python.md",
                     "test-in-virtual-time.md",
-                    "test-over-http.md");
+                    "test-over-http.md",
+                    "test-with-actors.md");
 
     /// The guides whose commands are only parsed, because they need downloads, other servers or the
     /// reader's own files.

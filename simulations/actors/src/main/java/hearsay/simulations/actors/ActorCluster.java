@@ -1,0 +1,90 @@
+package hearsay.simulations.actors;
+
+import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.typed.ActorRef;
+import hearsay.client.actor.NodeMessage;
+import hearsay.client.actor.NodeView;
+import hearsay.gossip.model.NodeId;
+import hearsay.gossip.model.Slot;
+import hearsay.gossip.model.SlotSet;
+import hearsay.gossip.topology.ClusterPlan;
+import hearsay.gossip.topology.NodesConfGenerator;
+import hearsay.simulations.group.CommonDirectives;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/// A Redis Cluster whose nodes are actors in the user's test kit. The masters have the first ports.
+public final class ActorCluster extends ActorGroup {
+
+    private static final String DIRECTIVES =
+            "cluster-enabled yes\ncluster-node-timeout "
+                    + FAILURE_TIMEOUT_MILLIS
+                    + "\n"
+                    + CommonDirectives.CLUSTER;
+
+    private ActorCluster(ActorTestKit testKit, int size) {
+        super(testKit, size);
+    }
+
+    /// Spawns a cluster, and waits until it serves all slots and its replicas have synchronized.
+    ///
+    /// @param replicas the number of replicas per master
+    /// @param config lines of redis.conf; the default `cluster-node-timeout` is one second
+    public static ActorCluster spawn(
+            ActorTestKit testKit, int masters, int replicas, String... config) {
+        requireAtLeast(1, masters, "masters");
+        requireAtLeast(0, replicas, "replicas");
+        var plan = new ClusterPlan(masters, replicas, FIRST_PORT, true);
+        var cluster = new ActorCluster(testKit, plan.size());
+        cluster.startOrClose(() -> cluster.startNodes(plan, parseConfig(config)));
+        return cluster;
+    }
+
+    /// Returns the running node that now believes that it serves a slot.
+    ///
+    /// @throws IllegalStateException unless there is exactly one
+    public ActorRef<NodeMessage> master(int slot) {
+        requireSlot(slot);
+        var masters = select(NodeView.Member.class, (port, view) -> serves(view, port, slot));
+        return only(masters, "the master of slot " + slot);
+    }
+
+    /// Returns the first running node that now believes that its master serves a slot.
+    ///
+    /// @throws IllegalStateException if there is none
+    public ActorRef<NodeMessage> replica(int slot) {
+        requireSlot(slot);
+        var replicas = select(NodeView.Member.class, (port, view) -> replicates(view, slot));
+        return first(replicas, "a replica of slot " + slot);
+    }
+
+    private static boolean replicates(NodeView.Member view, int slot) {
+        return view.master().isPresent() && serves(view, view.master().getAsInt(), slot);
+    }
+
+    private static boolean serves(NodeView.Member view, int port, int slot) {
+        return view.slots().getOrDefault(port, SlotSet.EMPTY).contains(slot);
+    }
+
+    private static void requireSlot(int slot) {
+        if (!Slot.isValid(slot))
+            throw new IllegalArgumentException("slot must be from 0 to 16383, but was " + slot);
+    }
+
+    private void startNodes(ClusterPlan plan, List<String> config) {
+        var generator =
+                new NodesConfGenerator(
+                        plan,
+                        node -> machine(node.port()).address(),
+                        RandomGenerator.of("L64X128MixRandom"));
+        var ports = plan.nodes().stream().map(ClusterPlan.PlannedNode::port).toList();
+        for (int port : ports) {
+            register(new NodeId(generator.idOf(port)), port);
+            machine(port).writeNodesConf(generator.of(port));
+        }
+        // Masters start first: a replica that cannot reach its master retries only after a second.
+        startServers(ports.subList(0, plan.masters()), DIRECTIVES, config);
+        startServers(ports.subList(plan.masters(), ports.size()), DIRECTIVES, config);
+        for (int port : ports) process(port).awaitJoined();
+    }
+}
