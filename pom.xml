@@ -32,7 +32,6 @@
     <module>simulations/console</module>
     <module>simulations/testkit</module>
     <module>simulations/testkit/nodes</module>
-    <module>simulations/testkit/jar</module>
     <module>simulations/simulator</module>
     <module>simulations/explain</module>
     <module>simulations/launcher</module>
@@ -41,6 +40,7 @@
     <module>simulations/lab</module>
     <module>simulations/search</module>
     <module>simulations/serve</module>
+    <module>simulations/testkit/jar</module>
     <module>simulations/clients</module>
     <module>simulations/cli</module>
     <module>simulations/virtual</module>

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
@@ -52,8 +53,17 @@ public final class JarDelta {
     private JarDelta(Path app) throws IOException {
         try (Stream<Path> files = Files.walk(app)) {
             for (Path file : files.sorted().toList())
-                if (file.toString().endsWith(".jar")) addSources(new ZipFile(file.toFile()));
+                if (file.toString().endsWith(".jar")) addJar(file);
         }
+    }
+
+    /// Adds the entries of a jar, and the jar itself, because the test kit also has whole jars.
+    private void addJar(Path file) throws IOException {
+        addSources(new ZipFile(file.toFile()));
+        var crc = new CRC32();
+        crc.update(Files.readAllBytes(file));
+        var checksum = new Checksum(crc.getValue(), Files.size(file));
+        sources.putIfAbsent(checksum, () -> Files.readAllBytes(file));
     }
 
     private void create(ZipFile jar, ZipOutputStream delta) throws IOException {
@@ -61,8 +71,8 @@ public final class JarDelta {
         var index = new StringBuilder();
         for (ZipEntry entry : entries) {
             Checksum checksum = Checksum.of(entry);
-            byte[] content = new Source(jar, entry).read();
-            Source shared = sources.putIfAbsent(checksum, new Source(jar, entry));
+            byte[] content = new Zipped(jar, entry).read();
+            Source shared = sources.putIfAbsent(checksum, new Zipped(jar, entry));
             // restore prefers an entry of the delta, so a collision of checksums does no harm.
             if (shared == null || !Arrays.equals(shared.read(), content))
                 write(delta, entry.getName(), entry.getTime(), content);
@@ -75,12 +85,12 @@ public final class JarDelta {
         addSources(delta);
         ZipEntry index = delta.getEntry(INDEX);
         if (index == null) throw new IOException(delta.getName() + " has no " + INDEX);
-        for (String line : new String(new Source(delta, index).read(), UTF_8).split("\n")) {
+        for (String line : new String(new Zipped(delta, index).read(), UTF_8).split("\n")) {
             String[] fields = line.split(" ", 3);
             var checksum = new Checksum(Long.parseLong(fields[0]), Long.parseLong(fields[1]));
             String name = fields[2];
             ZipEntry own = delta.getEntry(name);
-            Source source = own != null ? new Source(delta, own) : sources.get(checksum);
+            Source source = own != null ? new Zipped(delta, own) : sources.get(checksum);
             if (source == null)
                 throw new IOException("No jar in app/ has " + name + ". Reinstall the package.");
             write(jar, name, index.getTime(), source.read());
@@ -88,7 +98,7 @@ public final class JarDelta {
     }
 
     private void addSources(ZipFile jar) {
-        jar.stream().forEach(each -> sources.putIfAbsent(Checksum.of(each), new Source(jar, each)));
+        jar.stream().forEach(each -> sources.putIfAbsent(Checksum.of(each), new Zipped(jar, each)));
     }
 
     private static void write(ZipOutputStream zip, String name, long timeMillis, byte[] content)
@@ -110,8 +120,13 @@ public final class JarDelta {
         }
     }
 
-    private record Source(ZipFile jar, ZipEntry entry) {
-        byte[] read() throws IOException {
+    private interface Source {
+        byte[] read() throws IOException;
+    }
+
+    private record Zipped(ZipFile jar, ZipEntry entry) implements Source {
+        @Override
+        public byte[] read() throws IOException {
             try (InputStream content = jar.getInputStream(entry)) {
                 return content.readAllBytes();
             }

@@ -18,6 +18,8 @@
   <properties>
     <!-- -Dmaven.javadoc.skip=false also builds the Javadoc jar. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
+    <!-- The jars from which the kit launches JVMs, laid out like app/ of a release. -->
+    <processes.bundle>${project.build.outputDirectory}/META-INF/hearsay/processes</processes.bundle>
     <!-- So that a JVM that is too old for the nodes can report it. -->
     <maven.compiler.release>17</maven.compiler.release>
     <!-- The oldest JUnit that the kit works with. -->
@@ -67,6 +69,20 @@
       <version>${project.version}</version>
       <type>pom</type>
       <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- Declared for build order only. Its jar and the launcher's are copied below. -->
+    <dependency>
+      <groupId>hearsay</groupId>
+      <artifactId>serve</artifactId>
+      <type>pom</type>
+      <version>${project.version}</version>
+      <scope>test</scope>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -144,6 +160,31 @@
               <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
           </execution>
+          <execution>
+            <id>launcher</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem><groupId>hearsay</groupId><artifactId>client</artifactId></artifactItem>
+                <artifactItem><groupId>hearsay</groupId><artifactId>faults</artifactId></artifactItem>
+                <artifactItem><groupId>hearsay</groupId><artifactId>observer</artifactId></artifactItem>
+                <artifactItem><groupId>hearsay</groupId><artifactId>console</artifactId></artifactItem>
+                <artifactItem><groupId>hearsay</groupId><artifactId>testkit-classes</artifactId></artifactItem>
+                <artifactItem><groupId>hearsay</groupId><artifactId>simulator</artifactId></artifactItem>
+                <artifactItem><groupId>hearsay</groupId><artifactId>launcher</artifactId></artifactItem>
+                <artifactItem><groupId>hearsay</groupId><artifactId>serve</artifactId></artifactItem>
+                <artifactItem><groupId>info.picocli</groupId><artifactId>picocli</artifactId></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId></artifactItem>
+              </artifactItems>
+              <outputDirectory>${processes.bundle}/lib</outputDirectory>
+              <overWriteSnapshots>true</overWriteSnapshots>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <!-- The module descriptor needs the unpacked classes, so it is compiled after unpacking and before the jar is
@@ -188,6 +229,9 @@
         <configuration>
           <argLine combine.self="override"/>
           <useModulePath>false</useModulePath>
+          <environmentVariables>
+            <XDG_CACHE_HOME>${project.build.directory}/cache</XDG_CACHE_HOME>
+          </environmentVariables>
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
         </configuration>
       </plugin>
@@ -210,6 +254,36 @@
                   <includes>
                     <include>LICENSE</include>
                     <include>THIRD-PARTY*</include>
+                  </includes>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+          <execution>
+            <id>processes</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${processes.bundle}</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>../../../node/target</directory>
+                  <includes>
+                    <include>node.jar</include>
+                    <include>jvm.options</include>
+                    <include>lib/*.jar</include>
+                  </includes>
+                  <!-- The clients of these JVMs do not use TLS. -->
+                  <excludes>
+                    <exclude>lib/netty-tcnative-boringssl-*</exclude>
+                  </excludes>
+                </resource>
+                <resource>
+                  <directory>../../../sentinel/target</directory>
+                  <includes>
+                    <include>sentinel.jar</include>
                   </includes>
                 </resource>
               </resources>

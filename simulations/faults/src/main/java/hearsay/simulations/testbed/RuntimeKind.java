@@ -65,8 +65,11 @@ public enum RuntimeKind {
             "real servers in the simulator (sim --server)",
             allExcept(LONG_COMMANDS, HELD_MIGRATIONS)),
     PROXIED(
-            "real servers in tests (serve with server)",
-            EnumSet.of(CLIENT_FAULTS, MANAGED_PRIMARY, LOST_WRITES));
+            "real servers in tests (the test kit and serve with server)",
+            EnumSet.of(CLIENT_FAULTS, MANAGED_PRIMARY, LOST_WRITES)),
+    PROXIED_JVMS(
+            "JVMs in tests (the test kit with jvms)",
+            EnumSet.of(PARTITIONS, CLIENT_FAULTS, LOST_WRITES));
 
     private final String description;
 

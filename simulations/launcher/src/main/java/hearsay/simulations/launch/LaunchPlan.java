@@ -89,6 +89,12 @@ public final class LaunchPlan {
         return this;
     }
 
+    /// Spreads the nodes over this many JVMs. Each Sentinel has one of its own.
+    public LaunchPlan jvms(int count) {
+        jvmCount = Optional.of(count);
+        return this;
+    }
+
     /// Puts both Hearsay nodes and redis-servers into each shard.
     public LaunchPlan mixed(boolean mixes) {
         isMixed = mixes;

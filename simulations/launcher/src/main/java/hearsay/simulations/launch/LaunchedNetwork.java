@@ -55,7 +55,7 @@ final class LaunchedNetwork implements Network {
         return cut(target.route());
     }
 
-    private synchronized Effect cut(Route route) {
+    synchronized Effect cut(Route route) {
         var links = DirectedLink.on(route, testbed.ports());
         changeCuts(cuts -> {
             links.removeIf(link -> cuts.contains(link) && !cutCounts.containsKey(link));

@@ -1,11 +1,16 @@
 package hearsay.simulations.launch;
 
 import hearsay.simulations.process.PrivateNetwork;
+import hearsay.simulations.process.ProcessDirectory;
 import hearsay.simulations.process.Signal;
 import hearsay.simulations.process.StateFile;
+import hearsay.simulations.program.Installation;
 import hearsay.simulations.program.LocalSystem;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /// Kills the nodes of an experiment whose own process was killed before it could clean up.
@@ -19,19 +24,18 @@ public final class NodeReaper {
     private final Process shell;
 
     NodeReaper(Path directory) throws IOException {
-        String java = LocalSystem.javaExecutable();
+        // A test runner may kill its whole process group, which the nodes have left.
+        List<String> command = new ArrayList<>(ProcessDirectory.DETACH_PREFIX);
+        command.addAll(List.of("sh", "-c", "read -r line || exec \"$@\"", "hearsay-reaper"));
+        command.addAll(
+                List.of(
+                        LocalSystem.javaExecutable(),
+                        "-Xmx32m",
+                        "-cp",
+                        Installation.launcherClassPath()));
+        command.addAll(List.of(NodeReaper.class.getName(), directory.toRealPath().toString()));
         shell =
-                new ProcessBuilder(
-                                "sh",
-                                "-c",
-                                "read -r line || exec \"$@\"",
-                                "hearsay-reaper",
-                                java,
-                                "-Xmx32m",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                NodeReaper.class.getName(),
-                                directory.toString())
+                new ProcessBuilder(command)
                         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                         .redirectError(ProcessBuilder.Redirect.DISCARD)
                         .start();
@@ -39,7 +43,23 @@ public final class NodeReaper {
 
     /// @param arguments the experiment's directory
     public static void main(String[] arguments) {
-        killNodes(Path.of(arguments[0]));
+        Path directory = Path.of(arguments[0]);
+        killNodes(directory);
+        ProcessHandle.allProcesses()
+                .filter(process -> writesNodeLog(process, directory))
+                .forEach(Signal.KILL::to);
+    }
+
+    /// Recognizes, on Linux, the processes that the state file lacks: the children of a node, and a
+    /// node that had only just been started.
+    private static boolean writesNodeLog(ProcessHandle process, Path directory) {
+        try {
+            Path output = Files.readSymbolicLink(Path.of("/proc/" + process.pid() + "/fd/1"));
+            return output.startsWith(directory)
+                    && output.equals(new ProcessDirectory(output.resolveSibling("")).log());
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     /// Kills the nodes, waits until they have released their ports, and deletes their files.
@@ -77,7 +97,7 @@ public final class NodeReaper {
         try (var pipe = shell.getOutputStream()) {
             pipe.write('\n');
         } catch (IOException e) {
-            // The shell has already exited, because it also received the Ctrl-C.
+            // The shell has already exited.
         }
     }
 }

@@ -23,6 +23,7 @@ import hearsay.simulations.testbed.Network;
 import hearsay.simulations.testbed.Operator;
 import hearsay.simulations.testbed.Processes;
 import hearsay.simulations.testbed.Roles;
+import hearsay.simulations.testbed.Route;
 import hearsay.simulations.testbed.RuntimeKind;
 import hearsay.simulations.testbed.Target;
 import java.io.IOException;
@@ -124,6 +125,11 @@ public final class ProcessTestbed implements LiveTestbed {
     @Override
     public Optional<Network> network() {
         return Optional.of(network);
+    }
+
+    /// Cuts a route, for a testbed that is built on this one.
+    public Effect cut(Route route) {
+        return network.cut(route);
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 
 /// The processes launched by an experiment, in a temporary directory. They stop when the experiment
 /// ends. After a success everything is deleted; after a failure the logs are kept for diagnosis.
@@ -48,7 +49,14 @@ public final class TemporaryCluster implements AutoCloseable {
 
     /// Returns the launched processes as the nemesis sees them.
     public ProcessTestbed testbed(ProcessTestbed.Completion completion) {
-        return ProcessTestbed.silent(cluster, completion, warnings -> {});
+        return testbed(completion, warnings -> {});
+    }
+
+    /// @param onWarnings receives a message for each node that does not apply a partition at once.
+    ///   It starts with the node's port.
+    public ProcessTestbed testbed(
+            ProcessTestbed.Completion completion, Consumer<List<String>> onWarnings) {
+        return ProcessTestbed.silent(cluster, completion, onWarnings);
     }
 
     /// Launches the processes, and waits until they are healthy.

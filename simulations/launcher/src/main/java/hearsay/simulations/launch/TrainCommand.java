@@ -173,7 +173,20 @@ public final class TrainCommand implements Callable<Integer> {
                 .launch(
                         new LaunchProgress(
                                 new PrintWriter(System.out, true, StandardCharsets.UTF_8)));
-        var members = launched.state().members();
+        exerciseAkkaMember(cluster);
+        publish("akka");
+    }
+
+    /// Runs the workload on a master and its recorded replica, until the replica has written its
+    /// cache.
+    static void exerciseNode(Path cluster) throws IOException, InterruptedException {
+        promote(StateFile.read(cluster).orElseThrow().members().getLast(), "CLUSTER", "FAILOVER");
+        finishRecording(cluster);
+    }
+
+    /// Like [#exerciseNode], with the Akka bus.
+    static void exerciseAkkaMember(Path cluster) throws IOException, InterruptedException {
+        var members = StateFile.read(cluster).orElseThrow().members();
         promote(members.getLast(), "CLUSTER", "FAILOVER");
         // The recorded JVM sees a peer exit, becomes Akka's leader, and accepts a join.
         ClusterCommandRunner.forDirectory(cluster)
@@ -183,10 +196,9 @@ public final class TrainCommand implements Callable<Integer> {
                                 "" + members.getFirst().port(),
                                 "--timeout=" + TIMEOUT_SECONDS));
         long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
-        while (!knowAllActors(cluster, launched.state()) && System.nanoTime() < deadlineNanos)
-            Thread.sleep(200);
+        while (!knowAllActors(cluster, StateFile.read(cluster).orElseThrow())
+                && System.nanoTime() < deadlineNanos) Thread.sleep(200);
         finishRecording(cluster);
-        publish("akka");
     }
 
     private static boolean knowAllActors(Path cluster, StateFile state) {

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 
 /// Reads a Hearsay, Redis or Valkey node's log file into an event log, converting protocol-related
 /// lines to structured events.
@@ -63,6 +64,11 @@ public final class LogReader {
 
     /// Reads the lines appended since the last call.
     public void read() {
+        read(UnaryOperator.identity());
+    }
+
+    /// Like [#read()], but rewrites each line before it is parsed.
+    public void read(UnaryOperator<String> rewriter) {
         // Called a hundred times per second, so avoid opening the file when it has not grown.
         if (file.toFile().length() <= position) return;
         try (var log = new RandomAccessFile(file.toFile(), "r")) {
@@ -74,7 +80,10 @@ public final class LogReader {
             int end = bytes.length;
             while (end > 0 && bytes[end - 1] != '\n') end--;
             position += end;
-            new String(bytes, 0, end, StandardCharsets.UTF_8).lines().forEach(this::processLine);
+            new String(bytes, 0, end, StandardCharsets.UTF_8)
+                    .lines()
+                    .map(rewriter)
+                    .forEach(this::processLine);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -17,11 +17,7 @@ import java.util.regex.Pattern;
 public final class NodeJvm {
 
     /// The system property that names the directory with node.jar, lib/ and jvm.options.
-    public static final String HOME_PROPERTY = "hearsay.node.home";
-
-    /// The system property that overrides the AOT cache path, by default node.aot in that
-    /// directory. The file need not exist.
-    static final String AOT_CACHE_PROPERTY = "hearsay.node.aot";
+    public static final String HOME_PROPERTY = Installation.HOME_PROPERTY;
 
     /// The first JDK that has `-XX:AOTCache`.
     public static final int MIN_AOT_JDK = 25;
@@ -64,7 +60,7 @@ public final class NodeJvm {
 
     /// Finds a module's jar next to node.jar, or in the module's build directory.
     private static Path findJar(String module) {
-        Path home = Path.of(System.getProperty(HOME_PROPERTY, "node/target"));
+        Path home = Installation.home();
         Path installed = home.resolve(module + ".jar");
         Path built = home.resolve("../../" + module + "/target/" + module + ".jar").normalize();
         if (Files.exists(installed)) return installed;
@@ -74,16 +70,12 @@ public final class NodeJvm {
     }
 
     private static List<String> javaCommand(Path configuration, List<String> jvmOptions) {
-        Path home = Path.of(System.getProperty(HOME_PROPERTY, "node/target"));
+        Path home = Installation.home();
         List<String> command = new ArrayList<>();
         command.add(LocalSystem.javaExecutable());
         command.addAll(options(home.resolve("jvm.options"), Runtime.version().feature()));
-        Path cache =
-                Path.of(
-                        System.getProperty(
-                                AOT_CACHE_PROPERTY, home.resolve("node.aot").toString()));
-        // A JVM loads all classes of its cache, so those of remoting are in a separate one.
-        Path akkaCache = Path.of(cache.toString().replaceFirst("node\\.aot$", "akka.aot"));
+        Path cache = Installation.nodeCache();
+        Path akkaCache = Installation.akkaCache();
         if (joinsAkkaCluster(configuration)) {
             command.addAll(AKKA_OPTIONS);
             if (Files.exists(akkaCache)) cache = akkaCache;

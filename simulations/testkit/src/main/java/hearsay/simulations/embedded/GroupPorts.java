@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 
 /// Reserves the ports of a group until it releases them, so that a killed node finds its port free
 /// on restart, even if tests run in several JVMs.
-final class GroupPorts {
+public final class GroupPorts {
 
     private GroupPorts() {}
 
@@ -14,7 +14,7 @@ final class GroupPorts {
     /// @param last the highest allowed port
     /// @return `count` consecutive ports, which must be [released][#release]
     /// @throws IllegalStateException if the range has too few free ports
-    static List<Integer> reserve(int count, int first, int last) {
+    public static List<Integer> reserve(int count, int first, int last) {
         int firstPort =
                 first == 0
                         ? FreePorts.reserveRange(count)

@@ -2,9 +2,9 @@ package hearsay.simulations.embedded;
 
 import hearsay.client.connection.NettyLoop;
 import hearsay.client.connection.Ports;
-import hearsay.client.connection.Reply;
 import hearsay.node.fault.ClientFaults;
 import hearsay.node.net.EventLoops;
+import hearsay.simulations.eventlog.EntryContent;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.group.Backend;
 import hearsay.simulations.group.EventSink;
@@ -42,9 +42,9 @@ public abstract class RealTimeBackend implements Backend {
     /// Returns the transport with which the test kit reaches the nodes, on an existing event loop.
     protected abstract Ports operatorPorts(String loopName);
 
-    /// Returns a node's reply to the test kit as an application would get it.
-    protected Reply asClientSees(List<String> command, Reply reply) {
-        return reply;
+    /// Passes a node's event to the subscribers.
+    protected void publish(int port, EntryContent content) {
+        events.publish(port, content);
     }
 
     @Override
@@ -84,11 +84,13 @@ public abstract class RealTimeBackend implements Backend {
 
     @Override
     public String eventLogText() {
+        flushEvents();
         return events.text();
     }
 
     @Override
     public void resetEventLog() {
+        flushEvents();
         events.reset();
     }
 

@@ -1,17 +1,20 @@
 package hearsay.simulations.group;
 
+import hearsay.client.connection.Reply;
 import hearsay.gossip.version.Difference;
 import hearsay.node.fault.ClientFaults;
 import hearsay.node.parts.NodeComponents;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.hosting.ClientKeys;
+import hearsay.simulations.hosting.Launching;
 import hearsay.simulations.hosting.TimedOut;
 import hearsay.simulations.protocol.Wiretap;
 import hearsay.simulations.testbed.Route;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -44,7 +47,20 @@ public interface Backend extends AutoCloseable {
     /// Returns the generator that resolves targets such as `any replica`.
     RandomGenerator random();
 
+    /// Returns a node's reply to the test kit as an application would get it.
+    default Reply asClientSees(List<String> command, Reply reply) {
+        return reply;
+    }
+
+    /// @throws IllegalStateException if a test's command cannot have its usual effect on this node
+    default void checkCommand(int port, List<String> command) {}
+
     // Processes.
+
+    /// Returns the nodes' own processes, which have no wiretap; empty if they have none.
+    default Optional<Launching.Launched> launched() {
+        return Optional.empty();
+    }
 
     void kill(int port);
 
@@ -109,6 +125,12 @@ public interface Backend extends AutoCloseable {
     /// Listens to what the nodes log, with the times of the wiretap, until the returned action
     /// runs.
     Runnable subscribe(Consumer<EventLogEntry> listener);
+
+    /// Passes everything that the nodes have logged so far to the listeners.
+    default void flushEvents() {}
+
+    /// @throws IllegalStateException if the listeners would miss events
+    default void checkEventsAreLogged() {}
 
     /// Returns the event log, one line per event.
     String eventLogText();

@@ -1,5 +1,6 @@
 package hearsay.simulations.group;
 
+import hearsay.client.connection.Reply;
 import hearsay.gossip.model.SlotSet;
 import hearsay.simulations.fault.ClientFaultSyntax;
 import hearsay.simulations.fault.InvalidFaultException;
@@ -10,6 +11,7 @@ import hearsay.simulations.hosting.ClientKeys;
 import hearsay.simulations.hosting.CommandRecord;
 import hearsay.simulations.hosting.CountedFaults;
 import hearsay.simulations.hosting.FaultWatch;
+import hearsay.simulations.hosting.Launching;
 import hearsay.simulations.hosting.NodeGroup;
 import hearsay.simulations.hosting.ProtocolRecording;
 import hearsay.simulations.junit.WriteLoss;
@@ -35,13 +37,18 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// A group of related processes, and the operations common to all kinds of group. A [Backend] runs
 /// the processes, in real or in virtual time.
 public abstract class Group
-        implements NodeGroup, CountedFaults, ProtocolRecording.Source, FaultWatch.Source {
+        implements NodeGroup,
+                CountedFaults,
+                ProtocolRecording.Source,
+                FaultWatch.Source,
+                Launching.Source {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -67,6 +74,7 @@ public abstract class Group
     private volatile @Nullable GroupRecording recording;
     private volatile @Nullable EarlierEvents earlierEvents;
     private final AtomicLong actionCount = new AtomicLong();
+    private volatile boolean isTestOfNodes;
     private boolean dirty;
 
     Group(Backend backend) {
@@ -148,6 +156,7 @@ public abstract class Group
     private void beginTest() {
         backend.resetEventLog();
         actionCount.set(0);
+        isTestOfNodes = false;
         var previous = earlierEvents;
         if (previous != null) previous.stop();
         earlierEvents = new EarlierEvents(backend);
@@ -307,10 +316,21 @@ public abstract class Group
 
     @Override
     public Object[] call(int port, String... args) {
+        List<String> command = List.of(args);
+        backend.checkCommand(port, command);
         beforeCall(args);
-        return ReplyTree.of(
-                backend.eventLog()
-                        .recordCall(port, List.of(args), () -> operator.call(node(port), args)));
+        Supplier<Reply> send = () -> backend.asClientSees(command, operator.call(node(port), args));
+        return ReplyTree.of(backend.eventLog().recordCall(port, command, send));
+    }
+
+    @Override
+    public Optional<Launching.Launched> launched() {
+        return backend.launched();
+    }
+
+    @Override
+    public void markAsTestOfNodes() {
+        isTestOfNodes = true;
     }
 
     @Override
@@ -374,6 +394,9 @@ public abstract class Group
 
     @Override
     public LongSupplier countedPartition(int[]... groups) {
+        if (testbed().network().isEmpty())
+            throw new IllegalStateException(
+                    "Real servers cannot be partitioned, because they connect to each other directly. Pause a node, or use jvms or @Simulated(server = ...).");
         log("net", "--- partition " + Arrays.deepToString(groups));
         var sides =
                 Arrays.stream(groups).map(group -> Arrays.stream(group).boxed().toList()).toList();
@@ -488,7 +511,7 @@ public abstract class Group
 
     @Override
     public List<FaultWatch.Doubt> doubts() {
-        return doubts.list(recording == null);
+        return doubts.list(recording == null && !isTestOfNodes);
     }
 
     @Override

@@ -5,6 +5,7 @@ import hearsay.gossip.migration.MigrationDialect;
 import hearsay.gossip.migration.OtherDatabases;
 import hearsay.node.proxy.OldConnections;
 import hearsay.simulations.testbed.Operator;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -24,16 +25,21 @@ record GroupOperator(Group group) implements Operator {
                     Consumer<Reply> onReply,
                     Consumer<String> onFailure) {
                 var node = group.node(port);
+                List<String> words =
+                        command.stream()
+                                .map(word -> new String(word, StandardCharsets.ISO_8859_1))
+                                .toList();
                 Reply reply;
                 try {
                     if (!node.isResponsive())
                         throw new IllegalStateException("it is down or paused");
+                    group.backend().checkCommand(port, words);
                     reply = connections.call(node, command.toArray(byte[][]::new));
                 } catch (IllegalStateException e) {
                     onFailure.accept(String.valueOf(e.getMessage()));
                     return;
                 }
-                onReply.accept(reply);
+                onReply.accept(group.backend().asClientSees(words, reply));
             }
 
             @Override

@@ -36,7 +36,11 @@ final class GroupRecording implements ProtocolRecording {
     private final Group group;
     private final LiveTestbed testbed;
     private final NodeNames names = new NodeNames();
-    private final List<Runnable> subscriptions;
+    private final List<Runnable> subscriptions = new ArrayList<>();
+
+    /// True for separate processes, which are observed only through their logs and replies.
+    private final boolean readsLogs;
+
     private final List<Occurrence> occurrences = new ArrayList<>();
     private final BitSet taken = new BitSet();
     private final EarlierEvents earlierEvents;
@@ -55,11 +59,13 @@ final class GroupRecording implements ProtocolRecording {
         session.close();
         for (var node : group.nodes())
             if (!node.isResponsive()) names.put(node.id(), Integer.toString(node.port()));
-        subscriptions =
-                List.of(
-                        group.backend().onWiretap(wiretap -> wiretap.subscribe(this::add)),
-                        group.backend()
-                                .subscribe(entry -> ProtocolEvents.of(entry).ifPresent(this::add)));
+        var backend = group.backend();
+        readsLogs = backend.launched().isPresent();
+        backend.flushEvents();
+        if (!readsLogs)
+            subscriptions.add(backend.onWiretap(wiretap -> wiretap.subscribe(this::add)));
+        subscriptions.add(
+                backend.subscribe(entry -> ProtocolEvents.of(entry).ifPresent(this::add)));
         earlierEvents.stop();
     }
 
@@ -77,6 +83,12 @@ final class GroupRecording implements ProtocolRecording {
 
     @Override
     public void requireObservable(String name, boolean isMessage) {
+        if (readsLogs && isMessage)
+            throw new IllegalArgumentException(
+                    "'%s' cannot be observed, because messages between separate processes do not pass through the test; use events(), or nodes in the test's JVM"
+                            .formatted(name));
+        group.backend().checkEventsAreLogged();
+        var observer = readsLogs ? Observer.REAL_SERVERS : Observer.SIMULATED_SERVERS;
         var topology = testbed.topology();
         List<String> known =
                 isMessage
@@ -84,7 +96,7 @@ final class GroupRecording implements ProtocolRecording {
                                 .filter(type -> type.occursIn(topology))
                                 .map(MessageType::keyword)
                                 .toList()
-                        : ProtocolEvents.names(topology, Observer.SIMULATED_SERVERS).stream()
+                        : ProtocolEvents.names(topology, observer).stream()
                                 .filter(UNRELIABLE_EVENTS.asMatchPredicate().negate())
                                 .toList();
         if (!known.contains(name))
@@ -94,7 +106,19 @@ final class GroupRecording implements ProtocolRecording {
     }
 
     @Override
-    public synchronized List<Entry> remaining(String name) {
+    public void requireOrdered(int node, int otherNode) {
+        if (readsLogs && node != otherNode)
+            throw new IllegalStateException(
+                    "the logs of separate processes do not show the exact order of their events; call from() with the node of the earlier event before after()");
+    }
+
+    @Override
+    public List<Entry> remaining(String name) {
+        group.backend().flushEvents();
+        return recorded(name);
+    }
+
+    private synchronized List<Entry> recorded(String name) {
         if (isClosed)
             throw new IllegalStateException(
                     "this recording has ended with its test; call protocol() in each test");
@@ -114,10 +138,13 @@ final class GroupRecording implements ProtocolRecording {
     }
 
     @Override
-    public synchronized void takeAll() {
-        taken.set(0, occurrences.size());
-        earlierEvents.clear();
-        wasCleared = true;
+    public void takeAll() {
+        group.backend().flushEvents();
+        synchronized (this) {
+            taken.set(0, occurrences.size());
+            earlierEvents.clear();
+            wasCleared = true;
+        }
     }
 
     private synchronized Occurrence occurrenceOf(Entry entry) {
@@ -126,6 +153,7 @@ final class GroupRecording implements ProtocolRecording {
 
     @Override
     public boolean deliver(Entry message) {
+        if (readsLogs) return false;
         Occurrence occurrence = occurrenceOf(message);
         group.log("bus", "--- delivers " + occurrence.describe(field -> false));
         return group.backend().onWiretap(wiretap -> wiretap.release(occurrence));
@@ -191,6 +219,7 @@ final class GroupRecording implements ProtocolRecording {
             samples.add(Participants.areRunning(name, nodes, receivers, testbed.processes()));
             sleep(duration.dividedBy(Participants.SAMPLE_COUNT));
         }
+        group.backend().checkEventsAreLogged();
         return Participants.haveRun(samples)
                 || (wasRecordedFor(nodes, firstIndex, duration)
                         && wasRecordedFor(receivers, firstIndex, duration));

@@ -22,6 +22,10 @@ public interface ProtocolRecording {
     /// @throws IllegalArgumentException if these nodes never have such a message or event
     void requireObservable(String name, boolean isMessage);
 
+    /// @param node 0 for any
+    /// @throws IllegalStateException if the order between the entries of these nodes is unknown
+    void requireOrdered(int node, int otherNode);
+
     /// Returns the entries of one name that have not been taken, oldest first.
     List<Entry> remaining(String name);
 

@@ -19,6 +19,9 @@ import java.util.stream.IntStream;
 ///
 /// Partitions and [#bus] affect only traffic between nodes; the test's clients can reach every
 /// running node.
+///
+/// With [Processes], the nodes run outside this JVM, and a method that cannot work there throws an
+/// exception with the reason.
 public final class Cluster extends NodeSet<ClusterNode> {
 
     private final ClusterGroup group;
@@ -51,13 +54,25 @@ public final class Cluster extends NodeSet<ClusterNode> {
 
     /// Starts a cluster with TLS or ACL users.
     public static Cluster start(ClusterOptions options, Ports ports, Protection protection) {
-        var common = protection.toCommon(options.redisConf(), ports, options.nodes());
-        var login = ApplicationLogin.of(protection.users(), options.redisConf());
-        return translateTimeout(() -> new Cluster(start(options, common), login));
+        return start(options, ports, protection, Processes.NONE);
     }
 
-    private static ClusterGroup start(ClusterOptions options, Common common) {
-        return HostingLoader.hosting()
+    /// Starts the nodes in separate JVMs, or as real servers.
+    public static Cluster start(ClusterOptions options, Processes processes) {
+        return start(options, Ports.ANY, Protection.NONE, processes);
+    }
+
+    /// Starts separate processes on the given ports, or with ACL users.
+    public static Cluster start(
+            ClusterOptions options, Ports ports, Protection protection, Processes processes) {
+        var common = protection.toCommon(options.redisConf(), ports, options.nodes());
+        var login = ApplicationLogin.of(protection.users(), options.redisConf());
+        return translateTimeout(() -> new Cluster(start(options, common, processes), login));
+    }
+
+    private static ClusterGroup start(ClusterOptions options, Common common, Processes processes) {
+        return processes
+                .hostingFor(options.nodes(), common)
                 .startCluster(
                         options.masters(), options.replicas(), options.nodeTimeoutMillis(), common);
     }
@@ -72,7 +87,11 @@ public final class Cluster extends NodeSet<ClusterNode> {
         var protection =
                 new Protection(
                         List.of(annotation.users()), annotation.tls(), annotation.certificate());
-        return start(options, Ports.of(annotation.ports()), protection);
+        return start(
+                options,
+                Ports.of(annotation.ports()),
+                protection,
+                Processes.of(annotation.jvms(), annotation.bus(), annotation.server()));
     }
 
     // ---- Addresses and roles. ----

@@ -19,7 +19,7 @@ final class FailureLogFile {
     static @Nullable Path write(String test, String eventLog) {
         for (var directory : BUILD_DIRECTORIES) {
             if (!Files.isDirectory(Path.of(directory))) continue;
-            var file = Path.of(directory, "hearsay", test.replaceAll("[^\\w.$-]+", "_") + ".txt");
+            var file = Path.of(directory, "hearsay", fileNameOf(test) + ".txt");
             try {
                 Files.createDirectories(file.toAbsolutePath().getParent());
                 return Files.writeString(file, eventLog);
@@ -28,5 +28,28 @@ final class FailureLogFile {
             }
         }
         return null;
+    }
+
+    /// Copies the logs of separate processes, and adds their location to the test's failure.
+    static void keepProcessLogs(String test, Nodes nodes, Throwable failure) {
+        if (!nodes.hasOwnProcesses()) return;
+        try {
+            var build =
+                    BUILD_DIRECTORIES.stream().map(Path::of).filter(Files::isDirectory).findFirst();
+            Path parent =
+                    build.isPresent()
+                            ? build.get().resolve("hearsay")
+                            : Files.createTempDirectory("hearsay-logs");
+            Path directory = parent.resolve(fileNameOf(test));
+            nodes.saveLogs(directory);
+            failure.addSuppressed(
+                    new ClusterDiary("the logs of the processes are in " + directory));
+        } catch (IOException e) {
+            failure.addSuppressed(e);
+        }
+    }
+
+    private static String fileNameOf(String test) {
+        return test.replaceAll("[^\\w.$-]+", "_");
     }
 }

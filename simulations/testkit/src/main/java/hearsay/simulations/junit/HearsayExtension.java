@@ -113,14 +113,18 @@ public final class HearsayExtension
             if (context.getTestMethod().isPresent() && fixture.isUsedBy(context)) {
                 doubts.addAll(fixture.nodes().doubts());
                 RequestedServer.find()
-                        .filter(server -> !server.isEmpty())
+                        .filter(server ->
+                                !server.isEmpty() && Kind.server(fixture.annotationOf()).isEmpty())
                         .ifPresent(server ->
                                 doubts.add(
-                                        "It ran on Hearsay's nodes, not on %s. Add @Simulated to use that server."
+                                        "It ran on Hearsay's nodes, not on %s. Add @Simulated to use that server, or name it in the annotation."
                                                 .formatted(server)));
             }
             var unapplied =
                     fixture.isUsedBy(context) ? fixture.nodes().takeUnappliedFaults() : null;
+            Throwable cause = earlier == null ? unapplied : earlier;
+            if (cause != null && fixture.isUsedBy(context))
+                FailureLogFile.keepProcessLogs(nameOf(context), fixture.nodes(), cause);
             Fixture.release(context, kind);
             if (unapplied == null) continue;
             if (earlier == null) earlier = failure = unapplied;
@@ -150,8 +154,7 @@ public final class HearsayExtension
 
     private static String nameOf(ExtensionContext context) {
         return context.getRequiredTestClass().getName()
-                + "."
-                + context.getRequiredTestMethod().getName();
+                + context.getTestMethod().map(method -> "." + method.getName()).orElse("");
     }
 
     @Override
@@ -372,6 +375,13 @@ public final class HearsayExtension
                 return ManagedPrimary.start(primary);
             if (requested instanceof HearsayRedis redis) return Redis.start(redis);
             throw new IllegalArgumentException("not a Hearsay annotation: " + requested);
+        }
+
+        private static String server(Annotation requested) {
+            if (requested instanceof HearsayCluster cluster) return cluster.server();
+            if (requested instanceof HearsaySentinel sentinel) return sentinel.server();
+            if (requested instanceof HearsayManagedPrimary primary) return primary.server();
+            return ((HearsayRedis) requested).server();
         }
 
         private static Ports ports(Annotation requested) {

@@ -59,4 +59,8 @@ public @interface HearsayManagedPrimary {
     /// The primary port, `"7000"`, or a range with enough consecutive free ports, `"7000-7099"`.
     /// The reader port and the nodes' ports follow it. The default is any free ports.
     String ports() default "";
+
+    /// A real `redis-server` or `valkey-server` to run in place of Hearsay's nodes: a path, or a
+    /// name on the PATH. See [Processes#server].
+    String server() default "";
 }

@@ -54,4 +54,8 @@ public @interface HearsayRedis {
     /// The port, `"6379"`, or a range that contains a free one, `"7000-7099"`. The default is any
     /// free port.
     String ports() default "";
+
+    /// A real `redis-server` or `valkey-server` to run in place of Hearsay's nodes: a path, or a
+    /// name on the PATH. See [Processes#server].
+    String server() default "";
 }

@@ -66,4 +66,15 @@ public @interface HearsaySentinel {
     /// The first port, `"7000"`, or a range with enough consecutive free ports, `"7000-7099"`. The
     /// default is any free ports.
     String ports() default "";
+
+    /// The number of separate JVMs for the masters and replicas, or 0 to run all nodes in the
+    /// test's own. See [Processes#jvms(int)].
+    int jvms() default 0;
+
+    /// The transport between the [#jvms].
+    ClusterBus bus() default ClusterBus.REDIS;
+
+    /// A real `redis-server` or `valkey-server` to run in place of Hearsay's nodes: a path, or a
+    /// name on the PATH. See [Processes#server].
+    String server() default "";
 }

@@ -2,8 +2,10 @@ package hearsay.simulations.junit;
 
 import hearsay.simulations.hosting.Experiments;
 import hearsay.simulations.hosting.Hosting;
+import hearsay.simulations.hosting.Launching;
 import hearsay.simulations.hosting.Simulator;
 import java.lang.ref.SoftReference;
+import java.nio.file.Path;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,12 +28,37 @@ final class HostingLoader {
 
     private static @Nullable ClassLoader simulatorLoader;
 
+    private static @Nullable Launching launching;
+
     private HostingLoader() {}
 
     /// @throws IllegalStateException if this JVM is too old
     static Hosting hosting() {
         var simulated = SIMULATED.get();
         return simulated == null ? realHosting() : simulated;
+    }
+
+    /// Returns the launcher of separate processes.
+    ///
+    /// @throws IllegalStateException if this thread or this machine cannot have them
+    static Launching launching() {
+        if (SIMULATED.get() != null)
+            throw new IllegalStateException(
+                    "@Simulated cannot be combined with jvms or server, whose processes run in real time. For a real server in virtual time, use @Simulated(server = ...).");
+        if (System.getProperty("os.name", "").startsWith("Windows"))
+            throw new IllegalStateException("jvms and server need the signals of Linux or macOS");
+        return realLaunching();
+    }
+
+    private static synchronized Launching realLaunching() {
+        if (launching != null) return launching;
+        var store = BundledClasses.find("nodes");
+        Path home = BundledJars.unpack();
+        if (store != null && home != null) store.addJarsIn(home);
+        var loaded = (Launching) instantiate(Launching.IMPLEMENTATION, loaderOf(store));
+        if (home != null) loaded.useJarsIn(home);
+        launching = loaded;
+        return loaded;
     }
 
     /// Runs an action in which nodes are started by the given hosting.
@@ -79,6 +106,10 @@ final class HostingLoader {
     }
 
     private static ClassLoader loaderOf(String bundle) {
+        return loaderOf(BundledClasses.find(bundle));
+    }
+
+    private static ClassLoader loaderOf(@Nullable BundledClasses store) {
         int javaVersion = Runtime.version().feature();
         if (javaVersion < MIN_JAVA_VERSION)
             throw new IllegalStateException(
@@ -87,7 +118,6 @@ final class HostingLoader {
                                     MIN_JAVA_VERSION,
                                     Runtime.version(),
                                     System.getProperty("java.home")));
-        var store = BundledClasses.find(bundle);
         return store == null ? HostingLoader.class.getClassLoader() : new NodeClassLoader(store);
     }
 

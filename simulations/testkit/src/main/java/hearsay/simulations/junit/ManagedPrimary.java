@@ -36,12 +36,21 @@ public final class ManagedPrimary extends NodeSet<RedisNode> {
     /// address, the master, then its replicas.
     public static ManagedPrimary start(
             ManagedPrimaryOptions options, Ports ports, Protection protection) {
+        return start(options, ports, protection, Processes.NONE);
+    }
+
+    private static ManagedPrimary start(
+            ManagedPrimaryOptions options,
+            Ports ports,
+            Protection protection,
+            Processes processes) {
         var common = protection.toCommon(options.redisConf(), ports, options.portCount());
         var login = ApplicationLogin.of(protection.users(), options.redisConf());
         var oldConnections = options.oldConnections().keyword();
         var group =
                 translateTimeout(() ->
-                        HostingLoader.hosting()
+                        processes
+                                .hostingFor(1 + options.replicas(), common)
                                 .startManagedPrimary(
                                         options.replicas(),
                                         options.downAfterMillis(),
@@ -60,7 +69,11 @@ public final class ManagedPrimary extends NodeSet<RedisNode> {
         var protection =
                 new Protection(
                         List.of(annotation.users()), annotation.tls(), annotation.certificate());
-        return start(options, Ports.of(annotation.ports()), protection);
+        return start(
+                options,
+                Ports.of(annotation.ports()),
+                protection,
+                Processes.of(annotation.server()));
     }
 
     public String host() {

@@ -1,6 +1,7 @@
 package hearsay.simulations.junit;
 
 import hearsay.client.connection.Reply;
+import hearsay.simulations.hosting.Launching;
 import java.util.List;
 
 /// Base class of [ClusterNode] and [RedisNode]: a process identified by its port across all
@@ -46,6 +47,23 @@ abstract class NodeByPort {
     /// Returns whether the node considers itself a master; false while it is down.
     public boolean isMaster() {
         return nodes.group().isMaster(port);
+    }
+
+    /// Returns the ID of the node's process, or of its last one if it is down.
+    ///
+    /// @throws IllegalStateException unless the nodes have [Processes] of their own
+    public long pid() {
+        return nodes.launched("process IDs").pid(port);
+    }
+
+    /// Returns the members of the Akka cluster, as this node's JVM sees them now.
+    ///
+    /// @throws IllegalStateException without [ClusterBus#AKKA], or if the node is down or paused
+    public List<AkkaMember> akkaMembers() {
+        ((Launching.Source) nodes.group()).markAsTestOfNodes();
+        return nodes.launched("Akka cluster").akkaMembers(port).stream()
+                .map(AkkaMember::of)
+                .toList();
     }
 
     /// Sends a command and waits for the reply, which may be an error: `call("CLUSTER", "NODES")`.

@@ -115,6 +115,22 @@ abstract class NodeSet<N extends NodeByPort> extends Nodes {
         return new ProtocolRecorder(this);
     }
 
+    /// Waits until this many JVMs are running, and each sees exactly those as members of the Akka
+    /// cluster that are up and reachable.
+    ///
+    /// @return the members
+    /// @throws IllegalStateException without [ClusterBus#AKKA]
+    public List<AkkaMember> awaitAkkaMembers(int count) {
+        if (count < 1)
+            throw new IllegalArgumentException("count must be at least 1, but was " + count);
+        translateTimeout(() -> launched("Akka cluster").awaitAkkaMembers(count));
+        return members().stream()
+                .filter(node -> node.isUp() && !node.isPaused())
+                .findFirst()
+                .orElseThrow()
+                .akkaMembers();
+    }
+
     private CountedFaults countedFaults() {
         return (CountedFaults) group();
     }

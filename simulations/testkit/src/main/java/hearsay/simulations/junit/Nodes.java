@@ -3,9 +3,12 @@ package hearsay.simulations.junit;
 import hearsay.client.connection.Reply;
 import hearsay.simulations.hosting.CountedFaults;
 import hearsay.simulations.hosting.FaultWatch;
+import hearsay.simulations.hosting.Launching;
 import hearsay.simulations.hosting.NodeGroup;
 import hearsay.simulations.hosting.TimedOut;
 import hearsay.simulations.reply.ReplyTree;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -179,6 +182,27 @@ abstract class Nodes implements AutoCloseable {
     /// interleaved with the most recent client commands.
     public String eventLog() {
         return group().diary();
+    }
+
+    /// Copies the log of each process to `PORT.log` in a directory. The JUnit extension does so
+    /// when a test fails.
+    ///
+    /// @throws IllegalStateException unless the nodes have [Processes] of their own
+    public void saveLogs(Path directory) throws IOException {
+        launched("log files").saveLogs(directory);
+    }
+
+    boolean hasOwnProcesses() {
+        return ((Launching.Source) group()).launched().isPresent();
+    }
+
+    /// @param wanted completes "they have no"
+    Launching.Launched launched(String wanted) {
+        if (!hasOwnProcesses())
+            throw new IllegalStateException(
+                    "these nodes run in the test's JVM, so they have no %s; add jvms to their annotation, or start them with Processes"
+                            .formatted(wanted));
+        return ((Launching.Source) group()).launched().orElseThrow();
     }
 
     /// The released name of [#eventLog].

@@ -89,6 +89,7 @@ public final class ProtocolSelection {
 
     /// Selects only what was recorded after a message or an event, as a step of a scenario does.
     public ProtocolSelection after(ProtocolRecord previous) {
+        recorder.recording.requireOrdered(from, previous.from());
         int next = Math.max(firstIndex, previous.index() + 1);
         return new ProtocolSelection(recorder, name, isMessage, from, to, next, condition)
                 .where(each -> each.index() >= next);

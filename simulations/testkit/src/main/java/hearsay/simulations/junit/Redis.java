@@ -36,10 +36,17 @@ public final class Redis extends Nodes {
 
     /// Starts a Redis with TLS or ACL users, on the given port.
     public static Redis start(Protection protection, Ports ports, String... redisConf) {
+        return start(Processes.NONE, protection, ports, redisConf);
+    }
+
+    private static Redis start(
+            Processes processes, Protection protection, Ports ports, String... redisConf) {
         var common = protection.toCommon(List.of(redisConf), ports, 1);
         var login = ApplicationLogin.of(protection.users(), common.redisConf());
         return translateTimeout(() ->
-                new Redis(HostingLoader.hosting().startServers(0, 0, "none", 1, common), login));
+                new Redis(
+                        processes.hostingFor(1, common).startServers(0, 0, "none", 1, common),
+                        login));
     }
 
     static Redis start(HearsayRedis annotation) {
@@ -47,6 +54,7 @@ public final class Redis extends Nodes {
                 new Protection(
                         List.of(annotation.users()), annotation.tls(), annotation.certificate());
         return start(
+                Processes.of(annotation.server()),
                 protection,
                 Ports.of(annotation.ports()),
                 RedisConfLines.of(annotation.version(), annotation.redisConf())

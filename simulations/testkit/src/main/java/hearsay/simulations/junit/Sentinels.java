@@ -12,6 +12,9 @@ import java.util.List;
 /// Each operation is complete when its method returns. Use the `await…` methods to wait for its
 /// consequences; they are event-driven and fail with a [ClusterTimeout] that includes the nodes'
 /// event log.
+///
+/// With [Processes], the nodes run outside this JVM, and a method that cannot work there throws an
+/// exception with the reason.
 public final class Sentinels extends NodeSet<RedisNode> {
 
     private final SentinelOptions options;
@@ -44,13 +47,26 @@ public final class Sentinels extends NodeSet<RedisNode> {
     /// Starts a group with TLS, or with ACL users on the master and its replicas. Sentinels have no
     /// users.
     public static Sentinels start(SentinelOptions options, Ports ports, Protection protection) {
-        var common = protection.toCommon(options.redisConf(), ports, options.nodes());
-        var login = ApplicationLogin.of(protection.users(), options.redisConf());
-        return translateTimeout(() -> new Sentinels(options, start(options, common), login));
+        return start(options, ports, protection, Processes.NONE);
     }
 
-    private static ServerGroup start(SentinelOptions options, Common common) {
-        return HostingLoader.hosting()
+    /// Starts the nodes in separate JVMs, or as real servers.
+    public static Sentinels start(SentinelOptions options, Processes processes) {
+        return start(options, Ports.ANY, Protection.NONE, processes);
+    }
+
+    /// Starts separate processes on the given ports, or with ACL users.
+    public static Sentinels start(
+            SentinelOptions options, Ports ports, Protection protection, Processes processes) {
+        var common = protection.toCommon(options.redisConf(), ports, options.nodes());
+        var login = ApplicationLogin.of(protection.users(), options.redisConf());
+        return translateTimeout(
+                () -> new Sentinels(options, start(options, common, processes), login));
+    }
+
+    private static ServerGroup start(SentinelOptions options, Common common, Processes processes) {
+        return processes
+                .hostingFor(1 + options.replicas(), common)
                 .startServers(
                         options.replicas(),
                         options.sentinels(),
@@ -70,7 +86,11 @@ public final class Sentinels extends NodeSet<RedisNode> {
         var protection =
                 new Protection(
                         List.of(annotation.users()), annotation.tls(), annotation.certificate());
-        return start(requested, Ports.of(annotation.ports()), protection);
+        return start(
+                requested,
+                Ports.of(annotation.ports()),
+                protection,
+                Processes.of(annotation.jvms(), annotation.bus(), annotation.server()));
     }
 
     /// Returns the name by which clients look up the master.

@@ -5,35 +5,48 @@ import hearsay.node.fault.ReplyFrame;
 import hearsay.node.host.FreePorts;
 import hearsay.node.proxy.AddressRewriter;
 import hearsay.node.proxy.NodeAddress;
+import hearsay.simulations.embedded.GroupPorts;
+import hearsay.simulations.fault.Topology;
 import hearsay.simulations.group.GroupNode;
+import hearsay.simulations.hosting.Hosting;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /// The ports of a group of real servers. Tests know a node only by its port at the proxy.
 ///
 /// @param firstProxyPort is followed by those of the other nodes, and by a managed primary's two
 ///   addresses
-record ProxiedPorts(int firstServerPort, int firstProxyPort, int count) {
+record ProxiedPorts(int firstServerPort, int firstProxyPort, int count, int proxyPortCount) {
     private static final int MANAGED_ADDRESSES = 2;
-    private static final int BUS_OFFSET = 10_000;
+    private static final Pattern LOGGED_PORT = Pattern.compile("(?<=127\\.0\\.0\\.1[: ])\\d{5}\\b");
     private static final Set<String> WITH_ADDRESSES = Set.of("cluster", "sentinel", "info", "role");
 
-    static ProxiedPorts reserve(int count) {
+    static ProxiedPorts reserve(Topology topology, Hosting.Common common) {
+        int count = topology.nodeCount();
+        boolean isManaged = topology.kind() == Topology.Kind.MANAGED;
+        if (isManaged && common.firstPort() != 0)
+            throw new IllegalArgumentException(
+                    "a managed primary on real servers chooses its own ports; remove ports");
+        List<Integer> proxyPorts =
+                GroupPorts.reserve(
+                        count + (isManaged ? MANAGED_ADDRESSES : 0),
+                        common.firstPort(),
+                        common.lastPort());
         return new ProxiedPorts(
                 FreePorts.reserveRangeWithBuses(count),
-                FreePorts.reserveRange(count + MANAGED_ADDRESSES),
-                count);
+                proxyPorts.getFirst(),
+                count,
+                proxyPorts.size());
     }
 
     void release() {
-        for (int port = firstServerPort; port < firstServerPort + count; port++) {
-            FreePorts.release(port);
-            FreePorts.release(port + BUS_OFFSET);
-        }
-        IntStream.range(firstProxyPort, primaryPort() + MANAGED_ADDRESSES)
+        IntStream.range(firstServerPort, firstServerPort + count)
+                .forEach(FreePorts::releaseWithBuses);
+        IntStream.range(firstProxyPort, firstProxyPort + proxyPortCount)
                 .forEach(FreePorts::release);
     }
 
@@ -60,6 +73,13 @@ record ProxiedPorts(int firstServerPort, int firstProxyPort, int count) {
 
     NodeAddress toProxy(NodeAddress server) {
         return new NodeAddress(server.host(), toProxy(server.port()));
+    }
+
+    /// Replaces the addresses in a line of a server's log.
+    String toProxy(String line) {
+        return LOGGED_PORT
+                .matcher(line)
+                .replaceAll(port -> Integer.toString(toProxy(Integer.parseInt(port.group()))));
     }
 
     /// Replaces the addresses in a RESP2 reply that has not passed the proxy.

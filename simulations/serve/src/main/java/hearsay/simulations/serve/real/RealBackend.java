@@ -1,31 +1,34 @@
 package hearsay.simulations.serve.real;
 
+import static hearsay.simulations.serve.real.RealServers.REPLICA_USER;
+
 import hearsay.client.connection.NettyLoop;
 import hearsay.client.connection.Ports;
 import hearsay.client.connection.Reply;
 import hearsay.gossip.version.Difference;
-import hearsay.gossip.version.Release;
 import hearsay.node.host.HostedProxy;
 import hearsay.node.link.RedirectedLinks;
 import hearsay.node.parts.NodeComponents;
 import hearsay.node.proxy.NodeAddress;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.embedded.RealTimeBackend;
-import hearsay.simulations.fault.Topology;
+import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.group.GroupNode;
 import hearsay.simulations.group.MessageFault;
 import hearsay.simulations.hosting.ClientKeys;
+import hearsay.simulations.hosting.Launching;
 import hearsay.simulations.launch.ProcessTestbed;
-import hearsay.simulations.launch.TemporaryCluster;
 import hearsay.simulations.program.ServerCommandTable;
 import hearsay.simulations.protocol.Wiretap;
 import hearsay.simulations.testbed.Processes;
 import hearsay.simulations.testbed.Route;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -40,74 +43,131 @@ import org.jspecify.annotations.Nullable;
 /// ```
 /// application ─▶ (managed primary) ─▶ proxy ─▶ server ◀─ replicas, Sentinels, the test kit
 /// ```
-class RealBackend extends RealTimeBackend {
-    /// The user as which replicas log in, so that a master can shut them out.
-    static final String REPLICA_USER = "hearsay-replica";
+class RealBackend extends RealTimeBackend implements Launching.Launched {
 
     private static final long POLL_MILLIS = 25;
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    /// @param cluster has been launched, and is closed with the backend
-    record Servers(
-            TemporaryCluster cluster,
-            ProxiedPorts ports,
-            List<RealNode> nodes,
-            Release release,
-            Topology topology,
-            String masterName) {}
-
-    final Servers servers;
-    private final Processes processes;
+    final RealServers servers;
+    private final RealLogs logs;
+    private final AkkaMembership akka;
+    private volatile Processes processes;
+    private volatile RealPartitions partitions;
     private final ScheduledExecutorService poller =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().name("hearsay-server-logs").daemon().factory());
     private volatile @Nullable HostedProxy proxy;
 
-    RealBackend(Servers servers) {
-        super(servers.nodes);
+    RealBackend(RealServers servers) {
+        super(servers.nodes());
         this.servers = servers;
-        processes = servers.cluster.testbed(ProcessTestbed.Completion.AWAITED).processes();
+        processes = servers.cluster().testbed(ProcessTestbed.Completion.AWAITED).processes();
+        partitions = new RealPartitions(servers);
+        akka = new AkkaMembership(servers);
+        logs = new RealLogs(servers, this::onLogged);
     }
 
     @Override
     public void install(BooleanSupplier isHealthy) throws IOException {
-        if (proxy != null)
-            throw new UnsupportedOperationException("a group of real servers cannot be recreated");
+        if (proxy == null) {
+            startProxy();
+            akka.learnAddresses();
+            var unused =
+                    poller.scheduleWithFixedDelay(
+                            this::poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+        } else {
+            relaunch();
+        }
+        nodes().forEach(RealNode::freshView);
+        logs.open();
+    }
+
+    private void relaunch() {
+        logs.close();
+        servers.relaunch();
+        processes = servers.cluster().testbed(ProcessTestbed.Completion.AWAITED).processes();
+        partitions = new RealPartitions(servers);
+        nodes().forEach(node -> setListening(node.port(), true));
+    }
+
+    private void startProxy() throws IOException {
         var started =
                 HostedProxy.start(
                         clientFaults(),
-                        servers.ports.servers(),
+                        servers.ports().servers(),
                         GroupNode.HOST,
-                        servers.ports.firstProxyPort(),
+                        servers.ports().firstProxyPort(),
                         line -> {});
         proxy = started;
+        if (servers.program() instanceof NodeProgram.Server) addServerCommands(started);
+        started.watchServers();
+    }
+
+    private void addServerCommands(HostedProxy started) {
         try (var connection = nodes().getFirst().connect()) {
             started.addCommands(ServerCommandTable.read(connection));
         } catch (IOException e) {
             eventLog().append("proxy", "the server does not list its commands: " + e.getMessage());
         }
-        started.watchServers();
-        for (RealNode node : nodes()) {
-            node.freshView();
-            node.log().eventLog().subscribe(entry -> eventLog().append(node.name(), entry.text()));
-        }
-        var unused =
-                poller.scheduleWithFixedDelay(this::poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    private void onLogged(EventLogEntry entry) {
+        eventLog().append(entry.source(), entry.text());
+        publish(Integer.parseInt(entry.source()), entry.content());
     }
 
     /// A real server does not announce its changes, so waiting tests look again after each poll.
     private void poll() {
-        nodes().forEach(node -> node.log().read());
+        logs.read();
         eventLog().signalChange();
     }
 
     @Override
+    public void flushEvents() {
+        logs.read();
+    }
+
+    @Override
+    public void checkEventsAreLogged() {
+        logs.checkEventsAreLogged();
+    }
+
+    @Override
+    public Optional<Launching.Launched> launched() {
+        return Optional.of(this);
+    }
+
+    @Override
+    public long pid(int port) {
+        return node(port).pid();
+    }
+
+    @Override
+    public List<Launching.Member> akkaMembers(int port) {
+        return akka.seenBy(node(port));
+    }
+
+    @Override
+    public void awaitAkkaMembers(int count) {
+        await(
+                () -> akka.hasConvergedAt(count),
+                TIMEOUT,
+                "the Akka cluster has %s members, and all are up".formatted(count),
+                akka::describeState);
+    }
+
+    @Override
+    public void saveLogs(Path directory) throws IOException {
+        logs.copyTo(directory);
+    }
+
+    @Override
     public List<RealNode> nodes() {
-        return servers.nodes;
+        return servers.nodes();
     }
 
     RealNode node(int port) {
-        return nodes().get(port - servers.ports.firstProxyPort());
+        return servers.node(port);
     }
 
     /// Returns the launcher's processes, which have the servers' own ports.
@@ -118,12 +178,33 @@ class RealBackend extends RealTimeBackend {
     @Override
     protected Ports operatorPorts(String loopName) {
         Ports ports = NettyLoop.ports(loopName);
-        return new Ports(new RedirectedLinks(ports.links(), servers.ports::toServer), ports.loop());
+        return new Ports(
+                new RedirectedLinks(ports.links(), servers.ports()::toServer), ports.loop());
     }
 
     @Override
-    protected Reply asClientSees(List<String> command, Reply reply) {
-        return servers.ports.toProxy(command, reply);
+    public void checkCommand(int port, List<String> command) {
+        if (startsWith(command, "SHUTDOWN") && servers.inProcessOf(port).size() > 1)
+            throw new IllegalStateException(
+                    "SHUTDOWN would leave the JVM of %s running for its other nodes, so the node could not be restarted. Inject 'stop', or use one JVM for each node."
+                            .formatted(port));
+        if (startsWith(command, "CLUSTER", "MEET")
+                && command.size() == 4
+                && nodes().stream().anyMatch(node -> node.name().equals(command.getLast())))
+            throw new IllegalStateException(
+                    "Port %s belongs to the proxy, which has no cluster bus. Give CLUSTER MEET the node's own ports, from CONFIG GET port and CLUSTER NODES."
+                            .formatted(command.getLast()));
+    }
+
+    private static boolean startsWith(List<String> command, String... words) {
+        return command.size() >= words.length
+                && String.join(" ", command.subList(0, words.length))
+                        .equalsIgnoreCase(String.join(" ", words));
+    }
+
+    @Override
+    public Reply asClientSees(List<String> command, Reply reply) {
+        return servers.ports().toProxy(command, reply);
     }
 
     @Override
@@ -133,28 +214,36 @@ class RealBackend extends RealTimeBackend {
 
     @Override
     public void kill(int port) {
-        processes.kill(servers.ports.toServer(port));
-        setListening(port, false);
+        processes.kill(servers.ports().toServer(port));
+        for (RealNode node : servers.inProcessOf(port)) setListening(node.port(), false);
         await(() -> !node(port).isUp(), TIMEOUT, port + " has exited", () -> "");
     }
 
     @Override
     public void restart(int port) {
         try {
-            processes.start(servers.ports.toServer(port));
+            processes.start(servers.ports().toServer(port));
         } catch (CommandFailedException e) {
             throw new IllegalStateException("Node " + port + " does not start: " + e.text(), e);
         }
-        node(port).onStarted();
-        setListening(port, true);
-        await(() -> node(port).view() != null, TIMEOUT, port + " has loaded its data", () -> "");
+        List<RealNode> started = servers.inProcessOf(port);
+        for (RealNode node : started) {
+            node.onStarted();
+            setListening(node.port(), true);
+        }
+        for (RealNode node : started)
+            await(
+                    () -> node.view() != null,
+                    TIMEOUT,
+                    node.port() + " has loaded its data",
+                    () -> "");
     }
 
     private void setListening(int port, boolean isListening) {
         try {
             Objects.requireNonNull(proxy)
                     .setListening(
-                            new NodeAddress(GroupNode.HOST, servers.ports.toServer(port)),
+                            new NodeAddress(GroupNode.HOST, servers.ports().toServer(port)),
                             isListening);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -163,15 +252,17 @@ class RealBackend extends RealTimeBackend {
 
     @Override
     public void pause(int port) {
-        var unused = node(port).view();
-        node(port).setPaused(true);
-        processes.pause(servers.ports.toServer(port));
+        for (RealNode node : servers.inProcessOf(port)) {
+            var unused = node.view();
+            node.setPaused(true);
+        }
+        processes.pause(servers.ports().toServer(port));
     }
 
     @Override
     public void resume(int port) {
-        processes.resume(servers.ports.toServer(port));
-        node(port).setPaused(false);
+        processes.resume(servers.ports().toServer(port));
+        servers.inProcessOf(port).forEach(node -> node.setPaused(false));
     }
 
     @Override
@@ -187,7 +278,7 @@ class RealBackend extends RealTimeBackend {
 
     @Override
     public Set<Difference> differencesOf(int port) {
-        return Difference.of(servers.release);
+        return servers.program().differencesOf(node(port));
     }
 
     /// Without root, no packet can be held, so the master disables the replicas' user. A Sentinel
@@ -207,20 +298,21 @@ class RealBackend extends RealTimeBackend {
                 "the replicas of " + master + " are disconnected",
                 () -> "");
         return () -> {
-            setDownAfter(servers.topology.timeout());
+            setDownAfter(servers.topology().timeout());
             if (node(master).isResponsive())
                 node(master).call(List.of("ACL", "SETUSER", REPLICA_USER, "on")).orThrow();
         };
     }
 
     private void setDownAfter(Duration time) {
-        for (RealNode sentinel : nodes().subList(servers.topology.dataNodeCount(), nodes().size()))
+        for (RealNode sentinel :
+                nodes().subList(servers.topology().dataNodeCount(), nodes().size()))
             if (sentinel.isResponsive())
                 sentinel.call(
                                 List.of(
                                         "SENTINEL",
                                         "SET",
-                                        servers.masterName,
+                                        servers.masterName(),
                                         "down-after-milliseconds",
                                         Long.toString(time.toMillis())))
                         .orThrow();
@@ -228,11 +320,13 @@ class RealBackend extends RealTimeBackend {
 
     @Override
     public boolean isCut(int port, int otherPort) {
-        return false;
+        return partitions.isCut(port, otherPort);
     }
 
     @Override
-    public void heal() {}
+    public void heal() {
+        partitions.heal();
+    }
 
     @Override
     public <T> T onNode(int port, Function<NodeComponents, T> function) {
@@ -241,7 +335,8 @@ class RealBackend extends RealTimeBackend {
 
     @Override
     public Runnable cut(Route route) {
-        throw unreachable("links");
+        if (servers.program() instanceof NodeProgram.Server) throw unreachable("links");
+        return partitions.cut(route);
     }
 
     @Override
@@ -256,7 +351,7 @@ class RealBackend extends RealTimeBackend {
 
     private static IllegalStateException unreachable(String part) {
         return new IllegalStateException(
-                "The %s of real servers cannot be reached from outside. Use Hearsay's nodes."
+                "The %s of separate processes cannot be reached from a test. Use nodes without jvms and server, or @Simulated."
                         .formatted(part));
     }
 
@@ -265,8 +360,7 @@ class RealBackend extends RealTimeBackend {
         poller.shutdownNow();
         var running = proxy;
         if (running != null) running.close();
-        nodes().forEach(RealNode::disconnect);
-        servers.cluster.discard();
-        servers.ports.release();
+        logs.close();
+        servers.discard();
     }
 }

@@ -21,13 +21,16 @@ final class RealManagedBackend extends RealBackend implements ManagedBackend {
     private final OldConnections oldConnections;
     private volatile @Nullable HostedPrimary primary;
 
-    RealManagedBackend(Servers servers, OldConnections oldConnections) {
+    RealManagedBackend(RealServers servers, OldConnections oldConnections) {
         super(servers);
         this.oldConnections = oldConnections;
     }
 
     @Override
     public void install(BooleanSupplier isHealthy) throws IOException {
+        var previous = primary;
+        if (previous != null) previous.close();
+        primary = null;
         super.install(isHealthy);
         KitUser login = nodes().getFirst().kitUser();
         primary =

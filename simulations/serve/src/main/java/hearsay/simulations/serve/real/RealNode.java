@@ -8,7 +8,6 @@ import hearsay.simulations.group.KitUser;
 import hearsay.simulations.group.MemberView;
 import hearsay.simulations.group.ProcessView;
 import hearsay.simulations.group.ReportedViews;
-import hearsay.simulations.live.LogReader;
 import hearsay.simulations.process.LaunchedMember;
 import hearsay.simulations.process.ProcessDirectory;
 import hearsay.simulations.process.StateFile;
@@ -27,16 +26,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// A real server of a group. It is asked for its view whenever that is needed. Thread-safe.
+/// A node of a group in another process. It is asked for its view whenever that is needed.
+/// Thread-safe.
 final class RealNode implements GroupNode {
     private static final int TIMEOUT_MILLIS = 2_000;
 
     private final int port;
     private final ProxiedPorts ports;
-    private final Path cluster;
+    private volatile Path cluster;
     private final boolean isCluster;
-    private final NodeAccess access;
-    private final LogReader log;
+    private volatile NodeAccess access;
+
     private final Set<String> allIds = ConcurrentHashMap.newKeySet();
     private volatile LaunchedMember member;
     private volatile Optional<ProcessHandle> process;
@@ -59,13 +59,13 @@ final class RealNode implements GroupNode {
         member = findMember(cluster, ports.toServer(port));
         process = member.process();
         access = member.access(cluster);
-        var directory = new ProcessDirectory(member.directory(cluster));
-        log =
-                new LogReader(
-                        Integer.toString(port),
-                        directory.log(),
-                        directory.logSize(),
-                        System.currentTimeMillis());
+    }
+
+    /// Follows the node into a new launch on the same ports.
+    synchronized void onRelaunched(Path newCluster) {
+        cluster = newCluster;
+        onStarted();
+        access = member.access(cluster);
     }
 
     private static LaunchedMember findMember(Path cluster, int serverPort) {
@@ -81,14 +81,27 @@ final class RealNode implements GroupNode {
         process = member.process();
         isPaused = false;
         view = null;
+        retryNanos = System.nanoTime();
     }
 
     void setPaused(boolean paused) {
         isPaused = paused;
     }
 
-    LogReader log() {
-        return log;
+    ProcessDirectory directory() {
+        return new ProcessDirectory(member.directory(cluster));
+    }
+
+    long pid() {
+        return member.pid();
+    }
+
+    boolean isSentinel() {
+        return member.kind().isSentinel();
+    }
+
+    boolean sharesProcessWith(RealNode other) {
+        return member.sharesProcessWith(other.member);
     }
 
     RespConnection connect() throws IOException {
@@ -151,6 +164,17 @@ final class RealNode implements GroupNode {
         }
         view = current;
         return current;
+    }
+
+    /// Returns the value of a directive; empty if the node does not report it.
+    Optional<String> setting(String name) {
+        List<String> command =
+                isSentinel()
+                        ? List.of("SENTINEL", "CONFIG", "GET", name)
+                        : List.of("CONFIG", "GET", name);
+        return call(command) instanceof Reply.Array pair && !pair.items().isEmpty()
+                ? Optional.of(pair.items().getLast().text())
+                : Optional.empty();
     }
 
     private Reply query(String line) {

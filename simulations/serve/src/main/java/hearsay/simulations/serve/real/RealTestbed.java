@@ -1,5 +1,6 @@
 package hearsay.simulations.serve.real;
 
+import hearsay.simulations.fault.Capability;
 import hearsay.simulations.group.Group;
 import hearsay.simulations.group.GroupTestbed;
 import hearsay.simulations.testbed.Effect;
@@ -10,7 +11,8 @@ import hearsay.simulations.testbed.RuntimeKind;
 import hearsay.simulations.testbed.Target;
 import java.util.Optional;
 
-/// A group of real servers, as the nemesis sees it. Thread-safe.
+/// A group of separate processes, as the nemesis sees it. A signal hits all nodes of a JVM.
+/// Thread-safe.
 final class RealTestbed extends GroupTestbed implements Processes {
     private final Group group;
     private final RealBackend backend;
@@ -23,7 +25,7 @@ final class RealTestbed extends GroupTestbed implements Processes {
 
     @Override
     public RuntimeKind runtime() {
-        return RuntimeKind.PROXIED;
+        return backend.servers.program().runtime();
     }
 
     @Override
@@ -33,7 +35,7 @@ final class RealTestbed extends GroupTestbed implements Processes {
 
     @Override
     public Optional<Network> network() {
-        return Optional.empty();
+        return runtime().has(Capability.PARTITIONS) ? Optional.of(this) : Optional.empty();
     }
 
     @Override
@@ -64,6 +66,7 @@ final class RealTestbed extends GroupTestbed implements Processes {
     @Override
     public synchronized void kill(int port) {
         group.killProcess(port);
+        logOthersInJvm(port, "killed");
     }
 
     @Override
@@ -75,16 +78,19 @@ final class RealTestbed extends GroupTestbed implements Processes {
     @Override
     public synchronized void start(int port) {
         group.startProcess(port);
+        logOthersInJvm(port, "restarted");
     }
 
     @Override
     public synchronized void pause(int port) {
         group.pauseProcess(port);
+        logOthersInJvm(port, "paused");
     }
 
     @Override
     public synchronized void resume(int port) {
         group.resumeProcess(port);
+        logOthersInJvm(port, "resumed");
     }
 
     @Override
@@ -95,6 +101,13 @@ final class RealTestbed extends GroupTestbed implements Processes {
     @Override
     public synchronized Effect loseFile(int port, String name) {
         return backend.processes().loseFile(serverPort(port), name);
+    }
+
+    private void logOthersInJvm(int port, String action) {
+        for (RealNode other : backend.servers.inProcessOf(port))
+            if (other.port() != port)
+                backend.eventLog()
+                        .append(other.name(), "--- %s with the JVM of %s".formatted(action, port));
     }
 
     private int serverPort(int port) {
