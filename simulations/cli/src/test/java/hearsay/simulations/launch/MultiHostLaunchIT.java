@@ -283,7 +283,7 @@ class MultiHostLaunchIT {
             var ids = new TreeSet<String>();
             try (var lines = httpClient.send(events, HttpResponse.BodyHandlers.ofLines()).body()) {
                 for (var line = lines.iterator(); ids.size() < 12; )
-                    ids.addAll(findAll("(?:calls itself|nodes.conf, and is) (\\w+)", line.next()));
+                    ids.addAll(findAll("starts as (?:the new )?node (\\w+)", line.next()));
             }
             httpClient.shutdownNow();
         }

@@ -197,7 +197,7 @@ class SimCommandIT {
         assertEquals(0, firstRun.exitCode, firstRun.out);
         assertEquals(0, replay.exitCode, replay.out);
         assertEquals(firstRun.hash(), replay.hash());
-        assertTrue(replay.out.contains(firstRun.hash() + ", as a second run"), replay.out);
+        assertTrue(replay.out.contains(firstRun.hash() + ", the same in a second run"), replay.out);
         assertTrue(replay.out.contains("becomes-replica"), replay.out);
         assertTrue(!firstRun.hash().equals(otherSeed.hash()), otherSeed.out);
     }

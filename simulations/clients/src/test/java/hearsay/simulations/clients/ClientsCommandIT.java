@@ -208,7 +208,7 @@ class ClientsCommandIT {
 
         assertThat(output.toString())
                 .contains(
-                        "full-disk does not work with situations on redis-server",
+                        "full-disk does not work with tests of client libraries on redis-server",
                         "control of the disks");
         assertThat(directory.resolve("report/results.json")).doesNotExist();
     }

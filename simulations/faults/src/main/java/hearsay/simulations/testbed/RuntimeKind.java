@@ -47,7 +47,7 @@ public enum RuntimeKind {
             EnumSet.of(PARTITIONS, LATENCY_AND_LOSS)),
 
     CLIENTS(
-            "situations (check clients)",
+            "tests of client libraries (check clients)",
             allExcept(
                     BACKUPS,
                     Capability.REPLACEMENTS,
@@ -59,7 +59,7 @@ public enum RuntimeKind {
                     HELD_MIGRATIONS,
                     LOST_WRITES)),
     CLIENTS_ON_REDIS_SERVER(
-            "situations on redis-server (check clients --real)",
+            "tests of client libraries on redis-server (check clients --real)",
             EnumSet.of(CLIENT_FAULTS, MANAGED_PRIMARY)),
     SIMULATED_BINARIES(
             "real servers in the simulator (sim --server)",

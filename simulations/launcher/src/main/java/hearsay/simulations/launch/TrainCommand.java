@@ -145,8 +145,8 @@ public final class TrainCommand implements Callable<Integer> {
     private Optional<String> tryRecord(String cache, Path cluster)
             throws IOException, InterruptedException {
         if (isInterrupted()) throw CommandFailedException.interrupted();
-        try {
-            switch (cache) {
+System.out.printf("Recording the AOT cache '%s'.%n", cache);
+try { switch (cache) {
                 case "node" -> recordNodeAndLauncher(cluster);
                 case "akka" -> recordAkkaMember(cluster);
                 default -> recordOptionalCache(cache);
@@ -254,7 +254,11 @@ public final class TrainCommand implements Callable<Integer> {
         publish(cache);
     }
 
-    private Path draftOf(String cache) {
+    private Path outputOf(String cache) {
+return Path.of(draftOf(cache) + ".log");
+}
+
+private Path draftOf(String cache) {
         return Path.of(cachePrefix + "-" + cache + ".new");
     }
 
@@ -276,14 +280,16 @@ public final class TrainCommand implements Callable<Integer> {
         command.addAll(List.of("-cp", System.getProperty("java.class.path", "")));
         command.addAll(List.of(WORKLOADS_CLASS, cache));
         command.addAll(List.of(arguments));
-        Process process;
-        synchronized (this) {
+        // A recording JVM warns of every class that it skips, which matters only if it fails.
+Path output = outputOf(cache);
+Process process;
+synchronized (this) {
             if (cleanedUp) throw new CommandFailedException("Interrupted.");
-            process = new ProcessBuilder(command).inheritIO().start();
+            process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile()).start();
             launcher = process;
         }
         if (process.waitFor() != 0)
-            throw new CommandFailedException("The workload of the " + cache + " failed.");
+            throw new CommandFailedException("The workload of the " + cache + " failed:\n" + new String(Files.readAllBytes(output), StandardCharsets.UTF_8).strip());
     }
 
     /// Repeats CLUSTER FAILOVER until it succeeds, because a new replica refuses it or times out.
@@ -403,6 +409,7 @@ public final class TrainCommand implements Callable<Integer> {
             new ProcessDirectory(cluster).clear(true);
             for (String cache : List.of("node", "akka", "launcher", "simulator", "serve")) {
                 Files.deleteIfExists(draftOf(cache));
+Files.deleteIfExists(outputOf(cache));
                 // The JVM writes this intermediate file first.
                 Files.deleteIfExists(Path.of(draftOf(cache) + ".config"));
             }

@@ -45,7 +45,7 @@ public record FailoverProgress(ClusterOverview overview, Path directory) {
                         .filter(row -> row.isMaster() && !row.slots().isEmpty())
                         .toList();
         return voters.stream()
-                .filter(row -> row.report().isEmpty() || row.suspected())
+                .filter(row -> row.report().isEmpty() || !row.suspectedBy().isEmpty())
                 .flatMap(master -> describeMaster(master, voters).stream())
                 .distinct()
                 .toList();

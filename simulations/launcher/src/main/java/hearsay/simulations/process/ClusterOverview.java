@@ -30,7 +30,7 @@ public record ClusterOverview(List<Row> rows, int managedMasterPort) {
     ///
     /// @param line its line of CLUSTER NODES, from any node; empty without cluster mode
     /// @param masterPort the port of its master; 0 for a master, or if unknown
-    /// @param suspected whether another reachable node considers it failing
+    /// @param suspectedBy the ports of the reachable nodes that consider it failing
     /// @param lagBytes how far a replica is behind its master; -1 if unknown
     public record Row(
             LaunchedMember member,
@@ -38,7 +38,7 @@ public record ClusterOverview(List<Row> rows, int managedMasterPort) {
             Optional<NodeReport> report,
             Optional<ClusterNodesLine> line,
             int masterPort,
-            boolean suspected,
+            List<Integer> suspectedBy,
             long lagBytes) {
 
         public String id() {
@@ -81,7 +81,9 @@ public record ClusterOverview(List<Row> rows, int managedMasterPort) {
             if (!report.get().clusterState().equals("ok")) return "up, cluster_state:fail";
             if (!report.get().isMaster() && !report.get().isLinkUp())
                 return report.get().isSyncing() ? "up, syncing" : "up, link to master down";
-            return suspected ? "up, but others suspect it" : "up";
+            if (suspectedBy.isEmpty()) return "up";
+// In a partition, the minority suspects every healthy node, so it matters who does.
+return "up, but suspected by " + suspectedBy.getFirst() + (suspectedBy.size() == 1 ? "" : " and %s more".formatted(suspectedBy.size() - 1));
         }
     }
 
@@ -115,7 +117,7 @@ public record ClusterOverview(List<Row> rows, int managedMasterPort) {
                             status.report(),
                             line,
                             masterPort,
-                            isSuspected(status, line, statuses),
+                            suspectedBy(status, line, statuses),
                             computeLagBytes(status, masterPort, statuses)));
         }
         rows.sort(Comparator.comparingInt(row -> row.member().port()));
@@ -296,7 +298,11 @@ public record ClusterOverview(List<Row> rows, int managedMasterPort) {
                 .filter(line -> line.port() == status.member().port() && line.isKnown());
     }
 
-    private static boolean isSuspected(
+    private static List<Integer> suspectedBy(NodeStatus status, Optional<ClusterNodesLine> line, List<NodeStatus> statuses) {
+return statuses.stream().filter(peer -> isSuspected(status, line, List.of(peer))).map(peer -> peer.member().port()).sorted().toList();
+}
+
+private static boolean isSuspected(
             NodeStatus status, Optional<ClusterNodesLine> line, List<NodeStatus> statuses) {
         return peerLines(status, statuses)
                 .anyMatch(peerLine ->

@@ -86,8 +86,6 @@ class NodeDistributionTest {
                 Condition.RUNNING,
                 Optional.empty(),
                 ClusterNodesLine.parseAll(line).stream().findFirst(),
-                master,
-                false,
-                -1);
+                master, List.of(), -1);
     }
 }

@@ -14,13 +14,13 @@ final class MemberEventText {
 
     static String of(ClusterLogEvent event) {
         return switch (event) {
-            case ClusterLogEvent.IdentityCreated e -> "is new, and calls itself " + e.myself();
+            case ClusterLogEvent.IdentityCreated e -> "has no nodes.conf, and starts as the new node " + e.myself();
             case ClusterLogEvent.IdentityLoaded e ->
-                    "finds its cluster in its nodes.conf, and is " + e.myself();
+                    "loads its nodes.conf, and starts as node " + e.myself();
             case ClusterLogEvent.IdentityReset e -> "was reset, and is " + e.myself() + " now";
             case ClusterLogEvent.OwnAddressLearned e -> "learns that its own address is " + e.ip();
             case ClusterLogEvent.HandshakeKnown e ->
-                    "shakes hands with %s, which it knows already".formatted(e.node().id());
+                    "ends a handshake, because it already knows %s".formatted(e.node().id());
             case ClusterLogEvent.AddressChanged e ->
                     "finds %s at %s:%s now".formatted(e.node().id(), e.ip(), e.port());
             case ClusterLogEvent.LinkFreed e ->
@@ -45,7 +45,7 @@ final class MemberEventText {
                     "does not know %s, which reports that %s has failed"
                             .formatted(e.from(), e.about());
             case ClusterLogEvent.FailCleared e ->
-                    "takes %s back: %s".formatted(e.node().id(), describeClearReason(e.why()));
+                    "clears the FAIL flag of %s: %s".formatted(e.node().id(), describeClearReason(e.why()));
             default -> describeElection(event);
         };
     }
@@ -77,7 +77,7 @@ final class MemberEventText {
                     "takes config epoch %s, in which it was elected".formatted(e.epoch());
             case ClusterLogEvent.EpochBumped e -> "raises its config epoch to " + e.epoch();
             case ClusterLogEvent.EpochCollision e ->
-                    "has the config epoch of %s, and raises its own to %s"
+                    "has the same config epoch as %s, and raises its own to %s"
                             .formatted(e.with().id(), e.newEpoch());
             case ClusterLogEvent.EpochSet e -> "sets its config epoch to " + e.epoch();
             case ClusterLogEvent.EpochReset e -> "resets its config epoch to 0";
@@ -101,10 +101,10 @@ final class MemberEventText {
             case ClusterLogEvent.SlotAssigned e ->
                     "assigns slot %s to %s".formatted(e.slot(), e.owner().id());
             case ClusterLogEvent.OpenSlotsInherited e ->
-                    "goes on with %s where slots were on their way to or from %s"
+                    "continues its open slot migrations with %s, which has replaced %s"
                             .formatted(e.heir().id(), e.former().id());
             case ClusterLogEvent.ImportEnded e ->
-                    "has taken slot %s, under a new epoch".formatted(e.slot());
+                    "has imported slot %s, and claims it with a new config epoch".formatted(e.slot());
             case ClusterLogEvent.Follows e -> "follows " + e.master().id();
             case ClusterLogEvent.FollowsGrandmaster e ->
                     "follows %s, the master of its master".formatted(e.master().id());
@@ -113,7 +113,7 @@ final class MemberEventText {
             case ClusterLogEvent.UpdateSent e ->
                     "sends %s the slots of %s (UPDATE)".formatted(e.to(), e.about());
             case ClusterLogEvent.UpdateDiscarded e ->
-                    "knows better what belongs to itself (UPDATE)";
+                    "ignores an UPDATE about its own slots";
             case ClusterLogEvent.KeysAdopted e ->
                     "has keys in slot %s, which no node serves: takes it".formatted(e.slot());
             case ClusterLogEvent.KeysOfAnother e ->
@@ -138,12 +138,12 @@ final class MemberEventText {
             case ClusterLogEvent.TakeoverAccepted e ->
                     "is told to replace its master without any vote (TAKEOVER)";
             case ClusterLogEvent.ManualFailoverRequested e ->
-                    "holds its clients back, to be replaced by " + e.replica().id();
+                    "pauses writes for a manual failover to " + e.replica().id();
             case ClusterLogEvent.PausedOffsetHeard e ->
                     "hears that its master is paused at offset " + e.offset();
-            case ClusterLogEvent.CaughtUp e -> "has all that its master has, and may replace it";
+            case ClusterLogEvent.CaughtUp e -> "has caught up with its master, and may replace it";
             case ClusterLogEvent.ManualFailoverTimedOut e ->
-                    "gives up to replace its master: timed out";
+                    "abandons the manual failover, which has timed out";
             // Events handled above never get here. Any that were missed fall back to their log
             // line.
             default -> event.line();
@@ -152,8 +152,8 @@ final class MemberEventText {
 
     private static String describeClearReason(FailClearReason reason) {
         return switch (reason) {
-            case REPLICA -> "a replica that answers again";
-            case MASTER_WITHOUT_SLOTS -> "a master without slots that answers again";
+            case REPLICA -> "that replica answers again";
+            case MASTER_WITHOUT_SLOTS -> "that master has no slots, and answers again";
             case MASTER_NOT_REPLACED ->
                     "it answers again, and no other node took its slots for a while";
         };

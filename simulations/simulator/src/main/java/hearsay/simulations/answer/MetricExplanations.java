@@ -25,17 +25,17 @@ public final class MetricExplanations {
                     new Explanation(
                             MetricId.LOST_WRITES,
                             Invariants.ACKNOWLEDGED_WRITES,
-                            "each in a failover or a crash, where Redis may lose them"),
+                            "Redis may lose writes in a failover or a crash"),
                     new Explanation(
                             MetricId.COUNTER_REGRESSIONS,
                             Invariants.MONOTONIC_COUNTERS,
-                            "none did for one client on one master"),
+                            "no counter decreased for one client at one master"),
                     new Explanation(
                             MetricId.REDELIVERIES,
                             Invariants.STREAM_DELIVERIES,
                             "a failover may lose the record of a delivery"),
-                    new Explanation(
-                            MetricId.SLOT_CONFLICTS,
+                    new Explanation(MetricId.FORGOTTEN_EPOCHS, Invariants.MONOTONIC_EPOCHS, "a node need not save an epoch that it only learned from others"),
+new Explanation(MetricId.SLOT_CONFLICTS,
                             Invariants.ONE_OWNER_PER_SLOT,
                             "CLUSTER FAILOVER TAKEOVER may do that"),
                     new Explanation(

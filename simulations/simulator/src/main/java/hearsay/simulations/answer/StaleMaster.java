@@ -113,7 +113,7 @@ record StaleMaster(String node, boolean wasPartitioned, long writes, boolean ack
     String describe() {
         String writesText = acknowledgedAll ? "them" : "%,d of them".formatted(writes);
         return wasPartitioned
-                ? "%s acknowledged %s while it was cut off, which a master notices after the node timeout."
+                ? "%s acknowledged %s while it was cut off, and discarded them when it became a replica."
                         .formatted(node, writesText)
                 : "%s acknowledged %s after its pause, before it learned that it had been replaced."
                         .formatted(node, writesText);

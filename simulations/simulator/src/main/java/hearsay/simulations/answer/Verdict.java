@@ -258,7 +258,7 @@ public record Verdict(
         if (outcome() == Outcome.INCONCLUSIVE)
             return "Inconclusive: what the scenario set out to try did not happen";
         if (outcome() == Outcome.PASSED && hasAllowedFailure)
-            return "This is not a success: the failure above is one that the invariants allow when faults occur";
+            return "The failure above is real, but it violates no invariant, because these faults are known to cause it";
         return counts();
     }
 

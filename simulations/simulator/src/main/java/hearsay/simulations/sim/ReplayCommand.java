@@ -257,7 +257,7 @@ public final class ReplayCommand implements Callable<Integer> {
         String expected =
                 recordedHash != null ? recordedHash : ScenarioRun.of(scenario, seed).hashText();
         boolean hashMatches = expected.equals(result.hashText());
-        String reference = recordedHash != null ? "as recorded" : "as a second run";
+        String reference = recordedHash != null ? "as recorded" : "the same in a second run";
         writer().printf(
                         Locale.ROOT,
                         "%nhash %s, %s%n",

@@ -137,7 +137,7 @@ public final class ManagedService {
         boolean isAccepted = !result.isDone();
         if (isAccepted) {
             mode = oldConnections;
-            log(master, EventNames.HANDS_OVER, "holds its clients back, to be replaced");
+            log(master, EventNames.HANDS_OVER, "pauses writes for the failover");
         }
         var unused =
                 result.whenComplete((successor, failure) -> {
