@@ -67,8 +67,6 @@ class HelpPageTest {
         String name = command.getCommandName();
         // A node and a Sentinel print their own help.
         if (usage.hidden() || name.equals("node") || name.equals("sentinel")) return;
-        // A command may complete its help while it parses.
-        assertThat(parseExamples(command.getCommandSpec().qualifiedName() + " --help")).contains(name);
         assertThat(parseExamples(String.join("\n", usage.footer())))
                 .as("the examples of %s", name)
                 .contains(name);
@@ -89,6 +87,12 @@ class HelpPageTest {
                     .forEach(command -> names.add(command.getCommandName()));
         }
         return names;
+    }
+
+    @Test
+    void the_help_of_fault_lists_the_faults() {
+        assertThat(CliResult.run("fault", "--help").assertSuccess())
+                .contains("Client faults:", "isolate, halves");
     }
 
     @Test

@@ -26,7 +26,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -39,7 +38,6 @@ import picocli.CommandLine.Spec;
         name = "fault",
         sortOptions = false,
         mixinStandardHelpOptions = true,
-        modelTransformer = FaultCommand.FaultList.class,
         customSynopsis = {
             "${ROOT-COMMAND-NAME} fault FAULT [NODE...] [--for TIME] [--command NAMES] [--times N] [...]",
             "       ${ROOT-COMMAND-NAME} fault list",
@@ -278,28 +276,25 @@ public final class FaultCommand implements Callable<Integer> {
     }
 
     /// Appends the faults and their effects to the help text.
-    static final class FaultList implements CommandLine.IModelTransformer {
-        @Override
-        public CommandSpec transform(CommandSpec command) {
-            var lines = new ArrayList<String>();
-            for (String word : ClientFaultSyntax.keywords())
-                lines.add("  %-20s%s".formatted(word, ClientFaultSyntax.describe(word)));
-            lines.addAll(
-                    List.of(
-                            "",
-                            "Faults on nodes and between them:",
-                            "  crash, stop, pause, restart, rolling-restart, lose-file, heal",
-                            "  isolate, halves, ring, bridge, mute, deaf, hold",
-                            "  delay, loss (after up --own-network)",
-                            "  failover, reshard, move-slots, send (with --command)",
-                            "",
-                            "Examples:",
-                            "  ${ROOT-COMMAND-NAME} fault pause 7000 --for 5s",
-                            "  ${ROOT-COMMAND-NAME} fault drop-reply --command INCR --times 1"));
-            command.usageMessage()
-                    .footerHeading("%nClient faults:%n")
-                    .footer(lines.toArray(String[]::new));
-            return command;
-        }
+    @Spec
+    void addFaultList(CommandSpec command) {
+        var lines = new ArrayList<String>();
+        for (String word : ClientFaultSyntax.keywords())
+            lines.add("  %-20s%s".formatted(word, ClientFaultSyntax.describe(word)));
+        lines.addAll(
+                List.of(
+                        "",
+                        "Faults on nodes and between them:",
+                        "  crash, stop, pause, restart, rolling-restart, lose-file, heal",
+                        "  isolate, halves, ring, bridge, mute, deaf, hold",
+                        "  delay, loss (after up --own-network)",
+                        "  failover, reshard, move-slots, send (with --command)",
+                        "",
+                        "Examples:",
+                        "  ${ROOT-COMMAND-NAME} fault pause 7000 --for 5s",
+                        "  ${ROOT-COMMAND-NAME} fault drop-reply --command INCR --times 1"));
+        command.usageMessage()
+                .footerHeading("%nClient faults:%n")
+                .footer(lines.toArray(String[]::new));
     }
 }
