@@ -8,15 +8,21 @@ import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Soak;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -25,7 +31,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Checks that the virtual-time output shown in the documentation matches what the commands print
-/// now. The seed determines all of it.
+/// now. The seed determines all of it. `-Dhearsay.write=docs` replaces each excerpt with the most
+/// similar lines of the current output.
 @DisplayName("Simulation output shown in the manual")
 @ComputeOnly
 class DocumentedOutputIT {
@@ -33,7 +40,7 @@ class DocumentedOutputIT {
     /// Matches a command after `$` and its output, up to the end of the block.
     private static final Pattern SESSION =
             Pattern.compile(
-                    "(?m)^\\$ \\./hearsay ((?:sim|review) [^#\\n]*).*\\n((?:(?!```|\\$ ).*\\n)+)");
+                    "(?m)^\\$ \\./hearsay ((?:sim|review|check protocol) [^#\\n]*).*\\n((?:(?!```|\\$ ).*\\n)+)");
 
     /// Matches an event log line, such as ` 26.940 7000 crash killed`.
     private static final Pattern EVENT_LOG_LINE = Pattern.compile("(?m)^ +\\d+\\.\\d{3}  \\d+ .*$");
@@ -42,8 +49,10 @@ class DocumentedOutputIT {
 
     /// The files that a reader of the manual would create. The test keeps them in its temporary
     /// directory.
-    private static final List<String> EXAMPLE_FILES =
-            List.of("stock.conf", "classes", "pause.conf", "seven", "nodes.txt");
+    private static final List<String> EXAMPLE_FILES = List.of("classes", "seven", "nodes.txt");
+
+    /// The output of each command, because several pages may show the same one.
+    private final Map<String, String> outputs = new HashMap<>();
 
     @TempDir private Path directory = Path.of("");
 
@@ -52,15 +61,56 @@ class DocumentedOutputIT {
         saveExamples();
         int matchCount = 0;
         for (var page : DocumentationTest.pages()) {
+            for (CodeBlock block : CodeBlock.readAll(page))
+                if (block.fileName().isPresent())
+                    Files.writeString(directory.resolve(block.fileName().get()), block.text());
+            if (GeneratedSection.isRewriteRequested()) rewriteSessions(page);
             var session = SESSION.matcher(Files.readString(page));
             while (session.find()) {
                 matchCount++;
-                assertThat(run(session.group(1)))
-                        .as("%s: %s", page, session.group(1))
+                assertThat(outputOf(session))
+                        .as(
+                                "%s: %s; CONTRIBUTING.md says how to regenerate it",
+                                page, session.group(1))
                         .contains(session.group(2).stripTrailing());
             }
         }
         assertThat(matchCount).isPositive();
+    }
+
+    private String outputOf(MatchResult session) {
+        return outputs.computeIfAbsent(session.group(1), this::run);
+    }
+
+    private void rewriteSessions(Path page) throws IOException {
+        var text = new StringBuilder(Files.readString(page));
+        for (MatchResult session : SESSION.matcher(text.toString()).results().toList().reversed()) {
+            String output = outputOf(session);
+            if (output.contains(session.group(2).stripTrailing())) continue;
+            List<String> lines =
+                    mostSimilar(session.group(2).lines().toList(), output.lines().toList());
+            text.replace(session.start(2), session.end(2), String.join("\n", lines) + "\n");
+        }
+        Files.writeString(page, text);
+    }
+
+    /// Returns as many consecutive lines of the output as the excerpt has, with the most words in
+    /// common.
+    private static List<String> mostSimilar(List<String> excerpt, List<String> output) {
+        return IntStream.rangeClosed(0, output.size() - excerpt.size())
+                .mapToObj(start -> output.subList(start, start + excerpt.size()))
+                .max(Comparator.comparingInt(lines -> countCommonWords(excerpt, lines)))
+                .orElse(output);
+    }
+
+    private static int countCommonWords(List<String> first, List<String> second) {
+        int count = 0;
+        for (int i = 0; i < first.size(); i++) {
+            var words = new HashSet<>(List.of(first.get(i).strip().split("\\W+")));
+            words.retainAll(List.of(second.get(i).strip().split("\\W+")));
+            count += words.size();
+        }
+        return count;
     }
 
     @Test
@@ -158,9 +208,7 @@ class DocumentedOutputIT {
                 Checkout.ROOT.resolve(
                         "simulations/review/src/test/resources/clusters/02-two-masters-on-one-host.txt"),
                 directory.resolve("nodes.txt"));
-        String tutorial = Files.readString(Checkout.ROOT.resolve("docs/tutorial.md"));
-        Files.writeString(
-                directory.resolve("pause.conf"), findCodeBlock(tutorial, "hocon", "pause"));
+
         String page = Files.readString(Checkout.ROOT.resolve("docs/guides/simulate-your-code.md"));
         Path source = directory.resolve("StockLock.java");
         Files.writeString(source, findCodeBlock(page, "java", "package shop;"));
@@ -199,6 +247,7 @@ class DocumentedOutputIT {
             var text = word.group(1) != null ? word.group(1) : word.group(2);
             boolean isFile =
                     EXAMPLE_FILES.contains(text)
+                            || text.matches("[\\w-]+\\.(conf|html)")
                             || !args.isEmpty() && args.getLast().equals("--save");
             args.add(isFile ? directory.resolve(text).toString() : text);
         }
@@ -206,6 +255,6 @@ class DocumentedOutputIT {
         var line = Launcher.commandLine();
         line.setOut(new PrintWriter(out));
         line.execute(args.toArray(String[]::new));
-        return out.toString();
+        return out.toString().replace(directory + File.separator, "");
     }
 }

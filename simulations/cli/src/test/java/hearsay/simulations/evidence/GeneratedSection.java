@@ -21,8 +21,12 @@ record GeneratedSection(Path page) {
         return text.substring(contentOffset(text), text.indexOf(END)).strip();
     }
 
+    static boolean isRewriteRequested() {
+        return System.getProperty("hearsay.write", "").equals("docs");
+    }
+
     void rewriteIfRequested(String content) throws IOException {
-        if (!System.getProperty("hearsay.write", "").equals("docs")) return;
+        if (!isRewriteRequested()) return;
         var text = Files.readString(page);
         var before = text.substring(0, contentOffset(text));
         var after = text.substring(text.indexOf(END));

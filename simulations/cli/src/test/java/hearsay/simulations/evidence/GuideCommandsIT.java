@@ -85,7 +85,8 @@ class GuideCommandsIT {
         for (CodeBlock block : CodeBlock.readAll(Checkout.ROOT.resolve(page))) {
             if (block.fileName().isPresent())
                 Files.writeString(directory.resolve(block.fileName().get()), block.text());
-            if (GuideCoverageTest.isJavaSnippet(block))
+            if (GuideCoverageTest.isJavaSnippet(block)
+                    && !GuideCoverageTest.hasOwnTest(page, block))
                 script.append(toScriptLine(saveAsProgram(block)));
             for (String command : block.commands())
                 if (!GuideCoverageTest.isBuildCommand(command))

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /// Checks that some test runs each example of the README and the guides, and that every `hearsay`
@@ -43,6 +44,11 @@ class GuideCoverageTest {
     /// Matches a command up to the end of its line or code span, or to a comment or shell operator.
     private static final Pattern COMMAND =
             Pattern.compile("\\./hearsay ((?:\"[^\"\\n]*\"|'[^'\\n]*'|[^`#|&;<>)\\\\\\n])+)");
+
+    /// Matches a command at the start of a line or of a code span, without its comment.
+    private static final Pattern ANY_COMMAND =
+            Pattern.compile(
+                    "(?m)(?:^ *(?:\\$ )?|`)((?:(?:\\./)?hearsay|redis-cli|mvn|gradle|pip|npm|pytest) (?:(?! #)[^`\\n])+)");
 
     private static final String GIT_INSTALL = "pip install \"git+URL";
 
@@ -96,9 +102,48 @@ class GuideCoverageTest {
         }
     }
 
-    /// `test_readme.py` runs the README's Python.
-    private static boolean hasOwnTest(String page, CodeBlock block) {
-        return page.equals("README.md") && block.language().equals("python");
+    /// A command in a sentence or in a block of output is not run, so a block of commands must have
+    /// it too.
+    @ParameterizedTest
+    @ValueSource(strings = {"README.md", "docs/tutorial.md"})
+    void no_command_is_only_mentioned(String page) throws IOException {
+        Path file = Checkout.ROOT.resolve(page);
+        // test_readme.py runs pytest.
+        var executed = new ArrayList<>(List.of("pytest --hearsay-strict"));
+        for (CodeBlock block : CodeBlock.readAll(file))
+            block.commands().forEach(command -> executed.add(command.replaceFirst(" +#.*", "")));
+
+        var mentioned =
+                ANY_COMMAND
+                        .matcher(Files.readString(file))
+                        .results()
+                        .map(command -> command.group(1).strip());
+
+        assertThat(mentioned).isNotEmpty().isSubsetOf(executed);
+    }
+
+    /// CI builds the starter project. Each comment in the README's Java begins another excerpt.
+    @Test
+    void the_java_of_the_readme_is_from_the_starter_project() throws IOException {
+        var sources = new StringBuilder();
+        try (var files =
+                Files.list(Checkout.ROOT.resolve("simulations/starter/src/test/java/starter"))) {
+            for (Path file : files.toList()) sources.append(Files.readString(file));
+        }
+        var excerpts =
+                CodeBlock.readAll(Checkout.ROOT.resolve("README.md")).stream()
+                        .filter(block -> block.language().equals("java"))
+                        .flatMap(block -> Stream.of(block.text().split("(?m)^//.*")))
+                        .filter(excerpt -> !excerpt.isBlank());
+
+        assertThat(excerpts)
+                .isNotEmpty()
+                .allSatisfy(excerpt -> assertThat(sources).containsIgnoringWhitespaces(excerpt));
+    }
+
+    /// The starter project has the README's Java, and `test_readme.py` runs the README's Python.
+    static boolean hasOwnTest(String page, CodeBlock block) {
+        return page.equals("README.md") && Set.of("java", "python").contains(block.language());
     }
 
     @Test

@@ -145,8 +145,9 @@ public final class TrainCommand implements Callable<Integer> {
     private Optional<String> tryRecord(String cache, Path cluster)
             throws IOException, InterruptedException {
         if (isInterrupted()) throw CommandFailedException.interrupted();
-System.out.printf("Recording the AOT cache '%s'.%n", cache);
-try { switch (cache) {
+        System.out.printf("Recording the AOT cache '%s'.%n", cache);
+        try {
+            switch (cache) {
                 case "node" -> recordNodeAndLauncher(cluster);
                 case "akka" -> recordAkkaMember(cluster);
                 default -> recordOptionalCache(cache);
@@ -255,10 +256,10 @@ try { switch (cache) {
     }
 
     private Path outputOf(String cache) {
-return Path.of(draftOf(cache) + ".log");
-}
+        return Path.of(draftOf(cache) + ".log");
+    }
 
-private Path draftOf(String cache) {
+    private Path draftOf(String cache) {
         return Path.of(cachePrefix + "-" + cache + ".new");
     }
 
@@ -281,15 +282,24 @@ private Path draftOf(String cache) {
         command.addAll(List.of(WORKLOADS_CLASS, cache));
         command.addAll(List.of(arguments));
         // A recording JVM warns of every class that it skips, which matters only if it fails.
-Path output = outputOf(cache);
-Process process;
-synchronized (this) {
+        Path output = outputOf(cache);
+        Process process;
+        synchronized (this) {
             if (cleanedUp) throw new CommandFailedException("Interrupted.");
-            process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+            process =
+                    new ProcessBuilder(command)
+                            .redirectErrorStream(true)
+                            .redirectOutput(output.toFile())
+                            .start();
             launcher = process;
         }
         if (process.waitFor() != 0)
-            throw new CommandFailedException("The workload of the " + cache + " failed:\n" + new String(Files.readAllBytes(output), StandardCharsets.UTF_8).strip());
+            throw new CommandFailedException(
+                    "The workload of the "
+                            + cache
+                            + " failed:\n"
+                            + new String(Files.readAllBytes(output), StandardCharsets.UTF_8)
+                                    .strip());
     }
 
     /// Repeats CLUSTER FAILOVER until it succeeds, because a new replica refuses it or times out.
@@ -409,7 +419,7 @@ synchronized (this) {
             new ProcessDirectory(cluster).clear(true);
             for (String cache : List.of("node", "akka", "launcher", "simulator", "serve")) {
                 Files.deleteIfExists(draftOf(cache));
-Files.deleteIfExists(outputOf(cache));
+                Files.deleteIfExists(outputOf(cache));
                 // The JVM writes this intermediate file first.
                 Files.deleteIfExists(Path.of(draftOf(cache) + ".config"));
             }

@@ -82,8 +82,12 @@ public record ClusterOverview(List<Row> rows, int managedMasterPort) {
             if (!report.get().isMaster() && !report.get().isLinkUp())
                 return report.get().isSyncing() ? "up, syncing" : "up, link to master down";
             if (suspectedBy.isEmpty()) return "up";
-// In a partition, the minority suspects every healthy node, so it matters who does.
-return "up, but suspected by " + suspectedBy.getFirst() + (suspectedBy.size() == 1 ? "" : " and %s more".formatted(suspectedBy.size() - 1));
+            // In a partition, the minority suspects every healthy node, so it matters who does.
+            return "up, but suspected by "
+                    + suspectedBy.getFirst()
+                    + (suspectedBy.size() == 1
+                            ? ""
+                            : " and %s more".formatted(suspectedBy.size() - 1));
         }
     }
 
@@ -298,11 +302,16 @@ return "up, but suspected by " + suspectedBy.getFirst() + (suspectedBy.size() ==
                 .filter(line -> line.port() == status.member().port() && line.isKnown());
     }
 
-    private static List<Integer> suspectedBy(NodeStatus status, Optional<ClusterNodesLine> line, List<NodeStatus> statuses) {
-return statuses.stream().filter(peer -> isSuspected(status, line, List.of(peer))).map(peer -> peer.member().port()).sorted().toList();
-}
+    private static List<Integer> suspectedBy(
+            NodeStatus status, Optional<ClusterNodesLine> line, List<NodeStatus> statuses) {
+        return statuses.stream()
+                .filter(peer -> isSuspected(status, line, List.of(peer)))
+                .map(peer -> peer.member().port())
+                .sorted()
+                .toList();
+    }
 
-private static boolean isSuspected(
+    private static boolean isSuspected(
             NodeStatus status, Optional<ClusterNodesLine> line, List<NodeStatus> statuses) {
         return peerLines(status, statuses)
                 .anyMatch(peerLine ->

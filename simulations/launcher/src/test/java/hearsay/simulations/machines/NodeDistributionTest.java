@@ -86,6 +86,8 @@ class NodeDistributionTest {
                 Condition.RUNNING,
                 Optional.empty(),
                 ClusterNodesLine.parseAll(line).stream().findFirst(),
-                master, List.of(), -1);
+                master,
+                List.of(),
+                -1);
     }
 }

@@ -27,6 +27,27 @@ class ClusterOverviewTest {
     }
 
     @Test
+    void health_names_the_node_that_suspects() {
+        String nodes =
+                """
+                %s 127.0.0.1:7000@17000 master - 0 0 1 connected 0-99
+                %s 127.0.0.1:7001@17001 master - 0 0 2 connected 100-16383
+                """
+                        .formatted(id(7000), id(7001));
+        String suspicious = nodes.replace("17000 master", "17000 master,fail?");
+
+        var overview =
+                ClusterOverview.of(
+                        List.of(
+                                status(7000, nodes, "master", 0),
+                                status(7001, suspicious, "master", 0)));
+
+        assertThat(overview.rows())
+                .map(ClusterOverview.Row::health)
+                .containsExactly("up, but suspected by 7001", "up");
+    }
+
+    @Test
     void dead_standalone_node_has_unknown_role() {
         var dead =
                 new NodeStatus(

@@ -14,7 +14,8 @@ final class MemberEventText {
 
     static String of(ClusterLogEvent event) {
         return switch (event) {
-            case ClusterLogEvent.IdentityCreated e -> "has no nodes.conf, and starts as the new node " + e.myself();
+            case ClusterLogEvent.IdentityCreated e ->
+                    "has no nodes.conf, and starts as the new node " + e.myself();
             case ClusterLogEvent.IdentityLoaded e ->
                     "loads its nodes.conf, and starts as node " + e.myself();
             case ClusterLogEvent.IdentityReset e -> "was reset, and is " + e.myself() + " now";
@@ -45,7 +46,8 @@ final class MemberEventText {
                     "does not know %s, which reports that %s has failed"
                             .formatted(e.from(), e.about());
             case ClusterLogEvent.FailCleared e ->
-                    "clears the FAIL flag of %s: %s".formatted(e.node().id(), describeClearReason(e.why()));
+                    "clears the FAIL flag of %s: %s"
+                            .formatted(e.node().id(), describeClearReason(e.why()));
             default -> describeElection(event);
         };
     }
@@ -104,7 +106,8 @@ final class MemberEventText {
                     "continues its open slot migrations with %s, which has replaced %s"
                             .formatted(e.heir().id(), e.former().id());
             case ClusterLogEvent.ImportEnded e ->
-                    "has imported slot %s, and claims it with a new config epoch".formatted(e.slot());
+                    "has imported slot %s, and claims it with a new config epoch"
+                            .formatted(e.slot());
             case ClusterLogEvent.Follows e -> "follows " + e.master().id();
             case ClusterLogEvent.FollowsGrandmaster e ->
                     "follows %s, the master of its master".formatted(e.master().id());
@@ -112,8 +115,7 @@ final class MemberEventText {
                     "follows %s, which has no other replica".formatted(e.master());
             case ClusterLogEvent.UpdateSent e ->
                     "sends %s the slots of %s (UPDATE)".formatted(e.to(), e.about());
-            case ClusterLogEvent.UpdateDiscarded e ->
-                    "ignores an UPDATE about its own slots";
+            case ClusterLogEvent.UpdateDiscarded e -> "ignores an UPDATE about its own slots";
             case ClusterLogEvent.KeysAdopted e ->
                     "has keys in slot %s, which no node serves: takes it".formatted(e.slot());
             case ClusterLogEvent.KeysOfAnother e ->

@@ -49,8 +49,8 @@ class ReviewCommandIT {
             delimiter = '|',
             textBlock =
                     """
-                    01-all-on-one-host               | If machine 10.1.0.1 ends, the whole cluster stops and does not come back by itself: all masters run there
-                    02-two-masters-on-one-host       | redis-cli -h 10.2.0.2 -p 7000 CLUSTER FAILOVER helps: then none of these stops it, until the next failover
+                    01-all-on-one-host               | If machine 10.1.0.1 fails, the whole cluster stops and does not come back by itself: all masters run there
+                    02-two-masters-on-one-host       | redis-cli -h 10.2.0.2 -p 7000 CLUSTER FAILOVER helps: then none of these failures stops it, until the next failover
                     08-one-master-has-all-slots      | redis-cli -h 10.8.0.2 -p 7000 CLUSTER FAILOVER TAKEOVER
                     09-two-of-three-hosts-dead       | This cluster is down now: 1820 of 16384 slots belong to 10.9.0.2:9000, which has failed
                     13-open-slots-uneven-no-replicas | slots 8190, 8191 are open
@@ -197,7 +197,7 @@ class ReviewCommandIT {
     void all_modes_work_for_sentinels() throws IOException {
         assertThat(review(TWO_MACHINES).out())
                 .startsWith(
-                        "If machine 10.0.0.1 ends, no replica takes the place of the master shop: 1 of 2 Sentinels is left, and a failover takes 2.")
+                        "If machine 10.0.0.1 fails, no replica takes the place of the master shop: 1 of 2 Sentinels is left, and a failover takes 2.")
                 .contains("to a machine of its own helps");
         assertThat(review(THREE_MACHINES + "valkey_version:9.0.1").out())
                 .startsWith("No single process")

@@ -35,7 +35,7 @@ class ReviewPageIT {
         assertThat(page).content().doesNotContain("tellnoone");
         try (Browser browser = Browser.start()) {
             browser.open(page.toUri());
-            assertThat(browser.text("#answer")).startsWith("If machine 10.2.0.3 ends, the whole");
+            assertThat(browser.text("#answer")).startsWith("If machine 10.2.0.3 fails, the whole");
             assertThat(browser.texts(".machine.fatal .place"))
                     .containsExactly("10.2.0.3\nno recovery");
             browser.click(".machine.fatal .place");

@@ -1,9 +1,9 @@
 package hearsay.simulations.answer;
 
-import hearsay.simulations.shard.LossCause;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.scenario.FailoverTimeline;
 import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.shard.LossCause;
 import hearsay.simulations.text.Durations;
 import hearsay.simulations.world.WorldPlan;
 import java.util.ArrayList;
@@ -14,13 +14,14 @@ import java.util.List;
 final class AdviceCollector {
 
     private static final String SHORTER_TIMEOUT = "a cluster-node-timeout below ";
-private static final String LONGER_TIMEOUT = "a cluster-node-timeout that is longer than the pause, to avoid the failover";
+    private static final String LONGER_TIMEOUT =
+            "a cluster-node-timeout that is longer than the pause, to avoid the failover";
 
     private final WorldPlan world;
     private final List<String> suggestions = new ArrayList<>();
     private final boolean wasPartitioned;
     private final boolean wereOnlyPaused;
-private boolean canBeReplaced = true;
+    private boolean canBeReplaced = true;
     private String missedFailoverRemedy = "";
 
     AdviceCollector(RunResult result) {
@@ -28,16 +29,22 @@ private boolean canBeReplaced = true;
         wasPartitioned =
                 result.eventLog().entries().stream()
                         .anyMatch(entry -> entry.is(WorldEvent.PARTITION));
-wereOnlyPaused = result.shards().failovers().stream().allMatch(failover -> failover.cause() == LossCause.PAUSED);
-}
+        wereOnlyPaused =
+                result.shards().failovers().stream()
+                        .allMatch(failover -> failover.cause() == LossCause.PAUSED);
+    }
 
-    /// Suggests a longer node timeout if the replaced masters were only paused, and otherwise a shorter one if detection took most of the failover. After detection, all
-    /// nodes reject clients unless `cluster-require-full-coverage` is off.
+    /// Suggests a longer node timeout if the replaced masters were only paused, and otherwise a
+    /// shorter one if detection took most of the failover. After detection, all nodes reject
+    /// clients unless `cluster-require-full-coverage` is off.
     void onFailover(FailoverTimeline failover, List<Outage> outages) {
         long durationNanos = failover.electedNanos() - failover.failedNanos();
         if (wereOnlyPaused) suggestions.add(LONGER_TIMEOUT);
-else if (failover.detectedNanos() - failover.failedNanos() > durationNanos / 2)
-            suggestions.add(SHORTER_TIMEOUT + Durations.formatNanos(world.nodeTimeout().toNanos()) + " for a faster failover");
+        else if (failover.detectedNanos() - failover.failedNanos() > durationNanos / 2)
+            suggestions.add(
+                    SHORTER_TIMEOUT
+                            + Durations.formatNanos(world.nodeTimeout().toNanos())
+                            + " for a faster failover");
         boolean requiresFullCoverage =
                 world.directives()
                         .getOrDefault("cluster-require-full-coverage", "yes")
@@ -78,7 +85,8 @@ else if (failover.detectedNanos() - failover.failedNanos() > durationNanos / 2)
                         .toList();
         for (var mechanism : mechanisms) {
             if (mechanism.kind() == Mechanism.Kind.STALL_FAILOVER)
-                suggestions.removeIf(text -> text.startsWith(SHORTER_TIMEOUT) || text.equals(LONGER_TIMEOUT));
+                suggestions.removeIf(
+                        text -> text.startsWith(SHORTER_TIMEOUT) || text.equals(LONGER_TIMEOUT));
             if (mechanism.kind() == Mechanism.Kind.STALE_ADDRESSES)
                 suggestions.remove(missedFailoverRemedy);
         }
@@ -91,8 +99,10 @@ else if (failover.detectedNanos() - failover.failedNanos() > durationNanos / 2)
         if (suggestions.stream().anyMatch(text -> text.startsWith(SHORTER_TIMEOUT)))
             costs +=
                     " A shorter timeout costs needless failovers; see sim choose-node-timeout --sweep timeout=1s,5s,15s.";
-        if (suggestions.contains(LONGER_TIMEOUT)) costs += " With a longer timeout, clients wait for the whole pause, and a crashed master is replaced later.";
-if (suggestions.stream().anyMatch(text -> text.startsWith("min-replicas-to-write")))
+        if (suggestions.contains(LONGER_TIMEOUT))
+            costs +=
+                    " With a longer timeout, clients wait for the whole pause, and a crashed master is replaced later.";
+        if (suggestions.stream().anyMatch(text -> text.startsWith("min-replicas-to-write")))
             costs +=
                     " Requiring a replica costs refused writes; see sim choose-min-replicas --sweep min-replicas-to-write=0,1.";
         return costs;

@@ -34,8 +34,12 @@ public final class MetricExplanations {
                             MetricId.REDELIVERIES,
                             Invariants.STREAM_DELIVERIES,
                             "a failover may lose the record of a delivery"),
-                    new Explanation(MetricId.FORGOTTEN_EPOCHS, Invariants.MONOTONIC_EPOCHS, "a node need not save an epoch that it only learned from others"),
-new Explanation(MetricId.SLOT_CONFLICTS,
+                    new Explanation(
+                            MetricId.FORGOTTEN_EPOCHS,
+                            Invariants.MONOTONIC_EPOCHS,
+                            "a node need not save an epoch that it only learned from others"),
+                    new Explanation(
+                            MetricId.SLOT_CONFLICTS,
                             Invariants.ONE_OWNER_PER_SLOT,
                             "CLUSTER FAILOVER TAKEOVER may do that"),
                     new Explanation(

@@ -21,7 +21,7 @@ public final class Invariants {
     public static final Invariant MEMBERS_AGREE = MembersAgree.INVARIANT;
     public static final Invariant MONOTONIC_COUNTERS = MonotonicCounters.INVARIANT;
     public static final Invariant MONOTONIC_EPOCHS = MonotonicEpochs.INVARIANT;
-public static final Invariant ONE_OWNER_PER_SLOT = OneOwnerPerSlot.INVARIANT;
+    public static final Invariant ONE_OWNER_PER_SLOT = OneOwnerPerSlot.INVARIANT;
     public static final Invariant NOTHING_TWICE = AtMostOnceExecution.INVARIANT;
     public static final Invariant RUNS_ONCE = RunsOnce.INVARIANT;
     public static final Invariant STREAM_DELIVERIES = StreamDeliveries.INVARIANT;

@@ -33,14 +33,21 @@ record MetricSelection(List<MetricId> shown, int omittedCount) {
                     MetricId.P99_LATENCY);
 
     /// The metrics that describe the load and the checks rather than the outcome.
-private static final List<MetricId> BACKGROUND = List.of(MetricId.OPERATIONS, MetricId.ACKNOWLEDGED_WRITES, MetricId.CONFIRMED_WRITES, MetricId.LINEARIZABILITY_KEYS, MetricId.FORGOTTEN_EPOCHS);
+    private static final List<MetricId> BACKGROUND =
+            List.of(
+                    MetricId.OPERATIONS,
+                    MetricId.ACKNOWLEDGED_WRITES,
+                    MetricId.CONFIRMED_WRITES,
+                    MetricId.LINEARIZABILITY_KEYS,
+                    MetricId.FORGOTTEN_EPOCHS);
 
-/// @param isBrief true to select only the most important metrics
+    /// @param isBrief true to select only the most important metrics
     static MetricSelection of(List<MetricId> metrics, boolean isBrief) {
         if (!isBrief) return new MetricSelection(metrics, 0);
         List<MetricId> best =
                 metrics.stream()
-                        .filter(metric -> !BACKGROUND.contains(metric)).sorted(Comparator.comparingInt(MetricSelection::rank))
+                        .filter(metric -> !BACKGROUND.contains(metric))
+                        .sorted(Comparator.comparingInt(MetricSelection::rank))
                         .limit(MAX_ROWS)
                         .toList();
         return new MetricSelection(

@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
 
     private static final String IMPROVEMENT_NOTICE =
-            "The improvement %s of %s took effect; run %s to see what real Redis does. %s";
+            "The improvement %s of %s took effect; run %s to see what real Redis does. Only the model has this rule: %s";
 
     /// Loads the cluster state that the node has persisted.
     interface NodesConfLoader {

@@ -208,13 +208,13 @@ class OutcomeReportTest {
 
     @Test
     void advises_a_longer_timeout_if_the_replaced_master_was_only_paused() throws Exception {
-assertThat(summarizeWithFault("{ at = 2s, pause = 7000, for = 6s }"))
-.anyMatch(sentence -> sentence.contains("timeout that is longer than the pause"))
-.noneMatch(sentence -> sentence.contains("timeout below"));
-}
+        assertThat(summarizeWithFault("{ at = 2s, pause = 7000, for = 6s }"))
+                .anyMatch(sentence -> sentence.contains("timeout that is longer than the pause"))
+                .noneMatch(sentence -> sentence.contains("timeout below"));
+    }
 
-@Test
-void explains_missed_failover_without_master_majority() throws Exception {
+    @Test
+    void explains_missed_failover_without_master_majority() throws Exception {
         assertThat(summarizeWithFault("{ at = 3s, crash = \"7000, 7001\", for = 5s }"))
                 .contains(
                         "No replica can take over: 2 of 3 masters are down, and only a majority of them can elect one.",

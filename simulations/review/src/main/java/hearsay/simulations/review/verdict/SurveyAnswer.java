@@ -123,7 +123,7 @@ public final class SurveyAnswer {
     private String describeGroup(List<Finding> group) {
         Finding first = group.getFirst();
         if (group.size() == 1)
-            return "If %s ends, %s: %s."
+            return "If %s fails, %s: %s."
                     .formatted(first.failure(), describeEffect(first), first.reason());
         String reasons =
                 group.stream()
@@ -134,7 +134,7 @@ public final class SurveyAnswer {
                                         .orElse(finding.reason()))
                         .distinct()
                         .collect(Collectors.joining(", or "));
-        return "If one of %s %s (%s) ends, %s: %s."
+        return "If one of %s %s (%s) fails, %s: %s."
                 .formatted(
                         group.size(),
                         first.failure().kind().plural(),
@@ -234,7 +234,7 @@ public final class SurveyAnswer {
                                         remainingCount,
                                         survey.fatalFindings().size(),
                                         remainingCount == 1 ? "remains" : "remain")
-                        : "none of these stops it, "
+                        : "none of these failures stops it, "
                                 + (isSmall && remedy.survivesFailover()
                                         ? "not even after the next failover"
                                         : "until the next failover");
