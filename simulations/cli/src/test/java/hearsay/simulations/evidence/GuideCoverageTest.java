@@ -29,6 +29,7 @@ class GuideCoverageTest {
                     "test-in-node.md",
                     "test-in-python.md",
                     "test-in-virtual-time.md",
+                    "test-on-processes.md",
                     "test-over-http.md",
                     "test-with-actors.md");
 
