@@ -76,8 +76,8 @@ class RuntimeKindTest {
                                         runtimes.size() == RuntimeKind.values().length
                                                 ? "every runtime"
                                                 : runtimes.stream()
-                                                        .map(RuntimeKindTest::command)
-                                                        .collect(Collectors.joining(", ")))));
+                                                        .map(RuntimeKind::description)
+                                                        .collect(Collectors.joining("<br>")))));
 
         if ("docs".equals(System.getProperty("hearsay.write")))
             Files.writeString(
@@ -109,12 +109,6 @@ class RuntimeKindTest {
         assertThatThrownBy(() -> RuntimeKind.JVMS.check(example("full-disk")))
                 .hasMessageContainingAll(
                         "full-disk", "control of the disks", RuntimeKind.SIMULATED.description());
-    }
-
-    /// Returns the command or option that selects a runtime, which its description has in
-    /// parentheses.
-    private static String command(RuntimeKind runtime) {
-        return runtime.description().replaceFirst(".*\\((.*)\\)", "$1");
     }
 
     private static void addRow(

@@ -34,7 +34,7 @@ class ReadOnlyReviewIT {
 
             assertThat(exitCode).isEqualTo(1);
             assertThat(output.toString())
-                    .startsWith("If machine 127.0.0.1 ends, the whole cluster");
+                    .startsWith("If machine 127.0.0.1 fails, the whole cluster");
             Set<String> commands = new TreeSet<>();
             for (int port : servers.ports())
                 try (var client = BlockingClient.to("127.0.0.1", port)) {

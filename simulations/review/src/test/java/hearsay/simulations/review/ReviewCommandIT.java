@@ -90,7 +90,7 @@ class ReviewCommandIT {
                                         "--places",
                                         writeFile("a", places))
                                 .out())
-                .startsWith("If zone b ends")
+                .startsWith("If zone b fails")
                 .contains(
                         "the master 10.4.5.8:6379 has no replica anywhere else",
                         "These 2 commands help");
@@ -100,7 +100,7 @@ class ReviewCommandIT {
                                         "--places",
                                         writeFile("b", "10.6.1.* - 1\n10.6.2.* - 2\n"))
                                 .out())
-                .startsWith("If zone 2 ends")
+                .startsWith("If zone 2 fails")
                 .contains("to a machine of its own in a new zone helps");
     }
 

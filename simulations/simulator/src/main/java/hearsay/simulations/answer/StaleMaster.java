@@ -9,6 +9,7 @@ import hearsay.simulations.scenario.RunResult;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -111,7 +112,8 @@ record StaleMaster(String node, boolean wasPartitioned, long writes, boolean ack
     }
 
     String describe() {
-        String writesText = acknowledgedAll ? "them" : "%,d of them".formatted(writes);
+        String writesText =
+                acknowledgedAll ? "them" : String.format(Locale.ROOT, "%,d of them", writes);
         return wasPartitioned
                 ? "%s acknowledged %s while it was cut off, and discarded them when it became a replica."
                         .formatted(node, writesText)

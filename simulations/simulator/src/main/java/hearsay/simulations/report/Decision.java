@@ -251,7 +251,7 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
                                 .max(Comparator.comparingDouble(LimitResult.Evidence::maxShare))
                                 .orElseThrow();
                 String risk =
-                        "%s of %s runs%s are beyond '%s', so at most %s %% would be."
+                        "%s of %s runs%s are beyond '%s', so the risk for another run is at most %s %%."
                                 .formatted(
                                         weakest.beyond().count(),
                                         weakest.beyond().runCount(),
