@@ -71,11 +71,13 @@ final class ClusterLaunch {
 
     /// Launches the cluster. If anything fails, stops all processes that were started.
     ///
+    /// @param whileStarting runs when the last process of a node has been created
     /// @param lastStep runs when all nodes and Sentinels are ready
     void launch(
             List<String> jvmOptions,
             SentinelProcesses sentinels,
             LaunchProgress progress,
+            Runnable whileStarting,
             LaunchProgress.Step lastStep)
             throws IOException, InterruptedException {
         var pendingLaunch = new PendingLaunch(cluster.directory(), plan.cluster(), jvmOptions);
@@ -111,10 +113,12 @@ final class ClusterLaunch {
                                 // Remoting spends more on retrying absent peers than batches would
                                 // save.
                                 if (++startedProcessCount % BATCH_SIZE == 0
+                                        && startedProcessCount < assignment.jvmCount()
                                         && !(assignment.overAkka() && plan.cluster()))
                                     formation.awaitPong(logSizes);
                             }
                             if (assignment.overAkka()) createCredentials();
+                            whileStarting.run();
                             formation.awaitPong(logSizes);
                         });
                 nodesConf.ifPresent(formation::adoptNodeIds);

@@ -43,6 +43,7 @@ public final class LaunchPlan {
     boolean hasOwnNetwork;
     boolean hasTls;
     int timeoutSeconds = 60;
+    Runnable whileStarting = () -> {};
     int quorum;
     String masterName = SentinelProcesses.MASTER_NAME;
     int parallelSyncs = 1;
@@ -92,6 +93,13 @@ public final class LaunchPlan {
     /// Spreads the nodes over this many JVMs. Each Sentinel has one of its own.
     public LaunchPlan jvms(int count) {
         jvmCount = Optional.of(count);
+        return this;
+    }
+
+    /// Runs an action on the launcher's thread, when that would otherwise wait for the last nodes
+    /// to start.
+    public LaunchPlan whileStarting(Runnable action) {
+        whileStarting = action;
         return this;
     }
 

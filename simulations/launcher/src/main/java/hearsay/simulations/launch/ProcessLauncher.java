@@ -98,6 +98,7 @@ final class ProcessLauncher {
                         jvmOptions(),
                         sentinels,
                         progress,
+                        plan.whileStarting,
                         () -> {
                             if (plan.topology.kind() == Topology.Kind.MANAGED)
                                 progress.step(

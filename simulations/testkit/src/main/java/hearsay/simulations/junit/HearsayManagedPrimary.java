@@ -61,6 +61,6 @@ public @interface HearsayManagedPrimary {
     String ports() default "";
 
     /// A real `redis-server` or `valkey-server` to run in place of Hearsay's nodes: a path, or a
-    /// name on the PATH. See [Processes#server].
+    /// name on the PATH. See [Processes#server(String)].
     String server() default "";
 }

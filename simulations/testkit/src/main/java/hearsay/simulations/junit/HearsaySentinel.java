@@ -75,6 +75,6 @@ public @interface HearsaySentinel {
     ClusterBus bus() default ClusterBus.REDIS;
 
     /// A real `redis-server` or `valkey-server` to run in place of Hearsay's nodes: a path, or a
-    /// name on the PATH. See [Processes#server].
+    /// name on the PATH. See [Processes#server(String)].
     String server() default "";
 }

@@ -55,6 +55,7 @@ sealed interface NodeProgram {
         @Override
         public void configure(LaunchPlan plan, TemporaryCluster cluster) {
             plan.jvms(count)
+                    .whileStarting(ProxyPreloader::runOnce)
                     .directive("enable-debug-command", "local")
                     .directive("hearsay-separate-elections", "yes");
             if (overAkka) plan.directive("cluster-bus", "akka");
