@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
+import hearsay.rules.ProtocolRules;
 import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.LogLine;
@@ -69,6 +70,14 @@ class EveryKeyIT {
                     "world.sentinels.clients-know");
 
     private static final Map<String, List<Object>> BASELINES = new ConcurrentHashMap<>();
+
+    /// The class that a change names as `world.rules`.
+    static class NeverServes implements ProtocolRules {
+        @Override
+        public boolean mayServe(int reachableCount, int masterCount, boolean standard) {
+            return false;
+        }
+    }
 
     record Change(String scenario, String line) {
         String key() {
@@ -159,7 +168,8 @@ class EveryKeyIT {
     private static void assertAppliedOrRefused(Change change, Optional<ServerProgram> server) {
         UnaryOperator<Scenario> moved = scenario -> RealServers.apply(scenario, List.of(server));
         if (isNeverValid(change)
-                || (server.isPresent() && change.key().matches("world.(data.*|heartbeats)"))) {
+                || (server.isPresent()
+                        && change.key().matches("world.(data.*|heartbeats|rules)"))) {
             assertThatThrownBy(() -> moved.apply(change.after())).isInstanceOf(BadStory.class);
             return;
         }
