@@ -21,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import javax.tools.ToolProvider;
@@ -42,6 +43,11 @@ class DocumentedOutputIT {
             Pattern.compile(
                     "(?m)^\\$ \\./hearsay ((?:sim|review|check protocol) [^#\\n]*).*\\n((?:(?!```|\\$ ).*\\n)+)");
 
+    /// Matches consecutive lines of output. A line with only `…` stands for omitted ones.
+    private static final Pattern EXCERPT = Pattern.compile("(?m)(?:^(?!…$).*\\n)+");
+
+    private static final Pattern JAVAC = Pattern.compile("(?m)^\\$ javac .* (\\w+\\.java)");
+
     /// Matches an event log line, such as ` 26.940 7000 crash killed`.
     private static final Pattern EVENT_LOG_LINE = Pattern.compile("(?m)^ +\\d+\\.\\d{3}  \\d+ .*$");
 
@@ -58,12 +64,13 @@ class DocumentedOutputIT {
 
     @Test
     void documented_sessions_match_command_output() throws IOException {
-        saveExamples();
+        Files.copy(
+                Checkout.ROOT.resolve(
+                        "simulations/review/src/test/resources/clusters/02-two-masters-on-one-host.txt"),
+                directory.resolve("nodes.txt"));
         int matchCount = 0;
         for (var page : DocumentationTest.pages()) {
-            for (CodeBlock block : CodeBlock.readAll(page))
-                if (block.fileName().isPresent())
-                    Files.writeString(directory.resolve(block.fileName().get()), block.text());
+            saveExamples(page);
             if (GeneratedSection.isRewriteRequested()) rewriteSessions(page);
             var session = SESSION.matcher(Files.readString(page));
             while (session.find()) {
@@ -72,7 +79,11 @@ class DocumentedOutputIT {
                         .as(
                                 "%s: %s; CONTRIBUTING.md says how to regenerate it",
                                 page, session.group(1))
-                        .contains(session.group(2).stripTrailing());
+                        .containsSubsequence(
+                                EXCERPT.matcher(session.group(2))
+                                        .results()
+                                        .map(excerpt -> excerpt.group().stripTrailing())
+                                        .toList());
             }
         }
         assertThat(matchCount).isPositive();
@@ -86,12 +97,19 @@ class DocumentedOutputIT {
         var text = new StringBuilder(Files.readString(page));
         for (MatchResult session : SESSION.matcher(text.toString()).results().toList().reversed()) {
             String output = outputOf(session);
-            if (output.contains(session.group(2).stripTrailing())) continue;
-            List<String> lines =
-                    mostSimilar(session.group(2).lines().toList(), output.lines().toList());
-            text.replace(session.start(2), session.end(2), String.join("\n", lines) + "\n");
+            String current =
+                    EXCERPT.matcher(session.group(2))
+                            .replaceAll(excerpt ->
+                                    Matcher.quoteReplacement(refresh(excerpt.group(), output)));
+            text.replace(session.start(2), session.end(2), current);
         }
         Files.writeString(page, text);
+    }
+
+    private static String refresh(String excerpt, String output) {
+        if (output.contains(excerpt.stripTrailing())) return excerpt;
+        return String.join("\n", mostSimilar(excerpt.lines().toList(), output.lines().toList()))
+                + "\n";
     }
 
     /// Returns as many consecutive lines of the output as the excerpt has, with the most words in
@@ -100,7 +118,7 @@ class DocumentedOutputIT {
         return IntStream.rangeClosed(0, output.size() - excerpt.size())
                 .mapToObj(start -> output.subList(start, start + excerpt.size()))
                 .max(Comparator.comparingInt(lines -> countCommonWords(excerpt, lines)))
-                .orElse(output);
+                .orElse(excerpt);
     }
 
     private static int countCommonWords(List<String> first, List<String> second) {
@@ -202,18 +220,18 @@ class DocumentedOutputIT {
         return parseNumber(line.group(1));
     }
 
-    /// Saves the manual's example files and compiles its example class, as a reader would.
-    private void saveExamples() throws IOException {
-        Files.copy(
-                Checkout.ROOT.resolve(
-                        "simulations/review/src/test/resources/clusters/02-two-masters-on-one-host.txt"),
-                directory.resolve("nodes.txt"));
+    /// Saves a page's example files and runs its `javac` commands, as a reader would.
+    private void saveExamples(Path page) throws IOException {
+        for (CodeBlock block : CodeBlock.readAll(page)) {
+            if (block.fileName().isPresent())
+                Files.writeString(directory.resolve(block.fileName().get()), block.text());
+            JAVAC.matcher(block.text())
+                    .results()
+                    .forEach(command -> compile(directory.resolve(command.group(1))));
+        }
+    }
 
-        String page = Files.readString(Checkout.ROOT.resolve("docs/guides/simulate-your-code.md"));
-        Path source = directory.resolve("StockLock.java");
-        Files.writeString(source, findCodeBlock(page, "java", "package shop;"));
-        Files.writeString(
-                directory.resolve("stock.conf"), findCodeBlock(page, "hocon", "shop.StockLock"));
+    private void compile(Path source) {
         int exitCode =
                 ToolProvider.getSystemJavaCompiler()
                         .run(
@@ -227,16 +245,6 @@ class DocumentedOutputIT {
                                 directory.resolve("classes").toString(),
                                 source.toString());
         assertThat(exitCode).isZero();
-    }
-
-    private static String findCodeBlock(String page, String language, String marker) {
-        return Pattern.compile("(?s)```" + language + "\n(.*?)```")
-                .matcher(page)
-                .results()
-                .map(block -> block.group(1))
-                .filter(text -> text.contains(marker))
-                .findFirst()
-                .orElseThrow();
     }
 
     /// Runs a command and returns its output. Saved files go to the test's temporary directory.

@@ -31,7 +31,7 @@ class InvalidScenarioExceptionTest {
                 """,
                 "bad.conf: 3: unknown word 'mastres'; expected 'masters', or one of clocks, data, disk, dns,"
                         + " first-port, heartbeats, kubernetes, like, machines, managed, masters, nat, network, node-timeout, nodes, notes, places, redis-conf,"
-                        + " replicas, sentinels, standalone, version, zones");
+                        + " replicas, rules, sentinels, standalone, version, zones");
     }
 
     @Test
