@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 /// @param rows sorted by port
 /// @param managedMasterPort the node behind the address of a managed primary; otherwise 0
 public record ClusterOverview(List<Row> rows, int managedMasterPort) {
+    private static final String SUSPECTED = "up, but others suspect it";
 
     public ClusterOverview(List<Row> rows) {
         this(rows, 0);
@@ -81,8 +82,13 @@ public record ClusterOverview(List<Row> rows, int managedMasterPort) {
             if (!report.get().clusterState().equals("ok")) return "up, cluster_state:fail";
             if (!report.get().isMaster() && !report.get().isLinkUp())
                 return report.get().isSyncing() ? "up, syncing" : "up, link to master down";
-            if (suspectedBy.isEmpty()) return "up";
-            // In a partition, the minority suspects every healthy node, so it matters who does.
+            return suspectedBy.isEmpty() ? "up" : SUSPECTED;
+        }
+
+        /// Returns the health for the table. In a partition, the minority suspects every healthy
+        /// node, so it matters who does.
+        String describeHealth() {
+            if (!health().equals(SUSPECTED)) return health();
             return "up, but suspected by "
                     + suspectedBy.getFirst()
                     + (suspectedBy.size() == 1
@@ -242,7 +248,7 @@ public record ClusterOverview(List<Row> rows, int managedMasterPort) {
                             row.id().isEmpty()
                                     ? "-"
                                     : row.id().substring(0, Math.min(8, row.id().length())),
-                            row.health(),
+                            row.describeHealth(),
                             row.lagBytes() < 0 ? "-" : row.lagBytes() + " B");
             table.addRow(cells(row.member().machine(), cells, showMachine));
         }

@@ -44,6 +44,9 @@ class ClusterOverviewTest {
 
         assertThat(overview.rows())
                 .map(ClusterOverview.Row::health)
+                .containsExactly("up, but others suspect it", "up");
+        assertThat(overview.rows())
+                .map(ClusterOverview.Row::describeHealth)
                 .containsExactly("up, but suspected by 7001", "up");
     }
 
