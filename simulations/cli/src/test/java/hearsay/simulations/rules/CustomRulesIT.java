@@ -60,7 +60,7 @@ class CustomRulesIT {
                         "BadConstructor",
                         DELAY.formatted(0) + "int[] field = new int[-1];",
                         "Empty",
-                        "",
+                        "static class Heir extends Overload {} static class Nested extends Fast {}",
                         "Overload",
                         DELAY.formatted(0) + "public int votesNeeded(int masters) { return 1; }",
                         "VoteTwice",
@@ -119,6 +119,7 @@ my.Missing        | there is no class 'my.Missing'
 java.lang.String  | does not implement
 my.Empty          | would never be consulted
 my.Overload       | votesNeeded would never be consulted
+my.Empty$Heir     | votesNeeded would never be consulted
 my.BadConstructor | cannot be created: java.lang.NegativeArraySizeException
 my.Throws         | on 7003 with seed 1, my.Throws.fixedElectionDelayMillis(2000, 500) threw
 my.Negative       | returned -1
@@ -131,6 +132,12 @@ full-pause        | hearsay-rules=full-pause
         run(64, SIM + " --seeds 1 --set rules=" + rules);
 
         assertThat(output).contains(message);
+    }
+
+    @Test
+    void nested_class_can_be_named_as_in_source_code() {
+        run(0, SIM + " --set rules=my.Empty.Nested --out", directory);
+        run(0, "replay", directory);
     }
 
     @Test

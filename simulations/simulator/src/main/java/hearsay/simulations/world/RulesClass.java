@@ -4,6 +4,7 @@ import hearsay.rules.ProtocolRules;
 import hearsay.simulations.runtime.SocketGuard;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -18,8 +19,7 @@ public record RulesClass(Class<? extends ProtocolRules> type, List<String> overr
     /// @throws IllegalArgumentException if it cannot
     static RulesClass load(String name) {
         try {
-            Class<?> type =
-                    Class.forName(name, false, Thread.currentThread().getContextClassLoader());
+            Class<?> type = find(name);
             if (!ProtocolRules.class.isAssignableFrom(type))
                 throw new IllegalArgumentException(
                         "%s does not implement %s".formatted(name, ProtocolRules.class.getName()));
@@ -37,6 +37,17 @@ public record RulesClass(Class<? extends ProtocolRules> type, List<String> overr
         }
     }
 
+    /// Also accepts `Outer.Nested`, because a shell would expand the `$` of the binary name.
+    private static Class<?> find(String name) throws ClassNotFoundException {
+        try {
+            return Class.forName(name, false, Thread.currentThread().getContextClassLoader());
+        } catch (ClassNotFoundException e) {
+            int dot = name.lastIndexOf('.');
+            if (dot < 0) throw e;
+            return find(name.substring(0, dot) + '$' + name.substring(dot + 1));
+        }
+    }
+
     private static List<String> overridesOf(Class<?> type) {
         List<String> names =
                 Stream.of(type.getMethods())
@@ -48,7 +59,7 @@ public record RulesClass(Class<? extends ProtocolRules> type, List<String> overr
                         .sorted()
                         .toList();
         // Without @Override, a method with wrong parameters compiles and is never called.
-        for (Method method : type.getDeclaredMethods())
+        for (Method method : userMethodsOf(type))
             if (!Modifier.isPrivate(method.getModifiers())
                     && isRuleName(method.getName())
                     && !names.contains(method.getName()))
@@ -60,6 +71,16 @@ public record RulesClass(Class<? extends ProtocolRules> type, List<String> overr
                     "%s would never be consulted; expected it to override a method of ProtocolRules"
                             .formatted(type.getName()));
         return names;
+    }
+
+    /// Returns the methods that a type declares or inherits, except those of [ProtocolRules].
+    private static List<Method> userMethodsOf(Class<?> type) {
+        if (type == ProtocolRules.class) return List.of();
+        var methods = new ArrayList<>(List.of(type.getDeclaredMethods()));
+        Class<?> superclass = type.getSuperclass();
+        if (superclass != null) methods.addAll(userMethodsOf(superclass));
+        for (Class<?> parent : type.getInterfaces()) methods.addAll(userMethodsOf(parent));
+        return methods;
     }
 
     private static boolean isRuleName(String name) {
