@@ -8,6 +8,8 @@ import hearsay.client.connection.RequestBuffer;
 import hearsay.node.link.Link;
 import hearsay.node.link.LinkListener;
 import java.io.ByteArrayOutputStream;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Executor;
 
@@ -25,7 +27,7 @@ final class ActorLink implements Link {
     private final ReplyParser parser = new ReplyParser();
     private final ByteArrayOutputStream unflushed = new ByteArrayOutputStream();
     private final String remoteAddress;
-    private int unansweredCount;
+    private final Deque<String> unansweredNames = new ArrayDeque<>();
     private boolean isAccepted;
     private boolean isOpen = true;
 
@@ -45,7 +47,7 @@ final class ActorLink implements Link {
     /// Passes a command to the node. The first one opens the connection, and is answered by the
     /// node's error if the node refuses it.
     void send(List<String> command) {
-        unansweredCount++;
+        unansweredNames.add(command.getFirst());
         if (!isAccepted) node.opened(this);
         isAccepted = true;
         if (!isOpen) {
@@ -58,7 +60,7 @@ final class ActorLink implements Link {
     }
 
     void onClientStopped() {
-        unansweredCount = 0;
+        unansweredNames.clear();
         if (isOpen) node.finished(this);
     }
 
@@ -66,7 +68,7 @@ final class ActorLink implements Link {
     void abort() {
         isOpen = false;
         unflushed.reset();
-        for (; unansweredCount > 0; unansweredCount--) client.tell(CLOSED);
+        while (unansweredNames.poll() != null) client.tell(CLOSED);
     }
 
     @Override
@@ -89,13 +91,15 @@ final class ActorLink implements Link {
 
     private void onReply(Reply reply) {
         // A subscriber or a monitor gets more replies than it has sent commands.
-        if (unansweredCount > 0 && !isUnsolicited(reply)) unansweredCount--;
+        String oldest = unansweredNames.peek();
+        if (oldest != null && answers(reply, oldest)) unansweredNames.remove();
         client.tell(reply);
     }
 
-    private static boolean isUnsolicited(Reply reply) {
-        return reply instanceof Reply.Push(var items)
-                && !items.getFirst().text().endsWith("subscribe");
+    /// A push answers only the command that it names, because SUBSCRIBE gets one for each channel.
+    private static boolean answers(Reply reply, String commandName) {
+        return !(reply instanceof Reply.Push(var items))
+                || items.getFirst().text().equalsIgnoreCase(commandName);
     }
 
     @Override

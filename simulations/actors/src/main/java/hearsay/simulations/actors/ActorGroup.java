@@ -9,6 +9,7 @@ import hearsay.gossip.model.NodeId;
 import hearsay.simulations.embedded.MemoryMachine;
 import hearsay.simulations.eventlog.NodeNames;
 import hearsay.simulations.group.CommonDirectives;
+import hearsay.simulations.group.KitUser;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -108,7 +109,8 @@ public abstract class ActorGroup implements AutoCloseable {
     }
 
     final void startServers(List<Integer> ports, String directives, List<String> userLines) {
-        String config = CommonDirectives.SERVER + directives + String.join("\n", userLines);
+        String login = KitUser.defaultUserOf(userLines).directives();
+        String config = CommonDirectives.SERVER + directives + login + String.join("\n", userLines);
         for (int port : ports) machine(port).writeConfig(config);
         start(ports, false);
     }

@@ -84,7 +84,7 @@ final class ActorProcess implements NodeActor.Owner, SentinelListener {
                             NodeActor.Message.class,
                             NodeActor.Signal.SERVE);
         } catch (ConfigException e) {
-            throw new IllegalArgumentException(e.getMessage(), e);
+            throw new IllegalArgumentException(String.valueOf(e.getMessage()).strip(), e);
         }
     }
 

@@ -6,6 +6,7 @@ import hearsay.client.actor.NodeMessage;
 import hearsay.client.actor.NodeView;
 import hearsay.gossip.model.NodeId;
 import hearsay.simulations.group.CommonDirectives;
+import hearsay.simulations.group.KitUser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,7 @@ public final class ActorSentinels extends ActorGroup {
         var group = new ActorSentinels(testKit, replicas, sentinels);
         group.startOrClose(() -> {
             group.startMasterAndReplicas(lines.stream().filter(IS_FOR_SENTINELS.negate()).toList());
-            group.startSentinels(lines.stream().filter(IS_FOR_SENTINELS.or(IS_FOR_ALL)).toList());
+            group.startSentinels(lines);
         });
         return group;
     }
@@ -107,7 +108,8 @@ public final class ActorSentinels extends ActorGroup {
             if (port == ownPort) lines.add("sentinel myid " + id.hex());
             else lines.add(directive("known-sentinel", "127.0.0.1 " + port + " " + id.hex()));
         });
-        lines.addAll(config);
+        lines.add(KitUser.defaultUserOf(config).directives(MASTER_NAME));
+        config.stream().filter(IS_FOR_SENTINELS.or(IS_FOR_ALL)).forEach(lines::add);
         return String.join("\n", lines);
     }
 

@@ -71,6 +71,15 @@ class ActorGroupsIT extends ActorFixture {
     }
 
     @Test
+    void replicas_and_sentinels_log_in_with_requirepass() {
+        var cluster = ActorCluster.spawn(testKit, 1, 1, "requirepass secret");
+        assertThat(new Client(cluster.replica(0)).call("GET a")).contains("NOAUTH");
+
+        var group = ActorSentinels.spawn(testKit, 1, 1, "requirepass \"two words\"");
+        assertThat(new Client(group.replica()).call("GET a")).contains("NOAUTH");
+    }
+
+    @Test
     void sentinels_promote_the_replica() {
         var group =
                 ActorSentinels.spawn(

@@ -107,6 +107,18 @@ class ActorRedisIT extends ActorFixture {
     }
 
     @Test
+    void confirmation_of_a_second_channel_does_not_answer_the_next_command() {
+        first.call("HELLO 3");
+        first.send("BLPOP jobs 0");
+        first.send("SUBSCRIBE news sports");
+        first.send("BLPOP jobs 0");
+        second.call("RPUSH jobs paint");
+        first.replies.receiveSeveralMessages(3);
+        redis.stop(redis.node());
+        assertThat(first.next()).contains("CLOSED");
+    }
+
+    @Test
     void node_also_stops_by_shutdown_and_by_the_test_kit() {
         assertThat(first.call("SHUTDOWN")).contains("CLOSED");
         first.replies.expectTerminated(redis.node());
@@ -137,6 +149,7 @@ class ActorRedisIT extends ActorFixture {
         assertThatThrownBy(() -> new Execute(List.of(), first.replies.ref()))
                 .hasMessageContaining("needs a name");
         assertThatThrownBy(() -> ActorRedis.spawn(testKit, "maxmemry 1"))
+                .hasMessageStartingWith("*** FATAL CONFIG FILE ERROR")
                 .hasMessageContaining("maxmemry");
         assertThatThrownBy(() -> ActorRedis.spawn(testKit, "port 1"))
                 .hasMessageContaining("remove 'port 1'");

@@ -28,10 +28,15 @@ public record KitUser(String name, String password) {
     /// @param random generates the password
     public static KitUser of(List<String> redisConf, RandomGenerator random) {
         var text = String.join("\n", redisConf);
-        if (!USER_PATTERN.matcher(text).find()) return new KitUser("", findRequirepass(text));
+        if (!USER_PATTERN.matcher(text).find()) return defaultUserOf(redisConf);
         var secret = new byte[PASSWORD_BYTES];
         random.nextBytes(secret);
         return new KitUser(NAME, HexFormat.of().formatHex(secret));
+    }
+
+    /// Returns the default user, with the password of `requirepass` if the lines have one.
+    public static KitUser defaultUserOf(List<String> redisConf) {
+        return new KitUser("", findRequirepass(String.join("\n", redisConf)));
     }
 
     /// Returns the `requirepass` value as written in the file, including quotes, or an empty
