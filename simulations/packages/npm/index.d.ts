@@ -26,6 +26,8 @@ export class DoubtfulPassError extends Error {
 }
 
 export interface Doubt {
+  /** The name that `acceptDoubt` takes. Earlier servers send none. */
+  readonly name?: string;
   readonly about: "group" | "command" | "fault";
   readonly fault: number | null;
   readonly text: string;
@@ -146,6 +148,8 @@ export interface Group extends Address {
   call(command: (string | number)[], target?: Target, options?: { database?: number }): Promise<Reply>;
   /** Returns why a test may pass without having tested its application. The fixtures report them. */
   doubts(): Promise<Doubt[]>;
+  /** Lets the current test pass despite this group's doubts of one name, such as `"unseen-attempt"`. */
+  acceptDoubt(name: string): void;
 
   /** Returns what clients have sent, oldest first. */
   commands(filter?: CommandFilter & { target?: Target }): Promise<LoggedCommand[]>;

@@ -10,6 +10,9 @@ const reported = new WeakMap();
 /** @type {WeakSet<Group>} */
 const excused = new WeakSet();
 
+/** @type {Map<Group, Set<string>>} */
+const accepted = new Map();
+
 /**
  * Warns, or throws a DoubtfulPassError if HEARSAY_STRICT is set. A program that is not a test has no doubts.
  *
@@ -22,7 +25,9 @@ function reportDoubts(group, doubts, warn = console.warn) {
   const fresh = doubts.filter((doubt) => !known.has(JSON.stringify(doubt)));
   if (fresh.length === 0 || excused.has(group) || !isStrict()) return;
   reported.set(group, new Set([...known, ...fresh.map((doubt) => JSON.stringify(doubt))]));
-  const error = new DoubtfulPassError(fresh);
+  const unaccepted = fresh.filter((doubt) => !isAccepted(group, doubt));
+  if (unaccepted.length === 0) return;
+  const error = new DoubtfulPassError(unaccepted);
   if (isStrictRequested()) throw error;
   warn(`Hearsay warning: ${error.message}\nTo make this an error, set HEARSAY_STRICT=true.`);
 }
@@ -32,4 +37,30 @@ function excuseDoubts(group) {
   excused.add(group);
 }
 
-module.exports = { excuseDoubts, reportDoubts };
+/**
+ * @param {Group} group
+ * @param {string} name
+ */
+function acceptDoubt(group, name) {
+  accepted.set(group, (accepted.get(group) ?? new Set()).add(name));
+}
+
+/**
+ * @param {Group} group
+ * @param {Doubt} doubt
+ */
+function isAccepted(group, doubt) {
+  return accepted.get(group)?.has(doubt.name ?? "") ?? false;
+}
+
+/** Settles the doubts that a test has accepted, so that the next test of a shared group must accept its own. */
+async function endAcceptances() {
+  for (const group of [...accepted.keys()]) {
+    // A group that is gone has no doubts left.
+    const doubts = await group.doubts().catch(() => []);
+    reportDoubts(group, doubts.filter((doubt) => isAccepted(group, doubt)));
+    accepted.delete(group);
+  }
+}
+
+module.exports = { acceptDoubt, endAcceptances, excuseDoubts, reportDoubts };

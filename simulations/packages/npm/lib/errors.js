@@ -31,7 +31,8 @@ class DoubtfulPassError extends Error {
 
   /** @param {Doubt[]} doubts */
   constructor(doubts) {
-    super(["The test passed, but may not have tested the application:", ...doubts.map(({ text }) => text)].join("\n  "));
+    const lines = doubts.map(({ name, text }) => name ? `${text} If that is intended, call acceptDoubt("${name}").` : text);
+    super(["The test passed, but may not have tested the application:", ...lines].join("\n  "));
     this.doubts = doubts;
   }
 }

@@ -1,4 +1,4 @@
-const { reportDoubts } = require("./doubts.js");
+const { acceptDoubt, reportDoubts } = require("./doubts.js");
 const { readEvents, readText } = require("./http.js");
 const tracker = require("./tracker.js");
 
@@ -69,6 +69,11 @@ class Group {
   /** @returns {Promise<api.Doubt[]>} */
   async doubts() {
     return (await this.#send("GET", "/doubts")).doubts;
+  }
+
+  /** @param {string} name */
+  acceptDoubt(name) {
+    acceptDoubt(this, name);
   }
 
   /**

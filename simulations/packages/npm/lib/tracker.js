@@ -1,7 +1,7 @@
 // Remembers every injected fault until it has been checked, so that an unmatched one is reported once, however its
 // group was obtained. A fault that a test injects is checked when the test ends. Any other is checked when its group is
 // removed, its server stops, or the test file ends.
-const { reportDoubts } = require("./doubts.js");
+const { endAcceptances, reportDoubts } = require("./doubts.js");
 const { HearsayError, UnmatchedFaultError, listFaults } = require("./errors.js");
 const { isStrict } = require("./strictness.js");
 
@@ -48,8 +48,12 @@ function beginTest(test) {
  */
 async function endTest(test, hasPassed) {
   if (!runningTests.delete(test) || runningTests.size > 0) return;
-  if (hasPassed) await check((fault) => fault.isFromTest);
-  else take((fault) => fault.isFromTest);
+  try {
+    if (hasPassed) await check((fault) => fault.isFromTest);
+    else take((fault) => fault.isFromTest);
+  } finally {
+    await endAcceptances();
+  }
 }
 
 /** @param {Group[]} groups the groups of a test that has failed, whose faults need no report */

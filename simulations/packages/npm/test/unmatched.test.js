@@ -110,12 +110,14 @@ async function countGroups() {
 for (const [runner, prelude] of Object.entries(PRELUDES)) {
   test(`${runner}: a doubtful pass warns, and fails only if it is strict`, async () => {
     const source = `${prelude}
-      helped("unused", async (hearsay) => { await hearsay.single({ server: "redis-server" }); });`;
+      helped("unused", async (hearsay) => { await hearsay.single({ server: "redis-server" }); });
+      helped("accepted", async (hearsay) => { (await hearsay.single()).acceptDoubt("no-application"); });
+      helped("other", async (hearsay) => { (await hearsay.single()).acceptDoubt("zero-count"); });`;
 
     const lenient = await runTests(runner, source, server);
     const strict = await runTests(runner, source, server, { HEARSAY_STRICT: "true" });
 
-    assert.deepEqual([lenient.passed, strict.failed], [["unused"], ["unused"]]);
+    assert.deepEqual([lenient.passed, strict.failed], [["unused", "accepted", "other"], ["unused", "other"]]);
     assert.match(lenient.output, /No application connected/);
   });
 }

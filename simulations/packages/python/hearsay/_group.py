@@ -90,6 +90,10 @@ class Group:
         """Returns why a test may pass without having tested its application. The pytest plugin reports them."""
         return [from_json(Doubt, doubt) for doubt in self._send("GET", "/doubts")["doubts"]]
 
+    def accept_doubt(self, name: str) -> None:
+        """Lets the current test pass despite this group's doubts of one name, such as "unseen-attempt"."""
+        self._ledger.accept_doubt(name)
+
     def wait_for(
         self,
         condition: Literal["healthy", "replicated", "failover", "down", "blocked"],

@@ -80,6 +80,8 @@ class Doubt:
     about: Literal["group", "command", "fault"]
     fault: int | None
     text: str
+    name: str = ""
+    """The name that `Group.accept_doubt` takes."""
 
 
 @dataclass(frozen=True)

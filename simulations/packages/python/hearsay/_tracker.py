@@ -42,6 +42,10 @@ class Ledger:
         if _periods:
             _periods[-1].faults.setdefault(self, set()).add(fault_id)
 
+    def accept_doubt(self, name: str) -> None:
+        if _periods:
+            _periods[-1].accepted_doubts.add((self, name))
+
     def close(self, unmatched: list[FaultStatus]) -> None:
         """Keeps the unmatched faults of a group that can no longer be asked."""
         self._unmatched_at_close = unmatched
@@ -78,6 +82,7 @@ class Period:
     def __init__(self) -> None:
         self.created: list[Ledger] = []
         self.faults: dict[Ledger, set[int]] = {}
+        self.accepted_doubts: set[tuple[Ledger, str]] = set()
 
     def ledgers(self) -> list[Ledger]:
         return list(dict.fromkeys([*self.created, *self.faults]))
@@ -100,9 +105,12 @@ class Period:
             own_ids = self.faults.get(ledger, set())
             for doubt in ledger.doubts():
                 is_own = doubt.fault in own_ids or (doubt.about == "group" and bool(own_ids))
-                if is_own or ledger in self.created or doubt.about == "command":
+                if (ledger, doubt.name) in self.accepted_doubts:
                     ledger.reported_doubts.add(doubt)
-                    texts.append(doubt.text)
+                elif is_own or ledger in self.created or doubt.about == "command":
+                    ledger.reported_doubts.add(doubt)
+                    advice = f' If that is intended, call accept_doubt("{doubt.name}").' if doubt.name else ""
+                    texts.append(doubt.text + advice)
         return texts
 
 

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /// The connections and commands of applications, so that a test can tell what a fault has affected.
 /// It sees commands only while the [CommandLog] records them. Thread-safe.
@@ -25,6 +26,8 @@ public final class ApplicationTraffic {
         private final Set<Connection> connections = new LinkedHashSet<>();
         private final List<LogElement> elements = new ArrayList<>();
         private int commandCount;
+        private List<LogElement> earlier = List.of();
+        private boolean hasAllEarlier;
 
         private void add(LogElement element) {
             if (isFull()) return;
@@ -51,6 +54,21 @@ public final class ApplicationTraffic {
             synchronized (ApplicationTraffic.this) {
                 kept = List.copyOf(elements);
             }
+            return decode(kept);
+        }
+
+        public int commandCount() {
+            synchronized (ApplicationTraffic.this) {
+                return commandCount;
+            }
+        }
+
+        /// Returns whether a command from before the window matches, or may have been forgotten.
+        public boolean mayFollow(Predicate<LoggedCommand> matcher) {
+            return !hasAllEarlier || decode(earlier).stream().anyMatch(matcher);
+        }
+
+        private static List<LoggedCommand> decode(List<LogElement> kept) {
             var commands = new ArrayList<LoggedCommand>();
             for (var element : kept) element.forEachMatch(CommandFilter.ANY, commands::add);
             return commands;
@@ -87,8 +105,11 @@ public final class ApplicationTraffic {
         return hitsByRule.computeIfAbsent(ruleId, unused -> new Window());
     }
 
-    synchronized Window openWindow(List<LogElement> pending) {
+    synchronized Window openWindow(
+            List<LogElement> earlier, boolean hasAllEarlier, List<LogElement> pending) {
         var window = new Window();
+        window.earlier = earlier;
+        window.hasAllEarlier = hasAllEarlier;
         open.stream().limit(MAX_KEPT).forEach(window.connections::add);
         pending.forEach(window::add);
         windows.add(window);

@@ -167,10 +167,14 @@ public final class CommandLog {
     /// Returns the traffic from now on, with the recent commands that are still pending.
     public ApplicationTraffic.Window openWindow() {
         List<LogElement> kept;
+        boolean isComplete;
         synchronized (this) {
             kept = List.copyOf(recent);
+            isComplete = recentCapacity > 0 && recentTotal == recentCount;
         }
         return traffic.openWindow(
+                kept,
+                isComplete,
                 kept.stream()
                         .filter(element ->
                                 element instanceof LogEntry entry

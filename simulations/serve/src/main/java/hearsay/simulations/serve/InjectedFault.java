@@ -2,6 +2,7 @@ package hearsay.simulations.serve;
 
 import hearsay.simulations.fault.ClientFaultSyntax;
 import hearsay.simulations.group.GroupNemesis;
+import hearsay.simulations.hosting.FaultWatch;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -36,7 +37,7 @@ record InjectedFault(int id, GroupNemesis.Injected fault, boolean isOptional) {
     }
 
     /// Explains why a fault that had an effect may not have tested the application.
-    Optional<String> doubt() {
+    Optional<FaultWatch.Doubt> doubt() {
         return isOptional || appliedCount().orElse(0) == 0
                 ? Optional.empty()
                 : fault.watch().doubt();

@@ -141,20 +141,27 @@ final class JsonViews {
     static List<JsonObject> doubts(ServedGroup group) {
         List<JsonObject> doubts = new ArrayList<>();
         for (var doubt : ((FaultWatch.Source) group.nodes()).doubts())
-            doubts.add(doubt(doubt.isFinal() ? "command" : "group", null, doubt.text()));
+            doubts.add(doubt(doubt.isFinal() ? "command" : "group", null, doubt));
         if (group.spec().ignoresModule())
             doubts.add(
                     doubt(
                             "group",
                             null,
-                            "Hearsay's nodes ignore loadmodule. Use a real server for modules."));
+                            new FaultWatch.Doubt(
+                                    "ignored-module",
+                                    "Hearsay's nodes ignore loadmodule. Use a real server for modules.",
+                                    false)));
         for (InjectedFault fault : group.nemesis().faults())
-            fault.doubt().ifPresent(text -> doubts.add(doubt("fault", fault.id(), text)));
+            fault.doubt().ifPresent(doubt -> doubts.add(doubt("fault", fault.id(), doubt)));
         return doubts;
     }
 
-    private static JsonObject doubt(String about, @Nullable Integer fault, String text) {
-        return new JsonObject().put("about", about).put("fault", fault).put("text", text);
+    private static JsonObject doubt(String about, @Nullable Integer fault, FaultWatch.Doubt doubt) {
+        return new JsonObject()
+                .put("about", about)
+                .put("fault", fault)
+                .put("text", doubt.text())
+                .put("name", doubt.name());
     }
 
     static JsonObject command(CommandRecord command) {

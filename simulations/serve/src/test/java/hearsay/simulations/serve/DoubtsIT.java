@@ -33,6 +33,8 @@ final class DoubtsIT {
             group.call(group.port(), "PING");
             assertThat(doubts(group)).contains("No application connected");
             write(group);
+            // The node answers this only after it has seen the client leave.
+            group.call(group.port(), "PING");
             group.end(group.inject("fault: crash, target: all"));
             assertThat(doubts(group))
                     .contains("during or after 'crash")

@@ -102,6 +102,12 @@ abstract class EmbeddedBackend extends RealTimeBackend {
     }
 
     @Override
+    public void logWaitingCommands(int port) {
+        var process = node(port).process();
+        if (process != null) process.catchUpDuringPause();
+    }
+
+    @Override
     public long currentOffset(int port) {
         return node(port).requireProcess().freshView().offset();
     }

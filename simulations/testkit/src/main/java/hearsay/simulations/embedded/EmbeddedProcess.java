@@ -46,7 +46,10 @@ abstract class EmbeddedProcess<M> {
 
     private static final int BACKLOG = 511;
     private static final long TIMEOUT_SECONDS = 10;
-    private static final long CATCH_UP_MILLIS = 5;
+    private static final long CATCH_UP_MILLIS = 2;
+
+    /// Accepting a connection, reading it and running its command may each take a turn of the loop.
+    private static final int CATCH_UP_TURNS = 3;
 
     private final NodeHome home;
     private final GroupContext context;
@@ -310,11 +313,27 @@ abstract class EmbeddedProcess<M> {
 
     /// Simulates SIGSTOP: the thread blocks while the kernel keeps accepting connections and
     /// buffering data.
-    void pause() {
+    synchronized void pause() {
         if (resumeLatch != null) return;
-        var paused = new CountDownLatch(1);
         var resumed = new CountDownLatch(1);
         resumeLatch = resumed;
+        blockLoopUntil(resumed);
+    }
+
+    /// Lets a paused process handle its waiting input. It counts as paused throughout.
+    synchronized void catchUpDuringPause() {
+        var previous = resumeLatch;
+        if (previous == null) return;
+        var resumed = new CountDownLatch(1);
+        resumeLatch = resumed;
+        previous.countDown();
+        catchUp();
+        if (exited) resume();
+        else blockLoopUntil(resumed);
+    }
+
+    private void blockLoopUntil(CountDownLatch resumed) {
+        var paused = new CountDownLatch(1);
         loop.execute(() -> {
             paused.countDown();
             awaitLatch(resumed);
@@ -330,7 +349,7 @@ abstract class EmbeddedProcess<M> {
         }
     }
 
-    void resume() {
+    synchronized void resume() {
         var resumed = resumeLatch;
         resumeLatch = null;
         if (resumed != null) resumed.countDown();
@@ -340,9 +359,10 @@ abstract class EmbeddedProcess<M> {
     /// those commands count as hit by the pause.
     void catchUp() {
         try {
-            loop.submit(() -> loop.schedule(() -> {}, CATCH_UP_MILLIS, TimeUnit.MILLISECONDS))
-                    .get(1, TimeUnit.SECONDS)
-                    .get(1, TimeUnit.SECONDS);
+            for (int turn = 0; turn < CATCH_UP_TURNS; turn++)
+                loop.submit(() -> loop.schedule(() -> {}, CATCH_UP_MILLIS, TimeUnit.MILLISECONDS))
+                        .get(1, TimeUnit.SECONDS)
+                        .get(1, TimeUnit.SECONDS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException busy) {

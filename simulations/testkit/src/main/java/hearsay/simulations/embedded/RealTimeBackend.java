@@ -47,6 +47,12 @@ public abstract class RealTimeBackend implements Backend {
         events.publish(port, content);
     }
 
+    /// A client cannot send a command before the node has answered its TLS handshake.
+    @Override
+    public boolean seesCommandsDuringPause() {
+        return clientKeys() == null;
+    }
+
     @Override
     public OperatorConnections openOperator() {
         return openOperator("hearsay-operator-" + members.getFirst().port());

@@ -71,6 +71,14 @@ public interface Backend extends AutoCloseable {
 
     void resume(int port);
 
+    /// Returns whether the commands that clients send during a pause can be told from later ones.
+    default boolean seesCommandsDuringPause() {
+        return false;
+    }
+
+    /// Brings the commands that wait for a paused node into the command log.
+    default void logWaitingCommands(int port) {}
+
     /// Returns a running node's replication offset, which includes every acknowledged write.
     long currentOffset(int port);
 

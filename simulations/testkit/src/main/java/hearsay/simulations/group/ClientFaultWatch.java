@@ -22,7 +22,7 @@ record ClientFaultWatch(ApplicationTraffic.Window hits) implements FaultWatch {
     }
 
     @Override
-    public Optional<String> doubt() {
+    public Optional<Doubt> doubt() {
         return Optional.empty();
     }
 }

@@ -31,7 +31,12 @@ public final class CommandLines {
 
     /// Returns whether a command only sets up a connection or polls the topology, and met no fault.
     public static boolean isRoutine(LoggedCommand command) {
-        return command.faultId() == 0 && ROUTINE_COMMAND.matcher(command.command()).matches();
+        return command.faultId() == 0 && isRoutine(command.command());
+    }
+
+    /// @param name a command's name in lower case
+    static boolean isRoutine(String name) {
+        return ROUTINE_COMMAND.matcher(name).matches();
     }
 
     /// Formats a client's command, which the command log has already redacted.

@@ -8,6 +8,7 @@ import hearsay.simulations.fault.LiveTargetResolver;
 import hearsay.simulations.fault.TargetSelector.Role;
 import hearsay.simulations.hosting.ClientFaultStatus;
 import hearsay.simulations.hosting.ClientKeys;
+import hearsay.simulations.hosting.ClusterGroup;
 import hearsay.simulations.hosting.CommandRecord;
 import hearsay.simulations.hosting.CountedFaults;
 import hearsay.simulations.hosting.FaultWatch;
@@ -63,6 +64,7 @@ public abstract class Group
     private final OperatorConnections operator;
     private final CutConnections cuts;
     private final GroupDoubts doubts;
+    private final NodeFaultWatches watches;
     private final List<WriteLoss> writeLosses = new CopyOnWriteArrayList<>();
 
     /// The masters that an ordered failover has promoted, until the test waits for that failover or
@@ -83,7 +85,16 @@ public abstract class Group
         clientFaults = new GroupClientFaults(backend.clientFaults(), backend.eventLog());
         operator = backend.openOperator();
         cuts = new CutConnections(nodes);
-        doubts = new GroupDoubts(clientFaults.log());
+        watches = new NodeFaultWatches(backend, this::shardOf);
+        doubts = new GroupDoubts(clientFaults.log(), watches);
+    }
+
+    private int shardOf(GroupNode node) {
+        return this instanceof ClusterGroup ? snapshot(node).master().orElse(node).port() : 0;
+    }
+
+    NodeFaultWatches watches() {
+        return watches;
     }
 
     /// Returns whether all running nodes agree on the roles and every replica is in sync.
@@ -116,7 +127,7 @@ public abstract class Group
 
     /// Returns the injector of the faults of the scenario language, until the group is renewed.
     public synchronized GroupNemesis nemesis() {
-        if (nemesis == null) nemesis = new GroupNemesis(testbed(), backend);
+        if (nemesis == null) nemesis = new GroupNemesis(testbed(), backend, watches);
         disturb();
         return nemesis;
     }
@@ -184,8 +195,14 @@ public abstract class Group
         unawaitedMasters.clear();
     }
 
-    /// Like [#forgetOrderedFailovers], if the test's command may cause another failover.
+    /// Records a command that the test sends with `call`.
     public void beforeCall(String... args) {
+        if (args.length > 0) watches.onCall(args[0]);
+        beforeCommand(args);
+    }
+
+    /// Like [#forgetOrderedFailovers], if the test's command may cause another failover.
+    void beforeCommand(String... args) {
         actionCount.incrementAndGet();
         String start = String.join(" ", Arrays.asList(args).subList(0, Math.min(2, args.length)));
         if (DISRUPTIVE_COMMAND.matcher(start).lookingAt()) forgetOrderedFailovers();
@@ -366,6 +383,7 @@ public abstract class Group
         cuts.update();
         unawaitedMasters.remove(port);
         log(node(port).name(), "--- killed");
+        watches.onKilled(port);
         backend.kill(port);
         operator.disconnect(node(port));
     }
@@ -385,6 +403,7 @@ public abstract class Group
     public void resumeProcess(int port) {
         log(node(port).name(), "--- resumed");
         backend.resume(port);
+        watches.onResumed(port);
     }
 
     @Override
@@ -501,12 +520,8 @@ public abstract class Group
     }
 
     @Override
-    public FaultWatch watchNodes(String text, boolean isBetweenNodes, int... ports) {
-        return new NodeFaultWatch(
-                backend,
-                text,
-                isBetweenNodes ? NodeFaultWatch.Scope.BETWEEN_NODES : NodeFaultWatch.Scope.NODES,
-                Arrays.stream(ports).boxed().toList());
+    public FaultWatch watchNodes(String text, FaultWatch.Scope scope, int... ports) {
+        return watches.start(text, scope, Arrays.stream(ports).boxed().toList());
     }
 
     @Override
@@ -593,6 +608,7 @@ public abstract class Group
         }
         beginTest();
         doubts.reset();
+        watches.reset(keys instanceof KeyspaceSnapshot restored && !restored.isEmpty());
     }
 
     /// Returns the node that owns a key.

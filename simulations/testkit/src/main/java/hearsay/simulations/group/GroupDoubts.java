@@ -19,9 +19,11 @@ final class GroupDoubts {
     private static final int MAX_COUNTS = 100;
 
     private final CommandLog log;
+    private final NodeFaultWatches watches;
     private final Map<CommandFilter, String> zeroCounts = new LinkedHashMap<>();
 
-    GroupDoubts(CommandLog log) {
+    GroupDoubts(CommandLog log, NodeFaultWatches watches) {
+        this.watches = watches;
         this.log = log;
     }
 
@@ -48,6 +50,7 @@ final class GroupDoubts {
                         .stream()
                         .map(LoggedCommand::command)
                         .distinct()
+                        .filter(name -> mayStandFor(name, filter))
                         .filter(name ->
                                 !filter.key().isEmpty()
                                         || filter.commands().stream().anyMatch(name::contains))
@@ -62,26 +65,44 @@ final class GroupDoubts {
                                 names(others)));
     }
 
+    /// A library never sends a read in place of a write.
+    private static boolean mayStandFor(String sent, CommandFilter counted) {
+        return NodeFaultWatch.mayWrite(sent)
+                || !counted.commands().stream().allMatch(NodeFaultWatch::mayWrite);
+    }
+
     /// @param needsApplication false for a test of the nodes themselves
     synchronized List<FaultWatch.Doubt> list(boolean needsApplication) {
         List<FaultWatch.Doubt> doubts = new ArrayList<>();
-        if (needsApplication && !log.traffic().wasUsed())
-            doubts.add(
-                    new FaultWatch.Doubt(
-                            "No application connected to these nodes. Check that it uses their address.",
-                            false));
+        if (needsApplication && !log.traffic().wasUsed()) {
+            watches.logWaitingCommands();
+            if (!log.traffic().wasUsed()) doubts.add(noApplication());
+        }
         for (String name : log.traffic().unknownCommands())
             if (isRealCommand(name))
                 doubts.add(
                         finalDoubt(
+                                "unknown-command",
                                 "The application sent %s, which these nodes do not have. Choose a version or a real server that has it."
                                         .formatted(names(List.of(name)))));
-        zeroCounts.values().forEach(text -> doubts.add(finalDoubt(text)));
+        zeroCounts.values().forEach(text -> doubts.add(finalDoubt("zero-count", text)));
         return doubts;
     }
 
-    private static FaultWatch.Doubt finalDoubt(String text) {
-        return new FaultWatch.Doubt(CommandLines.printable(text), true);
+    private FaultWatch.Doubt noApplication() {
+        if (watches.hideAttempts())
+            return new FaultWatch.Doubt(
+                    "unseen-attempt",
+                    "No application connected while these nodes were running, and attempts during their outage cannot be seen. Use the application before or after the fault too, to show that it has their address.",
+                    false);
+        return new FaultWatch.Doubt(
+                "no-application",
+                "No application connected to these nodes. Check that it uses their address.",
+                false);
+    }
+
+    private static FaultWatch.Doubt finalDoubt(String name, String text) {
+        return new FaultWatch.Doubt(name, CommandLines.printable(text), true);
     }
 
     /// Libraries probe for subcommands, and send Sentinels commands that only nodes have. Neither

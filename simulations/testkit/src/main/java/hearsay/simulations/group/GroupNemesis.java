@@ -62,13 +62,15 @@ public final class GroupNemesis implements AutoCloseable {
 
     private final LiveTestbed testbed;
     private final Backend backend;
+    private final NodeFaultWatches watches;
     private final EventSink eventLog;
     private final Nemesis nemesis;
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().name("hearsay-nemesis").daemon().factory());
 
-    GroupNemesis(LiveTestbed testbed, Backend backend) {
+    GroupNemesis(LiveTestbed testbed, Backend backend, NodeFaultWatches watches) {
+        this.watches = watches;
         this.testbed = testbed;
         this.backend = backend;
         eventLog = backend.eventLog();
@@ -97,12 +99,14 @@ public final class GroupNemesis implements AutoCloseable {
         // The group logs client faults itself.
         if (!ClientFaultSyntax.isKeyword(request.keyword()))
             eventLog.append(LOG_SOURCE, text + " " + target.all());
-        var nodeWatch =
-                new NodeFaultWatch(backend, text, scopeOf(fault), watchedPorts(fault, target));
+        var nodeWatch = watches.start(text, scopeOf(fault), watchedPorts(fault, target));
+        if (fault instanceof Fault.Client || fault instanceof Fault.Heal)
+            watches.discard(nodeWatch);
         Injection injection;
         try {
             injection = nemesis.inject(fault, target, rng);
         } catch (RuntimeException e) {
+            watches.discard(nodeWatch);
             // An error reply may quote the command.
             boolean hasPassword = !text.equals(request.format(UnaryOperator.identity()));
             eventLog.append(
@@ -125,13 +129,21 @@ public final class GroupNemesis implements AutoCloseable {
         return injected;
     }
 
-    private static NodeFaultWatch.Scope scopeOf(Fault fault) {
+    private static FaultWatch.Scope scopeOf(Fault fault) {
         return switch (fault) {
-            case Fault.LoseWrites loss -> NodeFaultWatch.Scope.WRITES;
-            case Fault.Client client -> NodeFaultWatch.Scope.NODES;
-            case Fault.OnNetwork network -> NodeFaultWatch.Scope.BETWEEN_NODES;
-            case Fault.ResetLinks reset -> NodeFaultWatch.Scope.BETWEEN_NODES;
-            default -> NodeFaultWatch.Scope.NODES;
+            case Fault.LoseWrites loss -> FaultWatch.Scope.WRITES;
+            case Fault.Client client -> FaultWatch.Scope.NODES;
+            case Fault.Pause pause -> FaultWatch.Scope.PAUSE;
+            case Fault.OnProcesses outage -> FaultWatch.Scope.OUTAGE;
+            case Fault.Restart restart -> FaultWatch.Scope.DISCONNECTION;
+            case Fault.RollingRestart restart -> FaultWatch.Scope.DISCONNECTION;
+            case Fault.ManagedFailover failover -> FaultWatch.Scope.DISCONNECTION;
+            case Fault.Partition partition
+                    when partition.clients() != Fault.Partition.Clients.EVERYWHERE ->
+                    FaultWatch.Scope.BETWEEN_NODES_AND_CLIENTS;
+            case Fault.OnNetwork network -> FaultWatch.Scope.BETWEEN_NODES;
+            case Fault.ResetLinks reset -> FaultWatch.Scope.BETWEEN_NODES;
+            default -> FaultWatch.Scope.NODES;
         };
     }
 

@@ -51,7 +51,7 @@ record GroupOperator(Group group) implements Operator {
 
     @Override
     public void sendLine(int port, String line, Consumer<Outcome> onOutcome) {
-        group.beforeCall(line.strip().split("\\s+", 3));
+        group.beforeCommand(line.strip().split("\\s+", 3));
         Operator.super.sendLine(port, line, onOutcome);
     }
 

@@ -65,11 +65,8 @@ final class HostedWriteLoss implements CountedFaults.WriteLoss, FaultWatch.Watch
                         .toList();
         reconnect = backend.holdReplication(master.port(), replicas);
         watch =
-                new NodeFaultWatch(
-                        backend,
-                        "lose-writes",
-                        NodeFaultWatch.Scope.WRITES,
-                        List.of(master.port()));
+                group.watches()
+                        .start("lose-writes", FaultWatch.Scope.WRITES, List.of(master.port()));
         for (var replica : running)
             replicaOffsets.put(replica.port(), backend.currentOffset(replica.port()));
         group.log(master.name(), "--- writes no longer reach its replicas");

@@ -10,10 +10,15 @@ import hearsay.simulations.hosting.FaultWatch;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The application's traffic that a fault on nodes, or between them, has affected. Thread-safe.
+///
+/// A fault has reached the application if it met its commands, broke its connections, or hit data
+/// that it had written and that the test then read. The kernel refuses connections to a node that
+/// is down, so nobody sees those attempts. They are assumed if the application was using the shard.
 final class NodeFaultWatch implements FaultWatch {
     /// The commands whose result depends on traffic between nodes.
     private static final Set<String> BETWEEN_NODES =
@@ -23,12 +28,6 @@ final class NodeFaultWatch implements FaultWatch {
             Pattern.compile(
                     "\\b(MOVED|ASK|TRYAGAIN|CLUSTERDOWN|MASTERDOWN|READONLY|NOREPLICAS|LOADING|MISCONF|REDIRECT)\\b");
 
-    enum Scope {
-        NODES,
-        BETWEEN_NODES,
-        WRITES
-    }
-
     private final Backend backend;
     private final String text;
     private final Scope scope;
@@ -37,12 +36,36 @@ final class NodeFaultWatch implements FaultWatch {
     private final ApplicationTraffic.Window window;
     private volatile long endMillis = Long.MAX_VALUE;
 
-    NodeFaultWatch(Backend backend, String text, Scope scope, List<Integer> ports) {
+    /// The targets with their masters and replicas; outside a cluster, all nodes.
+    private final List<Integer> shards;
+
+    /// True if the fault may have changed something that the test had prepared.
+    private final boolean followsSetUp;
+
+    private final BooleanSupplier hasAnyFaultReached;
+    private volatile int commandsUntilEnd = Integer.MAX_VALUE;
+    private volatile boolean hidesAttempts;
+    private volatile boolean hasTestReadData;
+
+    NodeFaultWatch(
+            Backend backend,
+            String text,
+            Scope scope,
+            List<Integer> ports,
+            List<Integer> shards,
+            boolean followsSetUp,
+            BooleanSupplier hasAnyFaultReached) {
         this.backend = backend;
         this.text = text;
         this.scope = scope;
         this.ports = ports;
-        formerMasters = scope == Scope.BETWEEN_NODES ? mastersOf(backend) : List.of();
+        this.shards = shards;
+        this.followsSetUp = followsSetUp || !areTargetsResponsive();
+        this.hasAnyFaultReached = hasAnyFaultReached;
+        hidesAttempts =
+                scope == Scope.OUTAGE
+                        || (scope == Scope.PAUSE && !backend.seesCommandsDuringPause());
+        formerMasters = mastersOf(backend);
         window = backend.clientFaults().log().openWindow();
     }
 
@@ -50,15 +73,55 @@ final class NodeFaultWatch implements FaultWatch {
         return backend.nodes().stream().filter(GroupNode::isMaster).map(GroupNode::port).toList();
     }
 
-    void end() {
+    synchronized void end() {
         endMillis = Math.min(endMillis, backend.clientFaults().log().nowMillis());
+        commandsUntilEnd = Math.min(commandsUntilEnd, window.commandCount());
+    }
+
+    void onResumed(int port) {
+        if (isPausing(port) && areTargetsResponsive()) end();
+    }
+
+    /// A paused node that is killed never reads what was sent to it.
+    void onKilled(int port) {
+        if (isPausing(port)) hidesAttempts = true;
+    }
+
+    void onDataCall() {
+        hasTestReadData = true;
+    }
+
+    boolean hidesAttempts() {
+        return hidesAttempts;
+    }
+
+    void logWaitingCommands() {
+        if (!hidesAttempts)
+            ports.stream().filter(this::isPausing).forEach(backend::logWaitingCommands);
+    }
+
+    private boolean isPausing(int port) {
+        return scope == Scope.PAUSE && endMillis == Long.MAX_VALUE && ports.contains(port);
+    }
+
+    private boolean areTargetsResponsive() {
+        return backend.nodes().stream()
+                .filter(node -> ports.contains(node.port()))
+                .allMatch(GroupNode::isResponsive);
+    }
+
+    private boolean isBetweenNodes() {
+        return scope == Scope.BETWEEN_NODES || scope == Scope.BETWEEN_NODES_AND_CLIENTS;
     }
 
     @Override
     public List<String> connections() {
         Stream<String> open =
                 window.connections().stream()
-                        .filter(each -> scope == Scope.NODES && ports.contains(each.node()))
+                        .filter(each ->
+                                !isBetweenNodes()
+                                        && scope != Scope.WRITES
+                                        && ports.contains(each.node()))
                         .map(ApplicationTraffic.Connection::address);
         return Stream.concat(open, commands().stream().map(CommandRecord::address))
                 .distinct()
@@ -83,35 +146,128 @@ final class NodeFaultWatch implements FaultWatch {
         if (command.timeMillis() > endMillis) return isRefused && isTarget;
         return isRefused
                 || switch (scope) {
-                    case NODES -> isTarget;
+                    case PAUSE, OUTAGE, DISCONNECTION, NODES -> isTarget;
                     case WRITES -> isTarget && mayWrite(command.command());
-                    case BETWEEN_NODES ->
-                            BETWEEN_NODES.contains(command.command())
-                                    || !formerMasters.contains(command.node());
+                    case BETWEEN_NODES -> dependsOnOtherNodes(command);
+                    case BETWEEN_NODES_AND_CLIENTS ->
+                            dependsOnOtherNodes(command) || command.faultId() != 0;
                 };
     }
 
-    private static boolean mayWrite(String name) {
+    private boolean dependsOnOtherNodes(LoggedCommand command) {
+        return BETWEEN_NODES.contains(command.command()) || !formerMasters.contains(command.node());
+    }
+
+    static boolean mayWrite(String name) {
         var command = Commands.table(ServerVersion.DEFAULT).findByFullName(name);
         return command == null || command.is(Flag.WRITE) || command.is(Flag.RUNS_SCRIPT);
     }
 
     @Override
-    public Optional<String> doubt() {
+    public Optional<Doubt> doubt() {
         var log = backend.clientFaults().log();
         // A group that no application has used has a doubt of its own.
-        if (!log.isRecording() || !log.traffic().wasUsed() || window.isFull())
+        if (!log.isRecording() || !log.traffic().wasUsed() || hasReachedApplication())
             return Optional.empty();
-        if (window.commands().isEmpty())
-            return Optional.of(
-                    "No node received a command from the application during or after '%s'. Use the application once the nodes are back, or make the fault optional."
-                            .formatted(text));
-        if (scope == Scope.BETWEEN_NODES
-                && commands().isEmpty()
-                && mastersOf(backend).equals(formerMasters))
-            return Optional.of(
-                    "'%s' hit only the traffic between nodes, and the application noticed nothing. Use a client fault such as delay-reply or silence, or make the fault optional."
-                            .formatted(text));
-        return Optional.empty();
+        boolean isOnOtherShard =
+                !isBetweenNodes()
+                        && shards.size() < backend.nodes().size()
+                        && !window.mayFollow(this::usesShard)
+                        && window.commands().stream().noneMatch(this::usesShard);
+        // It may be part of a larger failure, as when a test kills a majority one by one.
+        if (isOnOtherShard && hasAnyFaultReached.getAsBoolean()) return Optional.empty();
+        logWaitingCommands();
+        return hasReachedApplication() ? Optional.empty() : Optional.of(explain(isOnOtherShard));
+    }
+
+    boolean hasReachedApplication() {
+        if (window.isFull()) return true;
+        List<LoggedCommand> since = window.commands();
+        List<LoggedCommand> during = since.stream().limit(commandsUntilEnd).toList();
+        if (isBetweenNodes())
+            return since.stream().anyMatch(this::isAffected)
+                    || (!mastersOf(backend).equals(formerMasters)
+                            && (!since.isEmpty() || isDataChecked()));
+        if (during.stream().anyMatch(this::isAffected)) return true;
+        if (hidesAttempts)
+            return isOutcomeUsed(since) || hasBrokenConnection(since) || mayHaveTried(since);
+        if (scope == Scope.PAUSE)
+            return during.stream()
+                            .anyMatch(
+                                    command -> ports.contains(command.node()) || usesShard(command))
+                    || (hasSubscriber() && !connections().isEmpty())
+                    || (!formerMasters.containsAll(mastersOf(backend)) && isOutcomeUsed(since));
+        if (scope == Scope.DISCONNECTION)
+            return hasBrokenConnection(since)
+                    || (isOutcomeUsed(since)
+                            && (followsSetUp
+                                    || !window.connections().isEmpty()
+                                    || window.mayFollow(command -> true)));
+        return isOutcomeUsed(since);
+    }
+
+    /// Returns whether the application or its data met the state that the fault left behind. An
+    /// application that only monitors the nodes may learn of that state from any of them.
+    private boolean isOutcomeUsed(List<LoggedCommand> since) {
+        return since.stream().anyMatch(this::usesShard)
+                || (!since.isEmpty() && since.stream().allMatch(CommandLines::isRoutine))
+                || isDataChecked();
+    }
+
+    private boolean isDataChecked() {
+        return hasTestReadData
+                && window.mayFollow(command -> usesShard(command) && mayWrite(command.command()));
+    }
+
+    /// A cluster client also keeps idle connections to the shards that it does not use.
+    private boolean hasBrokenConnection(List<LoggedCommand> since) {
+        return !connections().isEmpty() && (since.isEmpty() || window.mayFollow(this::usesShard));
+    }
+
+    /// A cluster client asks for the topology after it has failed to reach a node.
+    private boolean mayHaveTried(List<LoggedCommand> since) {
+        if (since.isEmpty()) return !areTargetsResponsive();
+        return window.mayFollow(this::usesShard)
+                || since.stream()
+                        .map(LoggedCommand::command)
+                        .anyMatch(name -> name.startsWith("cluster|"));
+    }
+
+    private boolean hasSubscriber() {
+        return window.mayFollow(command ->
+                ports.contains(command.node()) && command.command().endsWith("subscribe"));
+    }
+
+    /// Published messages travel to all shards.
+    private boolean usesShard(LoggedCommand command) {
+        return shards.size() == backend.nodes().size()
+                || command.command().equals("publish")
+                || (shards.contains(command.node()) && !CommandLines.isRoutine(command));
+    }
+
+    private Doubt explain(boolean isOnOtherShard) {
+        if (isOnOtherShard)
+            return doubt(
+                    "other-shard",
+                    "'%s' hit a shard that received none of the application's reads and writes. Choose a target such as 'master of key K'.");
+        if (hidesAttempts)
+            return doubt(
+                    "unseen-attempt",
+                    "No node received a command from the application during or after '%s', and its attempts to connect meanwhile cannot be seen. Use the application once the nodes are back.");
+        if (window.commandCount() == 0)
+            return doubt(
+                    "missed-fault",
+                    "No node received a command from the application during or after '%s'. Inject the fault before you use the application.");
+        if (isBetweenNodes())
+            return doubt(
+                    "between-nodes",
+                    "'%s' hit only the traffic between nodes, and the application noticed nothing. Use a client fault such as delay-reply or silence.");
+        return doubt(
+                "missed-fault",
+                "'%s' met none of the application's commands. Use the application before the fault and while it lasts.");
+    }
+
+    private Doubt doubt(String name, String template) {
+        return new Doubt(name, template.formatted(text), false);
     }
 }

@@ -11,8 +11,8 @@ public interface FaultWatch {
 
         /// Begins to watch a fault that is about to be injected.
         ///
-        /// @param isBetweenNodes true if it hits only the nodes' traffic with each other
-        FaultWatch watchNodes(String text, boolean isBetweenNodes, int... ports);
+        /// @param ports its targets; none for all nodes
+        FaultWatch watchNodes(String text, Scope scope, int... ports);
 
         /// Returns why a test that has passed may have shown nothing, apart from its faults.
         List<Doubt> doubts();
@@ -23,8 +23,25 @@ public interface FaultWatch {
         FaultWatch watch();
     }
 
+    /// The way in which a fault can reach an application.
+    enum Scope {
+        /// The targets answer nothing until the fault ends.
+        PAUSE,
+        /// The targets close their connections, and refuse new ones until the fault ends.
+        OUTAGE,
+        /// Connections break, but the nodes serve again when the injection returns.
+        DISCONNECTION,
+        /// The targets change in a way that may outlast the fault.
+        NODES,
+        BETWEEN_NODES,
+        /// A partition that also cuts clients off.
+        BETWEEN_NODES_AND_CLIENTS,
+        WRITES
+    }
+
+    /// @param name the name by which a test accepts it
     /// @param isFinal false if an application may still remove the reason
-    record Doubt(String text, boolean isFinal) {}
+    record Doubt(String name, String text, boolean isFinal) {}
 
     /// Returns the `ip:port` of each affected connection.
     List<String> connections();
@@ -32,5 +49,5 @@ public interface FaultWatch {
     List<CommandRecord> commands();
 
     /// Explains why the fault may not have tested the application; empty if it has.
-    Optional<String> doubt();
+    Optional<Doubt> doubt();
 }

@@ -3,6 +3,7 @@ package hearsay.simulations.junit;
 import hearsay.gossip.model.Slot;
 import hearsay.gossip.routing.HashSlot;
 import hearsay.simulations.hosting.ClusterGroup;
+import hearsay.simulations.hosting.FaultWatch;
 import hearsay.simulations.hosting.Hosting.Common;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -200,7 +201,7 @@ public final class Cluster extends NodeSet<ClusterNode> {
     ///
     /// @return the new master
     public ClusterNode failover(int slot) {
-        watch("failover", false);
+        watch("failover", FaultWatch.Scope.NODES, master(slot).port());
         return translateTimeout(() -> node(group.failover(checkSlot(slot))));
     }
 
@@ -220,7 +221,7 @@ public final class Cluster extends NodeSet<ClusterNode> {
                     "'%s' must match one running replica or its master, as 'master of slot 0' does, but matches %s"
                             .formatted(target, selected));
         int port = replica.port();
-        watch("failover", false);
+        watch("failover", FaultWatch.Scope.NODES, port);
         translateTimeout(() -> group.promote(port));
         return replica;
     }

@@ -60,7 +60,7 @@ final class ExpectedFaults {
     }
 
     /// Returns the doubts about the faults that are not optional.
-    List<String> doubts() {
+    List<FaultWatch.Doubt> doubts() {
         return expectations.stream()
                 .filter(fault -> !fault.isOptional)
                 .flatMap(fault ->

@@ -1,5 +1,6 @@
 package hearsay.simulations.junit;
 
+import hearsay.simulations.hosting.FaultWatch;
 import hearsay.simulations.junit.NodePool.Lease;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
@@ -110,16 +111,8 @@ public final class HearsayExtension
         for (var kind : Kind.values()) {
             var fixture = Fixture.of(context, kind);
             if (fixture == null) continue;
-            if (context.getTestMethod().isPresent() && fixture.isUsedBy(context)) {
-                doubts.addAll(fixture.nodes().doubts());
-                RequestedServer.find()
-                        .filter(server ->
-                                !server.isEmpty() && Kind.server(fixture.annotationOf()).isEmpty())
-                        .ifPresent(server ->
-                                doubts.add(
-                                        "It ran on Hearsay's nodes, not on %s. Add @Simulated to use that server, or name it in the annotation."
-                                                .formatted(server)));
-            }
+            if (earlier == null && context.getTestMethod().isPresent() && fixture.isUsedBy(context))
+                doubts.addAll(doubtsOf(fixture));
             var unapplied =
                     fixture.isUsedBy(context) ? fixture.nodes().takeUnappliedFaults() : null;
             Throwable cause = earlier == null ? unapplied : earlier;
@@ -132,6 +125,16 @@ public final class HearsayExtension
         }
         if (earlier == null) failure = DoubtfulPass.report(context, doubts);
         if (failure != null) throw failure;
+    }
+
+    private static List<String> doubtsOf(Fixture fixture) {
+        String server = RequestedServer.find().orElse("");
+        if (server.isEmpty() || !Kind.server(fixture.annotationOf()).isEmpty())
+            return fixture.nodes().doubts();
+        String text =
+                "It ran on Hearsay's nodes, not on %s. Add @Simulated to use that server, or name it in the annotation."
+                        .formatted(server);
+        return fixture.nodes().doubts(new FaultWatch.Doubt("other-server", text, true));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package hearsay.simulations.junit;
 
+import hearsay.simulations.hosting.FaultWatch;
 import hearsay.simulations.hosting.ManagedGroup;
 import java.util.Arrays;
 import java.util.List;
@@ -131,13 +132,13 @@ public final class ManagedPrimary extends NodeSet<RedisNode> {
     /// @return the new master
     /// @throws IllegalStateException if no replica can take over
     public RedisNode failover() {
-        watch("failover", false);
+        watch("failover", FaultWatch.Scope.DISCONNECTION);
         return translateTimeout(() -> node(group.failover()));
     }
 
     /// Like [#failover()], with another fate for the open connections than the configured one.
     public RedisNode failover(OldConnections oldConnections) {
-        watch("failover", false);
+        watch("failover", FaultWatch.Scope.DISCONNECTION);
         return translateTimeout(() -> node(group.failover(oldConnections.keyword())));
     }
 

@@ -1,6 +1,7 @@
 package hearsay.simulations.junit;
 
 import hearsay.simulations.hosting.CountedFaults;
+import hearsay.simulations.hosting.FaultWatch;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
@@ -142,7 +143,7 @@ abstract class NodeSet<N extends NodeByPort> extends Nodes {
 
     void partitionGroups(List<List<N>> groups) {
         int[][] ports = groups.stream().map(NodeByPort::ports).toArray(int[][]::new);
-        watch("partition " + Arrays.deepToString(ports), true);
+        watch("partition " + Arrays.deepToString(ports), FaultWatch.Scope.BETWEEN_NODES);
         expectedFaults()
                 .add(
                         "partition " + Arrays.deepToString(ports),

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ abstract class Nodes implements AutoCloseable {
     private final ApplicationLogin login;
 
     private final ExpectedFaults expectedFaults = new ExpectedFaults();
+    private final List<String> acceptedDoubts = new CopyOnWriteArrayList<>();
 
     private @Nullable Tls tls;
 
@@ -114,35 +116,46 @@ abstract class Nodes implements AutoCloseable {
         expectedFaults.optionally(action);
     }
 
+    /// Lets the current test pass despite the doubts of one name, such as `unseen-attempt`. A
+    /// doubt's message ends with its name. Other doubts, and other tests, are not affected.
+    public void acceptDoubt(String name) {
+        acceptedDoubts.add(name);
+    }
+
     ExpectedFaults expectedFaults() {
         return expectedFaults;
     }
 
     /// Expects that the application is used during or after a fault that is about to happen.
-    void watch(String action, boolean isBetweenNodes, int... ports) {
+    void watch(String action, FaultWatch.Scope scope, int... ports) {
         expectedFaults
                 .add(action, () -> 1, () -> "")
-                .setWatch(((FaultWatch.Source) group()).watchNodes(action, isBetweenNodes, ports));
+                .setWatch(((FaultWatch.Source) group()).watchNodes(action, scope, ports));
     }
 
     /// Returns why the test that has just passed may have shown nothing. Call it before
     /// [#takeUnappliedFaults].
-    List<String> doubts() {
-        var doubts = new ArrayList<String>();
-        ((FaultWatch.Source) group()).doubts().forEach(doubt -> doubts.add(doubt.text()));
+    List<String> doubts(FaultWatch.Doubt... further) {
+        var doubts = new ArrayList<>(((FaultWatch.Source) group()).doubts());
         doubts.addAll(expectedFaults.doubts());
-        return doubts;
+        doubts.addAll(List.of(further));
+        return doubts.stream()
+                .filter(doubt -> !acceptedDoubts.contains(doubt.name()))
+                .map(doubt ->
+                        "%s If that is intended, call acceptDoubt(\"%s\")."
+                                .formatted(doubt.text(), doubt.name()))
+                .toList();
     }
 
     void killAll(int... ports) {
-        watch("kill " + Arrays.toString(ports), false, ports);
+        watch("kill " + Arrays.toString(ports), FaultWatch.Scope.OUTAGE, ports);
         if (Arrays.stream(ports).noneMatch(group()::isUp))
             expectedFaults.addIneffective("kill " + Arrays.toString(ports), "already down");
         for (int port : ports) group().kill(port);
     }
 
     void pauseAll(int... ports) {
-        watch("pause " + Arrays.toString(ports), false, ports);
+        watch("pause " + Arrays.toString(ports), FaultWatch.Scope.PAUSE, ports);
         if (Arrays.stream(ports).allMatch(group()::isPaused))
             expectedFaults.addIneffective("pause " + Arrays.toString(ports), "already paused");
         for (int port : ports) group().pause(port);
@@ -170,6 +183,7 @@ abstract class Nodes implements AutoCloseable {
     /// Returns the failure for the faults that should have had an effect and did not, or null if
     /// there are none. Each is reported only once.
     @Nullable AssertionError takeUnappliedFaults() {
+        acceptedDoubts.clear();
         return expectedFaults.takeFailure();
     }
 

@@ -1,5 +1,6 @@
 package hearsay.simulations.junit;
 
+import hearsay.simulations.hosting.FaultWatch;
 import hearsay.simulations.hosting.Hosting.Common;
 import hearsay.simulations.hosting.ServerGroup;
 import java.util.ArrayList;
@@ -142,7 +143,7 @@ public final class Sentinels extends NodeSet<RedisNode> {
     ///
     /// @return the new master
     public RedisNode failover() {
-        watch("failover", false);
+        watch("failover", FaultWatch.Scope.NODES);
         return translateTimeout(() -> node(group.failover()));
     }
 

@@ -1,6 +1,7 @@
 package hearsay.simulations.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.HostAndPort;
@@ -19,6 +20,37 @@ final class DoubtsIT {
                 jedis.get("a");
             }
             assertThat(redis.doubts()).isEmpty();
+        }
+    }
+
+    @Test
+    void acceptance_covers_one_name_in_one_test() {
+        try (var redis = Redis.start()) {
+            redis.acceptDoubt("zero-count");
+            assertThat(redis.doubts()).singleElement().asString().contains("no-application");
+            redis.acceptDoubt("no-application");
+            assertThat(redis.doubts()).isEmpty();
+
+            assertThat(redis.takeUnappliedFaults()).isNull();
+            assertThat(redis.doubts()).hasSize(1);
+        }
+    }
+
+    @Test
+    void a_pause_counts_only_the_commands_that_were_sent_while_it_lasted() {
+        try (var redis = Redis.start();
+                var jedis = new Jedis(HostAndPort.from(redis.address()))) {
+            redis.pause();
+            redis.resume();
+            jedis.get("a");
+            assertThat(redis.doubts()).singleElement().asString().contains("missed-fault");
+            assertThat(redis.takeUnappliedFaults()).isNull();
+
+            redis.pause();
+            jedis.getConnection().setSoTimeout(50);
+            assertThatThrownBy(() -> jedis.get("a")).hasMessageContaining("timed out");
+            assertThat(redis.doubts()).isEmpty();
+            assertThat(redis.group().isPaused(redis.port())).isTrue();
         }
     }
 
