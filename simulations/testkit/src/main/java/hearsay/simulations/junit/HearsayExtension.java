@@ -134,7 +134,8 @@ public final class HearsayExtension
         String text =
                 "It ran on Hearsay's nodes, not on %s. Add @Simulated to use that server, or name it in the annotation."
                         .formatted(server);
-        return fixture.nodes().doubts(new FaultWatch.Doubt("other-server", text, true));
+        return fixture.nodes()
+                .doubtsWith(List.of(new FaultWatch.Doubt("other-server", text, true)));
     }
 
     @Override

@@ -135,10 +135,14 @@ abstract class Nodes implements AutoCloseable {
 
     /// Returns why the test that has just passed may have shown nothing. Call it before
     /// [#takeUnappliedFaults].
-    List<String> doubts(FaultWatch.Doubt... further) {
+    List<String> doubts() {
+        return doubtsWith(List.of());
+    }
+
+    List<String> doubtsWith(List<FaultWatch.Doubt> further) {
         var doubts = new ArrayList<>(((FaultWatch.Source) group()).doubts());
         doubts.addAll(expectedFaults.doubts());
-        doubts.addAll(List.of(further));
+        doubts.addAll(further);
         return doubts.stream()
                 .filter(doubt -> !acceptedDoubts.contains(doubt.name()))
                 .map(doubt ->
