@@ -1,5 +1,6 @@
 package hearsay.node.host;
 
+import java.util.concurrent.ConcurrentHashMap;
 import hearsay.node.command.Commands;
 import hearsay.node.dispatch.Command;
 import hearsay.node.dispatch.CommandTable;
@@ -44,6 +45,7 @@ public final class HostedProxy implements AutoCloseable {
     private final Consumer<String> log;
     private final Map<NodeAddress, Integer> ports =
             Collections.synchronizedMap(new LinkedHashMap<>());
+    private final Map<NodeAddress, NodeAddress> aliases = new ConcurrentHashMap<>();
     private final ScriptSources scripts = new ScriptSources();
 
     /// The listener of each port, which also serves it after it has been closed and reopened.
@@ -100,6 +102,9 @@ public final class HostedProxy implements AutoCloseable {
             return new LinkedHashMap<>(ports);
         }
     }
+
+    /// Treats an address in replies as that of a known server, which announces it.
+public void addAlias(NodeAddress announced, NodeAddress server) { aliases.put(announced, server); }
 
     /// Adds those of a server's commands that our nodes do not have. Call it before clients
     /// connect.
@@ -213,7 +218,7 @@ public final class HostedProxy implements AutoCloseable {
     /// passing on the server's own address would lead the client around the proxy.
     private int discover(NodeAddress server) {
         try {
-            return portOf(server);
+            return portOf(aliases.getOrDefault(server, server));
         } catch (IOException failed) {
             log.accept("no port for %s: %s".formatted(server, failed.getMessage()));
             throw new UncheckedIOException(failed);

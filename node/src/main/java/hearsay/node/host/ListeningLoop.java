@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 
 /// An event loop of its own with listening ports, for a server that is not a node.
-final class ListeningLoop implements AutoCloseable {
+public final class ListeningLoop implements AutoCloseable {
 
     private static final int BACKLOG = 511;
     private static final long CLOSE_TIMEOUT_MILLIS = 10_000;
@@ -29,16 +29,16 @@ final class ListeningLoop implements AutoCloseable {
     private final EventLoopGroup loop;
     private final Map<Integer, Channel> channels = new HashMap<>();
 
-    ListeningLoop(String namePrefix) {
+    public ListeningLoop(String namePrefix) {
         name = namePrefix + "-" + LOOP_COUNT.incrementAndGet();
         loop = EventLoops.getOrCreateDaemon(name);
     }
 
-    TcpLinks links(TcpLinks.TransportLayer transport) {
+    public TcpLinks links(TcpLinks.TransportLayer transport) {
         return new TcpLinks(loop, transport);
     }
 
-    Timers timers() {
+    public Timers timers() {
         return new LoopTimers(loop.next());
     }
 
@@ -46,7 +46,7 @@ final class ListeningLoop implements AutoCloseable {
     ///
     /// @param listenerOfPort creates the listener once the port is known
     /// @throws IOException if the address is in use or not local
-    int listen(InetSocketAddress address, IntFunction<LinkListener> listenerOfPort)
+    public int listen(InetSocketAddress address, IntFunction<LinkListener> listenerOfPort)
             throws IOException {
         var listener = new LinkListener[1];
         try {
@@ -77,7 +77,7 @@ final class ListeningLoop implements AutoCloseable {
     }
 
     /// Runs a task on the loop and waits for its result.
-    <T> T call(Callable<T> task) throws IOException {
+    public <T> T call(Callable<T> task) throws IOException {
         try {
             return loop.submit(task).get();
         } catch (InterruptedException interrupted) {

@@ -91,7 +91,6 @@ final class KitProcessesIT {
         try (var cluster = Cluster.start(new ClusterOptions(1, 1, 5000, List.of()), server)) {
             var master = cluster.master(0);
             var protocol = cluster.protocol();
-            assertRefused(() -> cluster.isolate(master), "cannot be partitioned");
             assertRefused(() -> cluster.inject("full-disk = all"), "control of the disks");
             assertRefused(() -> cluster.bus().drop(MessageType.PING), "cannot be reached");
             assertRefused(() -> protocol.messages(MessageType.PING), "do not pass through");
@@ -105,6 +104,22 @@ final class KitProcessesIT {
             assertRefused(() -> elections.never(Duration.ZERO), "loglevel notice");
         }
     }
+
+    @Test
+void real_replica_misses_writes_while_it_is_isolated() {
+var server = Processes.server(ExternalTools.require("redis-server").toString());
+try (var cluster = Cluster.start(new ClusterOptions(1, 1, 5000, List.of()), server)) {
+var master = cluster.master(0);
+var replica = cluster.replica(0);
+cluster.isolate(replica);
+master.call("SET", "k", "v");
+assertThat(master.call("WAIT", "1", "200").text()).isEqualTo("0");
+
+cluster.heal();
+cluster.awaitReplicated(0);
+assertThat(replica.call("DBSIZE").text()).isEqualTo("1");
+}
+}
 
     @Test
     void invalid_requests_start_nothing() {

@@ -66,7 +66,7 @@ public enum RuntimeKind {
             allExcept(LONG_COMMANDS, HELD_MIGRATIONS)),
     PROXIED(
             "real servers in tests (the test kit and serve with server)",
-            EnumSet.of(CLIENT_FAULTS, MANAGED_PRIMARY, LOST_WRITES)),
+            EnumSet.of(PARTITIONS, LATENCY_AND_LOSS, Capability.BANDWIDTH, CLIENT_FAULTS, MANAGED_PRIMARY, LOST_WRITES)),
     PROXIED_JVMS(
             "JVMs in tests (the test kit with jvms)",
             EnumSet.of(PARTITIONS, CLIENT_FAULTS, LOST_WRITES));

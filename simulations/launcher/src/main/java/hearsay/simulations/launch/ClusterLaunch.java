@@ -45,12 +45,14 @@ final class ClusterLaunch {
     private final Map<Integer, List<List<String>>> directivesByPort;
     private final int timeoutSeconds;
     private final String aotCacheFile;
+    private final int peerPortOffset;
     private int startedProcessCount;
 
     /// @param hostOf returns each node's address
     /// @param extraDirectives directives for every node
     /// @param aotCacheFile the file to which the last node's JVM writes an AOT cache; empty to
     ///   write none
+    /// @param peerPortOffset see [LaunchPlan#peerPortOffset(int)]
     ClusterLaunch(
             ClusterDirectoryOption cluster,
             Function<PlannedNode, String> hostOf,
@@ -58,7 +60,7 @@ final class ClusterLaunch {
             List<List<String>> extraDirectives,
             Map<Integer, List<List<String>>> directivesByPort,
             int timeoutSeconds,
-            String aotCacheFile) {
+            String aotCacheFile, int peerPortOffset) {
         this.cluster = cluster;
         this.hostOf = hostOf;
         this.assignment = assignment;
@@ -67,6 +69,7 @@ final class ClusterLaunch {
         this.directivesByPort = directivesByPort;
         this.timeoutSeconds = timeoutSeconds;
         this.aotCacheFile = aotCacheFile;
+this.peerPortOffset = peerPortOffset;
     }
 
     /// Launches the cluster. If anything fails, stops all processes that were started.
@@ -98,6 +101,7 @@ final class ClusterLaunch {
             try (var formation =
                     new ClusterFormation(
                             cluster.directory(), plan, members, System::nanoTime, timeoutNanos)) {
+formation.setPeerPortOffset(peerPortOffset);
                 progress.step(
                         "Starting %s in %s, %s, ports %s to %s"
                                 .formatted(
@@ -132,7 +136,7 @@ final class ClusterLaunch {
             }
             if (!sentinels.ports().isEmpty()) {
                 files.writeRedisConf(this::directivesWithMaster);
-                sentinels.writeConfigs(files.akkaDirectives());
+                sentinels.writeConfigs(files.akkaDirectives(), peerPortOffset);
                 startSentinels(sentinels, pendingLaunch, progress);
                 if (assignment.overAkka())
                     awaitAkkaCluster(assignment.jvmCount() + sentinels.count(), progress);
@@ -185,9 +189,16 @@ final class ClusterLaunch {
 
     private List<List<String>> directivesOf(PlannedNode node) {
         var directives = new ArrayList<>(directivesByPort.getOrDefault(node.port(), List.of()));
+if (peerPortOffset != 0) directives.addAll(announcementsOf(node));
         directives.addAll(extraDirectives);
         return directives;
     }
+
+private List<List<String>> announcementsOf(PlannedNode node) {
+String port = Integer.toString(node.port() + peerPortOffset);
+String busPort = Integer.toString(assignment.busPort(node) + peerPortOffset);
+return List.of(List.of("replica-announce-port", port), List.of("cluster-announce-port", port), List.of("cluster-announce-bus-port", busPort));
+}
 
     /// Without `replicaof` in its file, a replica would restart as a second master.
     private List<List<String>> directivesWithMaster(PlannedNode node) {
@@ -198,7 +209,7 @@ final class ClusterLaunch {
                                 List.of(
                                         "replicaof",
                                         hostOf.apply(plan.nodes().get(port - plan.firstPort())),
-                                        port.toString())));
+                                        Integer.toString(port + peerPortOffset))));
         return directives;
     }
 

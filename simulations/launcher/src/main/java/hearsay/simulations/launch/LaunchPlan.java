@@ -44,6 +44,7 @@ public final class LaunchPlan {
     boolean hasTls;
     int timeoutSeconds = 60;
     Runnable whileStarting = () -> {};
+    int peerPortOffset;
     int quorum;
     String masterName = SentinelProcesses.MASTER_NAME;
     int parallelSyncs = 1;
@@ -120,6 +121,10 @@ public final class LaunchPlan {
         sentinelPort = Optional.of(port);
         return this;
     }
+
+    /// Makes the processes reach each other at their ports plus an offset, where the caller relays
+    /// the connections. This includes the bus ports, and works only for real servers.
+public LaunchPlan peerPortOffset(int offset) { peerPortOffset = offset; return this; }
 
     public LaunchPlan timeoutSeconds(int seconds) {
         timeoutSeconds = seconds;

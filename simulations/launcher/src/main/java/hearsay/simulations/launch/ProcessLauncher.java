@@ -93,7 +93,7 @@ final class ProcessLauncher {
                         directives,
                         plan.directivesByPort,
                         plan.timeoutSeconds,
-                        plan.aotCacheFile)
+                        plan.aotCacheFile, plan.peerPortOffset)
                 .launch(
                         jvmOptions(),
                         sentinels,

@@ -44,6 +44,7 @@ public final class ClusterFormation implements AutoCloseable {
     private final long timeoutNanos;
     private final Map<Integer, RespConnection> connections = new LinkedHashMap<>();
     private final Map<Integer, String> ids = new LinkedHashMap<>();
+private int peerPortOffset;
 
     /// @param members the nodes, in the order of the plan
     /// @param nanoTime a monotonic clock
@@ -61,6 +62,9 @@ public final class ClusterFormation implements AutoCloseable {
         this.nanoTime = nanoTime;
         this.timeoutNanos = timeoutNanos;
     }
+
+    /// Sets the distance from a node's port to the one that it announces to the others.
+public void setPeerPortOffset(int offset) { peerPortOffset = offset; }
 
     /// Waits until every node answers PING.
     public void awaitPong(Map<Integer, Long> logSizes) throws InterruptedException {
@@ -153,7 +157,7 @@ public final class ClusterFormation implements AutoCloseable {
 
     private Optional<LaunchedMember> firstUnknown(List<ClusterNodesLine> nodes) {
         return members.stream()
-                .filter(member -> nodes.stream().noneMatch(node -> node.port() == member.port()))
+                .filter(member -> nodes.stream().noneMatch(node -> node.port() == member.port() + peerPortOffset))
                 .findFirst();
     }
 
@@ -168,7 +172,7 @@ public final class ClusterFormation implements AutoCloseable {
                         planned.port(),
                         "REPLICAOF",
                         members.get(master - plan.firstPort()).host(),
-                        Integer.toString(master));
+                        Integer.toString(master + peerPortOffset));
         }
     }
 
@@ -179,7 +183,7 @@ public final class ClusterFormation implements AutoCloseable {
         if (members.size() <= PAIRWISE_MEET_LIMIT)
             for (LaunchedMember other : members)
                 if (other.port() != port)
-                    call(port, "CLUSTER", "MEET", other.host(), Integer.toString(other.port()));
+                    call(port, "CLUSTER", "MEET", other.host(), Integer.toString(other.port() + peerPortOffset));
         call(port, "CLUSTER", "REPLICATE", idOf(masterPort));
     }
 
@@ -292,7 +296,7 @@ public final class ClusterFormation implements AutoCloseable {
     }
 
     private void meet(LaunchedMember member, LaunchedMember other) {
-        call(member.port(), "CLUSTER", "MEET", other.host(), Integer.toString(other.port()));
+        call(member.port(), "CLUSTER", "MEET", other.host(), Integer.toString(other.port() + peerPortOffset));
     }
 
     private List<ClusterNodesLine> fetchNodes(LaunchedMember member) {

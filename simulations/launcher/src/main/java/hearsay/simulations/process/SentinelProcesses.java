@@ -65,11 +65,12 @@ public record SentinelProcesses(
     /// Writes each Sentinel's configuration.
     ///
     /// @param akkaDirectives those with which a JVM joins the Akka cluster; empty if there is none
-    public void writeConfigs(List<List<String>> akkaDirectives) throws IOException {
+    /// @param peerPortOffset is added to the ports at which the processes reach each other
+    public void writeConfigs(List<List<String>> akkaDirectives, int peerPortOffset) throws IOException {
         for (int nodePort : ports()) {
             var nodeDirectory = directoryOf(nodePort);
             nodeDirectory.clear(false);
-            var directives = directives(nodePort, nodeDirectory);
+            var directives = directives(nodePort, nodeDirectory, peerPortOffset);
             if (!akkaDirectives.isEmpty()) {
                 directives.add(List.of("cluster-bus", "akka"));
                 directives.add(List.of("cluster-port", Integer.toString(akkaPort(nodePort))));
@@ -140,7 +141,7 @@ public record SentinelProcesses(
         return new ProcessDirectory(directory.resolve(Integer.toString(nodePort)));
     }
 
-    private List<List<String>> directives(int nodePort, ProcessDirectory nodeDirectory) {
+    private List<List<String>> directives(int nodePort, ProcessDirectory nodeDirectory, int peerPortOffset) {
         List<List<String>> directives = new ArrayList<>();
         directives.addAll(ClusterCertificates.portDirectives(directory, nodePort));
         directives.add(List.of("bind", hostOf.apply(nodePort)));
@@ -150,18 +151,19 @@ public record SentinelProcesses(
             directives.addAll(
                     monitor(
                             index == 0 ? firstMasterName : SentinelPlan.masterName(index),
-                            nodes.firstPort() + index));
+                            nodes.firstPort() + index, peerPortOffset));
+if (peerPortOffset != 0) directives.add(List.of("sentinel", "announce-port", Integer.toString(nodePort + peerPortOffset)));
         return directives;
     }
 
-    private List<List<String>> monitor(String master, int masterPort) {
+    private List<List<String>> monitor(String master, int masterPort, int peerPortOffset) {
         List<List<String>> directives = new ArrayList<>();
         directives.add(
                 sentinel(
                         "monitor",
                         master,
                         hostOf.apply(masterPort),
-                        Integer.toString(masterPort),
+                        Integer.toString(masterPort + peerPortOffset),
                         Integer.toString(quorum)));
         directives.add(sentinel("down-after-milliseconds", master, Long.toString(downAfterMillis)));
         directives.add(sentinel("failover-timeout", master, Long.toString(failoverTimeoutMillis)));

@@ -46,7 +46,7 @@ final class EmbeddedTestbed extends GroupTestbed {
         return new Effect(
                 backend.exchange().conditions().add(route, condition, hits),
                 hits::count,
-                "it hit no traffic between nodes; to affect clients, use a client fault such as delay-reply or drop-reply");
+                NO_TRAFFIC);
     }
 
     @Override

@@ -4,13 +4,13 @@ import hearsay.simulations.group.EventSink;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Counts the hits of a fault, and wakes the tests that wait for one. Thread-safe.
-final class HitCounter {
+public final class HitCounter {
 
     private final AtomicLong count = new AtomicLong();
     private final EventSink eventLog;
     private volatile Runnable announce;
 
-    HitCounter(EventSink eventLog) {
+    public HitCounter(EventSink eventLog) {
         this.eventLog = eventLog;
         announce = eventLog::signalChange;
     }
@@ -25,7 +25,7 @@ final class HitCounter {
         announce.run();
     }
 
-    long count() {
+    public long count() {
         return count.get();
     }
 }

@@ -10,7 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 
 /// The active [LinkCondition]s of a group. Thread-safe.
-final class LinkConditions {
+public final class LinkConditions {
 
     /// Linux' minimum retransmission timeout. Unlike TCP, repeated losses do not double it.
     private static final long RETRANSMISSION_NANOS = 200_000_000;
@@ -24,7 +24,7 @@ final class LinkConditions {
 
     /// @param hits counts each message or segment that the condition affects
     /// @return an action that removes the condition
-    Runnable add(Route route, LinkCondition condition, HitCounter hits) {
+    public Runnable add(Route route, LinkCondition condition, HitCounter hits) {
         var entry = new Entry<>(route, condition, hits);
         entries.add(entry);
         return () -> entries.removeIf(other -> other == entry);
@@ -75,7 +75,7 @@ final class LinkConditions {
 
     /// Decides when the segments of one direction of a connection arrive. They arrive in order, so
     /// only the oldest one is examined. Not thread-safe.
-    final class Pacer {
+    public final class Pacer {
 
         private final int from;
         private final int to;
@@ -86,7 +86,7 @@ final class LinkConditions {
         /// Segments that were due by this time share the packet that has already got through.
         private OptionalLong deliveredUntilNanos = OptionalLong.empty();
 
-        Pacer(int from, int to) {
+        public Pacer(int from, int to) {
             this.from = from;
             this.to = to;
         }
@@ -96,7 +96,7 @@ final class LinkConditions {
             return false;
         }
 
-        long sampleLatencyNanos() {
+        public long sampleLatencyNanos() {
             long nanos = 0;
             for (var delay : find(LinkCondition.Delay.class, from, to)) {
                 long sample =
@@ -110,7 +110,7 @@ final class LinkConditions {
         /// Returns 0 if the oldest segment arrives now, and otherwise when to ask again.
         ///
         /// @param dueNanos the time at which it was sent, plus its latency
-        long waitNanos(long dueNanos, long bytes, long nowNanos) {
+        public long waitNanos(long dueNanos, long bytes, long nowNanos) {
             long waitNanos = isImpaired() ? remainingNanos(dueNanos, bytes, nowNanos) : 0;
             if (waitNanos > 0) return Math.min(waitNanos, RECHECK_NANOS);
             transmittedNanos = OptionalLong.empty();

@@ -413,9 +413,6 @@ public abstract class Group
 
     @Override
     public LongSupplier countedPartition(int[]... groups) {
-        if (testbed().network().isEmpty())
-            throw new IllegalStateException(
-                    "Real servers cannot be partitioned, because they connect to each other directly. Pause a node, or use jvms or @Simulated(server = ...).");
         log("net", "--- partition " + Arrays.deepToString(groups));
         var sides =
                 Arrays.stream(groups).map(group -> Arrays.stream(group).boxed().toList()).toList();
@@ -426,8 +423,8 @@ public abstract class Group
     public Effect cut(Route route) {
         disturb();
         forgetOrderedFailovers();
-        var cut = cuts.add(route);
         Runnable undo = backend.cut(route);
+        var cut = cuts.add(route);
         return new Effect(
                 () -> {
                     cut.end();

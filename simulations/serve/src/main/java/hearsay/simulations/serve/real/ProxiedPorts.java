@@ -20,13 +20,16 @@ import java.util.stream.IntStream;
 ///
 /// @param firstProxyPort is followed by those of the other nodes, and by a managed primary's two
 ///   addresses
-record ProxiedPorts(int firstServerPort, int firstProxyPort, int count, int proxyPortCount) {
+/// @param peerOffset the distance from a server's port to the one at which other servers reach it;
+///   0 if they connect directly
+record ProxiedPorts(int firstServerPort, int firstProxyPort, int count, int proxyPortCount, int peerOffset) {
     private static final int MANAGED_ADDRESSES = 2;
     private static final Pattern LOGGED_PORT = Pattern.compile("(?<=127\\.0\\.0\\.1[: ])\\d{5}\\b");
     private static final Set<String> WITH_ADDRESSES = Set.of("cluster", "sentinel", "info", "role");
 
-    static ProxiedPorts reserve(Topology topology, Hosting.Common common) {
+    static ProxiedPorts reserve(Topology topology, Hosting.Common common, boolean hasPeerPorts) {
         int count = topology.nodeCount();
+int peerOffset = hasPeerPorts ? count : 0;
         boolean isManaged = topology.kind() == Topology.Kind.MANAGED;
         if (isManaged && common.firstPort() != 0)
             throw new IllegalArgumentException(
@@ -37,14 +40,14 @@ record ProxiedPorts(int firstServerPort, int firstProxyPort, int count, int prox
                         common.firstPort(),
                         common.lastPort());
         return new ProxiedPorts(
-                FreePorts.reserveRangeWithBuses(count),
+                FreePorts.reserveRangeWithBuses(count + peerOffset),
                 proxyPorts.getFirst(),
                 count,
-                proxyPorts.size());
+                proxyPorts.size(), peerOffset);
     }
 
     void release() {
-        IntStream.range(firstServerPort, firstServerPort + count)
+        IntStream.range(firstServerPort, firstServerPort + count + peerOffset)
                 .forEach(FreePorts::releaseWithBuses);
         IntStream.range(firstProxyPort, firstProxyPort + proxyPortCount)
                 .forEach(FreePorts::release);
@@ -60,14 +63,16 @@ record ProxiedPorts(int firstServerPort, int firstProxyPort, int count, int prox
                 .toList();
     }
 
+NodeAddress toPeer(NodeAddress server) { return new NodeAddress(server.host(), server.port() + peerOffset); }
+
     int toServer(int proxyPort) {
         return proxyPort - firstProxyPort + firstServerPort;
     }
 
     /// Returns a port that is not a server's as it is.
     int toProxy(int port) {
-        return port >= firstServerPort && port < firstServerPort + count
-                ? port - firstServerPort + firstProxyPort
+        return port >= firstServerPort && port < firstServerPort + count + peerOffset
+                ? (port - firstServerPort) % count + firstProxyPort
                 : port;
     }
 

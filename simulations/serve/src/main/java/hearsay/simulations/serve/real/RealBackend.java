@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 /// command log.
 ///
 /// ```
-/// application ─▶ (managed primary) ─▶ proxy ─▶ server ◀─ replicas, Sentinels, the test kit
+/// application ─▶ (managed primary) ─▶ proxy ─▶ server ◀─ peer proxy ◀─ other real servers
 /// ```
 class RealBackend extends RealTimeBackend implements Launching.Launched {
 
@@ -79,6 +79,7 @@ class RealBackend extends RealTimeBackend implements Launching.Launched {
             relaunch();
         }
         nodes().forEach(RealNode::freshView);
+nodes().forEach(servers::registerIfSentinel);
         logs.open();
     }
 
@@ -99,6 +100,7 @@ class RealBackend extends RealTimeBackend implements Launching.Launched {
                         servers.ports().firstProxyPort(),
                         line -> {});
         proxy = started;
+for (NodeAddress server : servers.ports().servers()) started.addAlias(servers.ports().toPeer(server), server);
         if (servers.program() instanceof NodeProgram.Server) addServerCommands(started);
         started.watchServers();
     }
@@ -237,6 +239,7 @@ class RealBackend extends RealTimeBackend implements Launching.Launched {
                     TIMEOUT,
                     node.port() + " has loaded its data",
                     () -> "");
+started.forEach(servers::registerIfSentinel);
     }
 
     private void setListening(int port, boolean isListening) {
@@ -281,7 +284,7 @@ class RealBackend extends RealTimeBackend implements Launching.Launched {
         return servers.program().differencesOf(node(port));
     }
 
-    /// Without root, no packet can be held, so the master disables the replicas' user. A Sentinel
+    /// The master shuts the replicas out by disabling their user. A Sentinel
     /// does not promote a replica that has been disconnected for ten times `down-after`, so that
     /// time is raised meanwhile.
     @Override
@@ -320,12 +323,13 @@ class RealBackend extends RealTimeBackend implements Launching.Launched {
 
     @Override
     public boolean isCut(int port, int otherPort) {
-        return partitions.isCut(port, otherPort);
+        return partitions.isCut(port, otherPort) || servers.peerFaults().isCut(port, otherPort);
     }
 
     @Override
     public void heal() {
         partitions.heal();
+servers.peerFaults().endCuts();
     }
 
     @Override
@@ -335,8 +339,9 @@ class RealBackend extends RealTimeBackend implements Launching.Launched {
 
     @Override
     public Runnable cut(Route route) {
-        if (servers.program() instanceof NodeProgram.Server) throw unreachable("links");
-        return partitions.cut(route);
+        if (servers.program() instanceof NodeProgram.Jvms) return partitions.cut(route);
+servers.checkIsRelayed(route);
+return servers.peerFaults().cut(route);
     }
 
     @Override

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Real servers behind the two addresses of a [ManagedPrimary]. It monitors them directly, and
+/// Real servers behind the two addresses of a [ManagedPrimary]. It monitors their peer ports, and
 /// relays clients to the proxy.
 final class RealManagedBackend extends RealBackend implements ManagedBackend {
     private final OldConnections oldConnections;
@@ -36,7 +36,7 @@ final class RealManagedBackend extends RealBackend implements ManagedBackend {
         primary =
                 HostedPrimary.start(
                         new ManagedPrimary.Config(
-                                servers.ports().servers(),
+                                servers.ports().servers().stream().map(servers.ports()::toPeer).toList(),
                                 servers.topology().timeout().toMillis(),
                                 oldConnections,
                                 login.name(),

@@ -1,5 +1,6 @@
 package hearsay.simulations.serve.real;
 
+import java.util.regex.Pattern;
 import hearsay.client.connection.Reply;
 import hearsay.gossip.model.NodeId;
 import hearsay.simulations.binary.ReportedStatus;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// Thread-safe.
 final class RealNode implements GroupNode {
     private static final int TIMEOUT_MILLIS = 2_000;
+private static final Pattern MASTER_PORT = Pattern.compile("master_port:(\\d+)");
 
     private final int port;
     private final ProxiedPorts ports;
@@ -176,6 +178,15 @@ final class RealNode implements GroupNode {
                 ? Optional.of(pair.items().getLast().text())
                 : Optional.empty();
     }
+
+    /// Returns the port to which a replica connects; 0 for other nodes, and without an answer.
+int configuredMasterPort() {
+if (isCluster || isSentinel() || !isResponsive()) return 0;
+try {
+var field = MASTER_PORT.matcher(call(List.of("INFO", "replication")).text());
+return field.find() ? Integer.parseInt(field.group(1)) : 0;
+} catch (UncheckedIOException e) { return 0; }
+}
 
     private Reply query(String line) {
         List<String> words = List.of(line.split(" ", -1));

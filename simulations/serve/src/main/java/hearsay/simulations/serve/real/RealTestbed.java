@@ -1,5 +1,6 @@
 package hearsay.simulations.serve.real;
 
+import hearsay.simulations.embedded.HitCounter;
 import hearsay.simulations.fault.Capability;
 import hearsay.simulations.group.Group;
 import hearsay.simulations.group.GroupTestbed;
@@ -34,18 +35,16 @@ final class RealTestbed extends GroupTestbed implements Processes {
     }
 
     @Override
-    public Optional<Network> network() {
-        return runtime().has(Capability.PARTITIONS) ? Optional.of(this) : Optional.empty();
-    }
-
-    @Override
     public Effect impair(Target target, LinkCondition condition) {
-        throw new IllegalStateException("real servers are connected directly");
+        backend.servers.checkIsRelayed(target.route());
+group.forgetOrderedFailovers();
+var hits = new HitCounter(backend.eventLog());
+return new Effect(backend.servers.peerFaults().conditions().add(target.route(), condition, hits), hits::count, NO_TRAFFIC);
     }
 
     @Override
     public Effect reset(Target target) {
-        throw new IllegalStateException("real servers are connected directly");
+        throw new IllegalStateException("the links between separate processes cannot be reset");
     }
 
     @Override
