@@ -331,7 +331,8 @@ abstract class StrictModeContract {
 
     @Test
     void sentinel_client_follows_a_crash() {
-        start("type: sentinel, downAfter: 1s");
+        // Several Sentinels could split their votes, and would retry only after the wait has ended.
+        start("type: sentinel, sentinels: 1, downAfter: 1s");
         app.set("b", "1");
         group.await("until: replicated");
         group.inject("fault: crash, target: master");
