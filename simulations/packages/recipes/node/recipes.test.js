@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setTimeout } from "node:timers/promises";
+import { Queue, Worker } from "bullmq";
 import { withHearsay } from "hearsay/node-test";
 import { Cluster, Redis } from "ioredis";
 
@@ -84,6 +85,58 @@ recipe("expire a lock: a late release leaves the next owner's lock alone", {
 
   assert.equal(await redis.get("lock"), "bob");
 });
+
+recipe("lose a BullMQ job: an accepted job runs after a failover", {
+  unsafe: async (queue, order) => Boolean(await queue.add("ship", order, { jobId: order.id })),
+  // WAIT covers only the writes of its own connection, so the queue must use the same one.
+  safe: async (queue, order, redis) => {
+    await queue.add("ship", order, { jobId: order.id });
+    return await redis.wait(1, 500) === 1;
+  },
+}, async (hearsay, t, enqueue) => {
+  const group = await hearsay.managed();
+  const { queue, redis } = await openQueue(t, group);
+
+  let isAccepted;
+  const addJob = async () => { isAccepted = await enqueue(queue, { id: "order-1" }, redis); };
+  await group.loseWrites(addJob);
+  if (!isAccepted) await addJob();
+
+  assert.deepEqual(await runJobs(queue, redis), ["order-1"]);
+});
+
+recipe("double a BullMQ job: one whose reply is lost runs once", {
+  unsafe: (queue, order) => queue.add("ship", order),
+  // The ID prevents a second job only while the first is kept, so do not remove completed jobs at once.
+  safe: (queue, order) => queue.add("ship", order, { jobId: order.id }),
+}, async (hearsay, t, enqueue) => {
+  const group = await hearsay.single();
+  const { queue, redis } = await openQueue(t, group);
+
+  await group.inject("drop-reply", { key: "bull:orders:wait", times: 1 });
+  await enqueue(queue, { id: "order-1" });
+
+  assert.deepEqual(await runJobs(queue, redis), ["order-1"]);
+});
+
+async function openQueue(t, group) {
+  const redis = closeAfter(t, new Redis(group.url, { maxRetriesPerRequest: null }));
+  const queue = new Queue("orders", { connection: redis }).on("error", () => {});
+  await queue.waitUntilReady();
+  return { queue, redis };
+}
+
+/** Runs a worker until the queue is empty, and returns the orders that it has shipped. */
+async function runJobs(queue, redis) {
+  const shipped = [];
+  const worker = new Worker(queue.name, async (job) => shipped.push(job.data.id), { connection: redis });
+  try {
+    while (await queue.getJobCountByTypes("waiting", "active") > 0) await setTimeout(10);
+  } finally {
+    await worker.close();
+  }
+  return shipped;
+}
 
 function recipe(title, { unsafe, safe }, check) {
   test(`${title} (fails for the unsafe code)`, withHearsay((hearsay, t) =>
