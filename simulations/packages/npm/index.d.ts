@@ -10,6 +10,8 @@ export class HearsayError extends Error {
   readonly status: number;
   /** The option that was invalid. */
   readonly field?: string;
+  /** Set if a fault cannot work only because of HEARSAY_SERVER. `withHearsay` and `fixtures` then skip the test. */
+  readonly skipReason?: string;
 }
 
 /**

@@ -1,4 +1,5 @@
-const { HOOK_TIMEOUT_MILLIS, jestHooks } = require("./lib/hooks.js");
+const { skipReasonOf } = require("./lib/errors.js");
+const { HOOK_TIMEOUT_MILLIS, jestHooks, jestState } = require("./lib/hooks.js");
 const { Scope, sharedServer, stopSharedServer } = require("./lib/scope.js");
 
 /** @import { Hearsay } from "./index.js" */
@@ -22,12 +23,19 @@ const ended = [];
 function withHearsay(body) {
   return async (...row) => {
     const scope = new Scope();
+    const test = jestState()?.currentlyRunningTest;
     running.add(scope);
     try {
       await closeEnded();
       await body(scope.hearsay, ...row);
       await scope.pass();
     } catch (error) {
+      const skipReason = skipReasonOf(error);
+      // Jest does not tell which of several concurrent tests this is.
+      if (skipReason && test && !test.concurrent && running.size === 1 && running.has(scope)) {
+        await scope.fail();
+        return markSkipped(test, skipReason);
+      }
       await fail(scope);
       throw error;
     } finally {
@@ -35,6 +43,17 @@ function withHearsay(body) {
       if (!jestHooks) await closeEnded();
     }
   };
+}
+
+/**
+ * Jest has no public way to skip a test that has begun, and overwrites its status when it returns.
+ *
+ * @param {{ name: string, errors: unknown[] }} test
+ * @param {string} reason
+ */
+function markSkipped(test, reason) {
+  Object.defineProperty(test, "status", { get: () => test.errors.length > 0 ? "done" : "skip", set: () => {} });
+  console.warn(`Skipped "${test.name}": ${reason}`);
 }
 
 /** @param {Scope} scope */

@@ -1,3 +1,4 @@
+const { skipReasonOf } = require("./lib/errors.js");
 const { Scope } = require("./lib/scope.js");
 
 /** @import { TestContext } from "node:test" */
@@ -18,6 +19,8 @@ function withHearsay(body) {
       await scope.pass((text) => t.diagnostic(text));
     } catch (error) {
       const logs = await scope.fail();
+      const skipReason = skipReasonOf(error);
+      if (skipReason) return t.skip(skipReason);
       if (logs) t.diagnostic(logs);
       throw error;
     } finally {

@@ -7,11 +7,13 @@ class HearsayError extends Error {
    * @param {string} message
    * @param {number} status
    * @param {string} [field]
+   * @param {string} [skipReason]
    */
-  constructor(message, status, field) {
+  constructor(message, status, field, skipReason) {
     super(message);
     this.status = status;
     this.field = field;
+    this.skipReason = skipReason;
   }
 }
 
@@ -42,4 +44,14 @@ function listFaults(faults) {
   return faults.map((fault) => `\n  ${fault.text}${fault.reason ? `\n    ${fault.reason}` : ""}`).join("");
 }
 
-module.exports = { DoubtfulPassError, HearsayError, UnmatchedFaultError, listFaults };
+/**
+ * Returns why a test that threw this error is skipped, if it is. `assert.rejects` puts an unexpected error in `actual`.
+ *
+ * @param {any} error
+ * @returns {string | undefined}
+ */
+function skipReasonOf(error) {
+  return [error, error?.actual].find((each) => each?.name === "HearsayError")?.skipReason;
+}
+
+module.exports = { DoubtfulPassError, HearsayError, UnmatchedFaultError, listFaults, skipReasonOf };

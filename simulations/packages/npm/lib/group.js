@@ -1,9 +1,13 @@
 const { acceptDoubt, reportDoubts } = require("./doubts.js");
+const { HearsayError } = require("./errors.js");
 const { readEvents, readText } = require("./http.js");
 const tracker = require("./tracker.js");
 
 /** @import * as api from "../index.js" */
 /** @import { Http } from "./http.js" */
+
+/** The groups for which a test has named a server. A fault that they refuse is a mistake, and no reason to skip. */
+const withOwnServer = new WeakSet();
 
 /** @implements {api.Group} */
 class Group {
@@ -33,7 +37,10 @@ class Group {
    * @returns {Promise<api.Fault>}
    */
   async inject(fault, options) {
-    const { id, nodes } = await this.#send("POST", "/faults", { ...options, fault });
+    const { id, nodes } = await this.#send("POST", "/faults", { ...options, fault }).catch((error) => {
+      if (error instanceof HearsayError && withOwnServer.has(this)) error.skipReason = undefined;
+      throw error;
+    });
     tracker.add(this, this.#http.url, id);
     return {
       id,
@@ -162,8 +169,11 @@ function decode(reply) {
  * @returns {api.Hearsay}
  */
 function groupFactory(create) {
-  const ofType = (/** @type {string} */ type) => (/** @type {api.GroupOptions | undefined} */ options) =>
-    create({ ...options, server: options?.server ?? process.env.HEARSAY_SERVER, type });
+  const ofType = (/** @type {string} */ type) => async (/** @type {api.GroupOptions | undefined} */ options) => {
+    const group = await create({ ...options, server: options?.server ?? process.env.HEARSAY_SERVER, type });
+    if (options?.server) withOwnServer.add(group);
+    return group;
+  };
   return { single: ofType("single"), cluster: ofType("cluster"), sentinel: ofType("sentinel"), managed: ofType("managed") };
 }
 

@@ -23,10 +23,15 @@ const globals = globalThis;
  * @returns {JestHooks | undefined}
  */
 function findJestHooks() {
-  const state = Object.getOwnPropertySymbols(globals).find((symbol) => symbol.description === "JEST_STATE_SYMBOL");
-  if (!state || globals[state].hasStarted || !globals.afterEach) return undefined;
+  const state = jestState();
+  if (!state || state.hasStarted || !globals.afterEach) return undefined;
   const { beforeAll, beforeEach, afterEach, afterAll } = globals;
   return { beforeAll, beforeEach, afterEach, afterAll };
+}
+
+function jestState() {
+  const key = Object.getOwnPropertySymbols(globals).find((symbol) => symbol.description === "JEST_STATE_SYMBOL");
+  return key && globals[key];
 }
 
 /** @param {JestHooks} jest */
@@ -73,4 +78,4 @@ if (jestHooks) addJestHooks(jestHooks);
 // This global is what `import.meta.vitest` returns. CommonJS cannot require Vitest.
 if (globals.__vitest_index__) addVitestHooks(globals.__vitest_index__);
 
-module.exports = { HOOK_TIMEOUT_MILLIS, hasPassed, jestHooks };
+module.exports = { HOOK_TIMEOUT_MILLIS, hasPassed, jestHooks, jestState };

@@ -54,8 +54,8 @@ class Http {
     });
     const status = response.statusCode ?? 0;
     if (status < 400) return response;
-    const { error, field } = JSON.parse(await readText(response));
-    throw new HearsayError(error, status, field);
+    const { error, field, skipReason } = JSON.parse(await readText(response));
+    throw new HearsayError(error, status, field, skipReason);
   }
 }
 

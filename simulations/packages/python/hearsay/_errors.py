@@ -4,10 +4,12 @@ from ._records import FaultStatus
 class HearsayError(Exception):
     """An error response of the server: 400 bad input, 404 unknown, 409 not possible now, 504 timed out."""
 
-    def __init__(self, message: str, status: int, field: str | None) -> None:
+    def __init__(self, message: str, status: int, field: str | None, skip_reason: str | None = None) -> None:
         super().__init__(message)
         self.status = status
         self.field = field
+        self.skip_reason = skip_reason
+        """Set if a fault cannot work only because of HEARSAY_SERVER. pytest then skips the test."""
 
 
 class ReplyError(Exception):

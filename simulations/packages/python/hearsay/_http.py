@@ -13,8 +13,9 @@ from ._errors import HearsayError
 class Http:
     """Sends requests to one server. Thread-safe, because each request has its own connection."""
 
-    def __init__(self, url: str, token: str) -> None:
+    def __init__(self, url: str, token: str, *, may_skip: bool = False) -> None:
         self.url = url
+        self._may_skip = may_skip
         self._headers = {"Authorization": f"Bearer {token}", "Content-Type": "application/json"}
 
     def json(self, method: str, path: str, fields: Mapping[str, object] | None = None) -> Any:
@@ -37,5 +38,6 @@ class Http:
                 raise ConnectionError(f"Cannot reach hearsay serve at {self.url}: {error}") from error
             if response.status >= 400:
                 body = json.load(response)
-                raise HearsayError(body["error"], response.status, body.get("field"))
+                skip_reason = body.get("skipReason") if self._may_skip else None
+                raise HearsayError(body["error"], response.status, body.get("field"), skip_reason)
             yield response

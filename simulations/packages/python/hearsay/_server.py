@@ -76,8 +76,8 @@ class Hearsay:
         )
 
     def _create(self, **options: object) -> Group:
+        http = Http(self.url, self.token, may_skip=options.get("server") is None)
         options.setdefault("server", os.environ.get("HEARSAY_SERVER"))
-        http = Http(self.url, self.token)
         fields = with_units({camel_case(name): value for name, value in options.items()})
         return Group(http, http.json("POST", "/groups", fields))
 

@@ -6,8 +6,9 @@ that several tests share, which has until that fixture's teardown to match.
 
 import os
 import warnings
-from collections.abc import Iterator
+from collections.abc import Generator, Iterator
 from contextlib import suppress
+from typing import Any
 
 import pytest
 
@@ -111,8 +112,11 @@ def pytest_runtest_teardown(item: pytest.Item, nextitem: pytest.Item | None) -> 
 
 
 @pytest.hookimpl(trylast=True, hookwrapper=True)
-def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") -> Iterator[None]:
-    """Adds the end of each group's event log to the report of a test that did not pass, and excuses its faults."""
+def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") -> Generator[None, Any, None]:
+    """Adds the end of each group's event log to the report of a test that did not pass, and excuses its faults.
+
+    A test whose fault cannot work with HEARSAY_SERVER is reported as skipped.
+    """
     period = item.stash.get(_PERIOD, None)
     # The failures of unittest's tests are not in `call` yet.
     if period and (call.excinfo is not None or getattr(item, "_excinfo", None)):
@@ -122,7 +126,12 @@ def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") 
             period.take_doubts()
             logs = [_describe(ledger.group) for ledger in period.ledgers() if ledger.is_open]
             item.add_report_section(call.when, "hearsay", "\n\n".join(logs))
-    yield
+    outcome = yield
+    error = call.excinfo.value if call.excinfo else None
+    if isinstance(error, HearsayError) and error.skip_reason and call.when != "teardown":
+        report = outcome.get_result()
+        report.outcome = "skipped"
+        report.longrepr = (str(item.path), (item.location[1] or 0) + 1, error.skip_reason)
 
 
 def _check(period: _tracker.Period, config: pytest.Config) -> None:

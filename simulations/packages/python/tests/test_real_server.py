@@ -48,3 +48,34 @@ def test_only_the_strict_option_fails_a_doubtful_pass(pytester, hearsay_server, 
 
     result.assert_outcomes(**{outcome: 1})
     assert "No application connected" in result.stdout.str()
+
+
+SWITCHED_SUITE = """
+import pytest
+
+@pytest.fixture
+def full_disk(hearsay): hearsay.single().inject("full-disk")
+
+def test_fixture(full_disk): pass
+
+def test_switched(hearsay):
+    group = hearsay.single()
+    group.inject("drop-reply")
+    group.inject("clock-jump", by=1)
+
+def test_named(hearsay): hearsay.single(server="redis-server").inject("full-disk")
+
+def test_impossible(hearsay): hearsay.single().inject("busy", "all")
+"""
+
+
+def test_a_fault_that_the_suites_server_cannot_have_skips_its_test(pytester, hearsay_server, monkeypatch):
+    monkeypatch.setenv("HEARSAY_URL", hearsay_server.url)
+    monkeypatch.setenv("HEARSAY_TOKEN", hearsay_server.token)
+    monkeypatch.setenv("HEARSAY_SERVER", "redis-server")
+    pytester.makepyfile(SWITCHED_SUITE)
+
+    result = pytester.runpytest_subprocess("-rs", "--hearsay-strict")
+
+    result.assert_outcomes(skipped=2, failed=2)
+    result.stdout.fnmatch_lines(["SKIPPED*clock-jump needs control of the clocks*"])

@@ -66,7 +66,13 @@ public enum RuntimeKind {
             allExcept(LONG_COMMANDS, HELD_MIGRATIONS)),
     PROXIED(
             "real servers in tests (the test kit and serve with server)",
-            EnumSet.of(PARTITIONS, LATENCY_AND_LOSS, Capability.BANDWIDTH, CLIENT_FAULTS, MANAGED_PRIMARY, LOST_WRITES)),
+            EnumSet.of(
+                    PARTITIONS,
+                    LATENCY_AND_LOSS,
+                    Capability.BANDWIDTH,
+                    CLIENT_FAULTS,
+                    MANAGED_PRIMARY,
+                    LOST_WRITES)),
     PROXIED_JVMS(
             "JVMs in tests (the test kit with jvms)",
             EnumSet.of(PARTITIONS, CLIENT_FAULTS, LOST_WRITES));
@@ -117,6 +123,14 @@ public enum RuntimeKind {
         if (refusal.isPresent()) throw new InvalidFaultException("fault", refusal.get());
     }
 
+    /// Names what a fault needs and this runtime lacks.
+    public String describeMissing(Fault fault) {
+        return fault.requirements().stream()
+                .filter(needed -> !capabilities.contains(needed))
+                .map(Capability::description)
+                .collect(Collectors.joining(" and "));
+    }
+
     /// Explains why this runtime cannot apply a fault, and names those that can; empty if it can.
     public Optional<String> refusal(Fault fault) {
         if (supports(fault)) return Optional.empty();
@@ -127,10 +141,7 @@ public enum RuntimeKind {
                         .formatted(
                                 FaultFormatter.keyword(fault),
                                 description,
-                                fault.requirements().stream()
-                                        .filter(needed -> !capabilities.contains(needed))
-                                        .map(Capability::description)
-                                        .collect(Collectors.joining(" and ")),
+                                describeMissing(fault),
                                 Stream.of(values())
                                         .filter(other -> other.supports(fault))
                                         .limit(3)

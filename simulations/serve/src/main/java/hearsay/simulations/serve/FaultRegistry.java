@@ -8,6 +8,7 @@ import hearsay.simulations.serve.http.ApiException;
 import hearsay.simulations.serve.http.Fields;
 import hearsay.simulations.syntax.FaultRequest;
 import hearsay.simulations.syntax.ImmediateFault;
+import hearsay.simulations.testbed.RuntimeKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -57,10 +58,21 @@ final class FaultRegistry {
             throw ApiException.conflict(
                     "A group takes at most %s faults. Create a new group.".formatted(MAX_FAULTS));
         try {
+            refuseIfOnlyForOwnNodes(request);
             return register(nemesis.inject(request), isOptional);
         } catch (InvalidFaultException e) {
             throw ApiException.invalid(e.field(), String.valueOf(e.getMessage()));
         }
+    }
+
+    private void refuseIfOnlyForOwnNodes(FaultRequest request) {
+        var runtime = nemesis.testbed().runtime();
+        var fault = request.fault();
+        if (runtime.supports(fault) || !RuntimeKind.EMBEDDED.supports(fault)) return;
+        throw ApiException.invalid("fault", runtime.refusal(fault).orElseThrow())
+                .withSkipReason(
+                        "%s needs %s, which a real server does not offer. Run this test without HEARSAY_SERVER, or set its group's server to \"model\"."
+                                .formatted(request.keyword(), runtime.describeMissing(fault)));
     }
 
     private synchronized InjectedFault register(

@@ -12,6 +12,7 @@ public final class ApiException extends RuntimeException {
 
     private final int status;
     private final @Nullable String field;
+    private @Nullable String skipReason;
 
     public ApiException(int status, String message) {
         this(status, null, message);
@@ -58,6 +59,12 @@ public final class ApiException extends RuntimeException {
         return new ApiException(409, message);
     }
 
+    /// Marks a request that fails only because the group runs a real server.
+    public ApiException withSkipReason(String reason) {
+        skipReason = reason;
+        return this;
+    }
+
     int status() {
         return status;
     }
@@ -65,6 +72,7 @@ public final class ApiException extends RuntimeException {
     HttpResponse toResponse() {
         var json = new JsonObject().put("error", getMessage());
         if (field != null) json.put("field", field);
+        if (skipReason != null) json.put("skipReason", skipReason);
         return HttpResponse.json(status, json.toString());
     }
 }
