@@ -86,7 +86,7 @@ public record CommandFilter(
         return commands.isEmpty();
     }
 
-    private boolean matchesAnyKey(List<byte[]> keys) {
+    boolean matchesAnyKey(List<byte[]> keys) {
         var pattern = BinaryText.parse(key);
         for (var name : keys) {
             // As in KEYS, `*` also matches the empty key.

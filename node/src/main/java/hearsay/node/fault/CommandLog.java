@@ -1,10 +1,13 @@
 package hearsay.node.fault;
 
+import hearsay.node.dispatch.CommandTable;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /// The client commands that have arrived since [#start], with their outcomes. Thread-safe.
 ///
@@ -26,6 +29,7 @@ public final class CommandLog {
     private final Runnable onSwitched;
     private List<LogElement> elements = new ArrayList<>();
     private final EntryPacker newest = new EntryPacker();
+    private final ScriptIndex scripts = new ScriptIndex();
     private long commandCount;
     private long argumentBytes;
     private long heapBytes;
@@ -147,6 +151,18 @@ public final class CommandLog {
             if (nodes.isEmpty() || nodes.contains(element.node))
                 count += element.executions(filter);
         return count;
+    }
+
+    /// Returns a script call that may have run commands which [#executions] would miss.
+    ///
+    /// @throws IllegalStateException if the log is off or has overflowed
+    public Optional<LoggedCommand> findHidingScript(
+            CommandFilter filter, Supplier<CommandTable> table) {
+        return scripts.findHiding(filter, find(ScriptIndex.callsFor(filter)), table);
+    }
+
+    ScriptIndex scripts() {
+        return scripts;
     }
 
     private synchronized List<LogElement> completeElements() {

@@ -293,7 +293,8 @@ final class NodeConnection extends TrackedConnection implements RequestWatcher {
 
     private boolean tryAddToBatch(Arguments request) {
         if (session.isBlocked() || isSubscriber() || hasEnded()) return false;
-        if (!batch.tryAdd(request, session.replies(), replyIndex())) return false;
+        if (ScriptIndex.mayLoad(request) || !batch.tryAdd(request, session.replies(), replyIndex()))
+            return false;
         if (batchEnd == 0) batchStart = replyStart;
         batchEnd = replyPosition();
         if (batch.isFull()) commitBatch();

@@ -63,7 +63,7 @@ public final class ScriptSources {
                 request.buffer(), request.offset(index), request.length(index), ISO_8859_1);
     }
 
-    private static String sha1(byte[] source) {
+    static String sha1(byte[] source) {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(source));
         } catch (NoSuchAlgorithmException missing) {

@@ -168,6 +168,7 @@ abstract class TrackedConnection {
 
     final LogEntry newEntry(Arguments request) {
         var command = new CommandSummary(request, server.table());
+        faults.log().scripts().remember(command, request);
         return new LogEntry(server.port(), number, identity(), command);
     }
 

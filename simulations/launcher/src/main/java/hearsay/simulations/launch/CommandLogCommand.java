@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
             "",
             "  start  empties the log and switches it on",
             "  list   prints the matching commands",
-            "  count  prints how many of them were executed",
+            "  count  prints how many of them were executed, without those inside scripts",
             "  stop   switches the log off",
             ""
         },

@@ -22,7 +22,8 @@ public final class VirtualRun {
         return result.seed();
     }
 
-    /// Returns how often the nodes executed a command, whether or not its reply arrived.
+    /// Returns how often the nodes executed a command, whether or not its reply arrived. Commands
+    /// inside scripts do not count.
     ///
     /// @param command a name such as `INCR`, or several separated by commas
     /// @param key a glob pattern

@@ -21,6 +21,7 @@ final class GroupDoubts {
     private final CommandLog log;
     private final NodeFaultWatches watches;
     private final Map<CommandFilter, String> zeroCounts = new LinkedHashMap<>();
+    private final Map<CommandFilter, String> scriptCounts = new LinkedHashMap<>();
 
     GroupDoubts(CommandLog log, NodeFaultWatches watches) {
         this.watches = watches;
@@ -29,6 +30,7 @@ final class GroupDoubts {
 
     synchronized void reset() {
         zeroCounts.clear();
+        scriptCounts.clear();
         log.traffic().reset();
     }
 
@@ -36,6 +38,10 @@ final class GroupDoubts {
     /// later count above 0 shows that the name is right.
     synchronized void onCounted(CommandFilter filter, int count) {
         zeroCounts.remove(filter);
+        if (scriptCounts.size() < MAX_COUNTS && !scriptCounts.containsKey(filter))
+            log.findHidingScript(filter, Commands::allVersions)
+                    .ifPresent(call -> scriptCounts.put(filter, describeScript(filter, call)));
+        if (scriptCounts.containsKey(filter)) return;
         if (count > 0
                 || zeroCounts.size() == MAX_COUNTS
                 || filter.commands().stream().allMatch(name -> name.startsWith("@"))) return;
@@ -65,6 +71,14 @@ final class GroupDoubts {
                                 names(others)));
     }
 
+    private static String describeScript(CommandFilter filter, LoggedCommand call) {
+        return "The count of %s%s may be too low: the application ran a script with %s, and commands inside scripts are not counted. Check the data, or count @scripting on a key that the script declares."
+                .formatted(
+                        filter.commands().isEmpty() ? "commands" : names(filter.commands()),
+                        filter.key().isEmpty() ? "" : " on " + filter.key(),
+                        names(List.of(call.command())));
+    }
+
     /// A library never sends a read in place of a write.
     private static boolean mayStandFor(String sent, CommandFilter counted) {
         return NodeFaultWatch.mayWrite(sent)
@@ -86,6 +100,7 @@ final class GroupDoubts {
                                 "The application sent %s, which these nodes do not have. Choose a version or a real server that has it."
                                         .formatted(names(List.of(name)))));
         zeroCounts.values().forEach(text -> doubts.add(finalDoubt("zero-count", text)));
+        scriptCounts.values().forEach(text -> doubts.add(finalDoubt("script-count", text)));
         return doubts;
     }
 
