@@ -1,6 +1,5 @@
 package hearsay.node.host;
 
-import java.util.concurrent.ConcurrentHashMap;
 import hearsay.node.command.Commands;
 import hearsay.node.dispatch.Command;
 import hearsay.node.dispatch.CommandTable;
@@ -26,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /// A proxy that applies [ClientFaults] in front of other Redis servers, with one port for each. A
@@ -104,7 +104,9 @@ public final class HostedProxy implements AutoCloseable {
     }
 
     /// Treats an address in replies as that of a known server, which announces it.
-public void addAlias(NodeAddress announced, NodeAddress server) { aliases.put(announced, server); }
+    public void addAlias(NodeAddress announced, NodeAddress server) {
+        aliases.put(announced, server);
+    }
 
     /// Adds those of a server's commands that our nodes do not have. Call it before clients
     /// connect.

@@ -106,20 +106,20 @@ final class KitProcessesIT {
     }
 
     @Test
-void real_replica_misses_writes_while_it_is_isolated() {
-var server = Processes.server(ExternalTools.require("redis-server").toString());
-try (var cluster = Cluster.start(new ClusterOptions(1, 1, 5000, List.of()), server)) {
-var master = cluster.master(0);
-var replica = cluster.replica(0);
-cluster.isolate(replica);
-master.call("SET", "k", "v");
-assertThat(master.call("WAIT", "1", "200").text()).isEqualTo("0");
+    void real_replica_misses_writes_while_it_is_isolated() {
+        var server = Processes.server(ExternalTools.require("redis-server").toString());
+        try (var cluster = Cluster.start(new ClusterOptions(1, 1, 5000, List.of()), server)) {
+            var master = cluster.master(0);
+            var replica = cluster.replica(0);
+            cluster.isolate(replica);
+            master.call("SET", "k", "v");
+            assertThat(master.call("WAIT", "1", "200").text()).isEqualTo("0");
 
-cluster.heal();
-cluster.awaitReplicated(0);
-assertThat(replica.call("DBSIZE").text()).isEqualTo("1");
-}
-}
+            cluster.heal();
+            cluster.awaitReplicated(0);
+            assertThat(replica.call("DBSIZE").text()).isEqualTo("1");
+        }
+    }
 
     @Test
     void invalid_requests_start_nothing() {

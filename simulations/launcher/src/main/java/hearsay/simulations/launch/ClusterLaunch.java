@@ -60,7 +60,8 @@ final class ClusterLaunch {
             List<List<String>> extraDirectives,
             Map<Integer, List<List<String>>> directivesByPort,
             int timeoutSeconds,
-            String aotCacheFile, int peerPortOffset) {
+            String aotCacheFile,
+            int peerPortOffset) {
         this.cluster = cluster;
         this.hostOf = hostOf;
         this.assignment = assignment;
@@ -69,7 +70,7 @@ final class ClusterLaunch {
         this.directivesByPort = directivesByPort;
         this.timeoutSeconds = timeoutSeconds;
         this.aotCacheFile = aotCacheFile;
-this.peerPortOffset = peerPortOffset;
+        this.peerPortOffset = peerPortOffset;
     }
 
     /// Launches the cluster. If anything fails, stops all processes that were started.
@@ -101,7 +102,7 @@ this.peerPortOffset = peerPortOffset;
             try (var formation =
                     new ClusterFormation(
                             cluster.directory(), plan, members, System::nanoTime, timeoutNanos)) {
-formation.setPeerPortOffset(peerPortOffset);
+                formation.setPeerPortOffset(peerPortOffset);
                 progress.step(
                         "Starting %s in %s, %s, ports %s to %s"
                                 .formatted(
@@ -189,16 +190,19 @@ formation.setPeerPortOffset(peerPortOffset);
 
     private List<List<String>> directivesOf(PlannedNode node) {
         var directives = new ArrayList<>(directivesByPort.getOrDefault(node.port(), List.of()));
-if (peerPortOffset != 0) directives.addAll(announcementsOf(node));
+        if (peerPortOffset != 0) directives.addAll(announcementsOf(node));
         directives.addAll(extraDirectives);
         return directives;
     }
 
-private List<List<String>> announcementsOf(PlannedNode node) {
-String port = Integer.toString(node.port() + peerPortOffset);
-String busPort = Integer.toString(assignment.busPort(node) + peerPortOffset);
-return List.of(List.of("replica-announce-port", port), List.of("cluster-announce-port", port), List.of("cluster-announce-bus-port", busPort));
-}
+    private List<List<String>> announcementsOf(PlannedNode node) {
+        String port = Integer.toString(node.port() + peerPortOffset);
+        String busPort = Integer.toString(assignment.busPort(node) + peerPortOffset);
+        return List.of(
+                List.of("replica-announce-port", port),
+                List.of("cluster-announce-port", port),
+                List.of("cluster-announce-bus-port", busPort));
+    }
 
     /// Without `replicaof` in its file, a replica would restart as a second master.
     private List<List<String>> directivesWithMaster(PlannedNode node) {

@@ -124,7 +124,10 @@ public final class LaunchPlan {
 
     /// Makes the processes reach each other at their ports plus an offset, where the caller relays
     /// the connections. This includes the bus ports, and works only for real servers.
-public LaunchPlan peerPortOffset(int offset) { peerPortOffset = offset; return this; }
+    public LaunchPlan peerPortOffset(int offset) {
+        peerPortOffset = offset;
+        return this;
+    }
 
     public LaunchPlan timeoutSeconds(int seconds) {
         timeoutSeconds = seconds;

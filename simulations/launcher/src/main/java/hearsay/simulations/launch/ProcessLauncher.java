@@ -93,7 +93,8 @@ final class ProcessLauncher {
                         directives,
                         plan.directivesByPort,
                         plan.timeoutSeconds,
-                        plan.aotCacheFile, plan.peerPortOffset)
+                        plan.aotCacheFile,
+                        plan.peerPortOffset)
                 .launch(
                         jvmOptions(),
                         sentinels,

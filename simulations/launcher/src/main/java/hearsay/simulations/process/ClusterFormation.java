@@ -44,7 +44,7 @@ public final class ClusterFormation implements AutoCloseable {
     private final long timeoutNanos;
     private final Map<Integer, RespConnection> connections = new LinkedHashMap<>();
     private final Map<Integer, String> ids = new LinkedHashMap<>();
-private int peerPortOffset;
+    private int peerPortOffset;
 
     /// @param members the nodes, in the order of the plan
     /// @param nanoTime a monotonic clock
@@ -64,7 +64,9 @@ private int peerPortOffset;
     }
 
     /// Sets the distance from a node's port to the one that it announces to the others.
-public void setPeerPortOffset(int offset) { peerPortOffset = offset; }
+    public void setPeerPortOffset(int offset) {
+        peerPortOffset = offset;
+    }
 
     /// Waits until every node answers PING.
     public void awaitPong(Map<Integer, Long> logSizes) throws InterruptedException {
@@ -157,7 +159,9 @@ public void setPeerPortOffset(int offset) { peerPortOffset = offset; }
 
     private Optional<LaunchedMember> firstUnknown(List<ClusterNodesLine> nodes) {
         return members.stream()
-                .filter(member -> nodes.stream().noneMatch(node -> node.port() == member.port() + peerPortOffset))
+                .filter(member ->
+                        nodes.stream()
+                                .noneMatch(node -> node.port() == member.port() + peerPortOffset))
                 .findFirst();
     }
 
@@ -183,7 +187,12 @@ public void setPeerPortOffset(int offset) { peerPortOffset = offset; }
         if (members.size() <= PAIRWISE_MEET_LIMIT)
             for (LaunchedMember other : members)
                 if (other.port() != port)
-                    call(port, "CLUSTER", "MEET", other.host(), Integer.toString(other.port() + peerPortOffset));
+                    call(
+                            port,
+                            "CLUSTER",
+                            "MEET",
+                            other.host(),
+                            Integer.toString(other.port() + peerPortOffset));
         call(port, "CLUSTER", "REPLICATE", idOf(masterPort));
     }
 
@@ -296,7 +305,12 @@ public void setPeerPortOffset(int offset) { peerPortOffset = offset; }
     }
 
     private void meet(LaunchedMember member, LaunchedMember other) {
-        call(member.port(), "CLUSTER", "MEET", other.host(), Integer.toString(other.port() + peerPortOffset));
+        call(
+                member.port(),
+                "CLUSTER",
+                "MEET",
+                other.host(),
+                Integer.toString(other.port() + peerPortOffset));
     }
 
     private List<ClusterNodesLine> fetchNodes(LaunchedMember member) {

@@ -66,7 +66,8 @@ public record SentinelProcesses(
     ///
     /// @param akkaDirectives those with which a JVM joins the Akka cluster; empty if there is none
     /// @param peerPortOffset is added to the ports at which the processes reach each other
-    public void writeConfigs(List<List<String>> akkaDirectives, int peerPortOffset) throws IOException {
+    public void writeConfigs(List<List<String>> akkaDirectives, int peerPortOffset)
+            throws IOException {
         for (int nodePort : ports()) {
             var nodeDirectory = directoryOf(nodePort);
             nodeDirectory.clear(false);
@@ -141,7 +142,8 @@ public record SentinelProcesses(
         return new ProcessDirectory(directory.resolve(Integer.toString(nodePort)));
     }
 
-    private List<List<String>> directives(int nodePort, ProcessDirectory nodeDirectory, int peerPortOffset) {
+    private List<List<String>> directives(
+            int nodePort, ProcessDirectory nodeDirectory, int peerPortOffset) {
         List<List<String>> directives = new ArrayList<>();
         directives.addAll(ClusterCertificates.portDirectives(directory, nodePort));
         directives.add(List.of("bind", hostOf.apply(nodePort)));
@@ -151,8 +153,14 @@ public record SentinelProcesses(
             directives.addAll(
                     monitor(
                             index == 0 ? firstMasterName : SentinelPlan.masterName(index),
-                            nodes.firstPort() + index, peerPortOffset));
-if (peerPortOffset != 0) directives.add(List.of("sentinel", "announce-port", Integer.toString(nodePort + peerPortOffset)));
+                            nodes.firstPort() + index,
+                            peerPortOffset));
+        if (peerPortOffset != 0)
+            directives.add(
+                    List.of(
+                            "sentinel",
+                            "announce-port",
+                            Integer.toString(nodePort + peerPortOffset)));
         return directives;
     }
 

@@ -20,7 +20,8 @@ final class RealServerNetworkIT {
     }
 
     private static TestGroup create(String version, String fields) {
-        return API.create("server: '%s', %s".formatted(ExternalTools.requireServer(version), fields));
+        return API.create(
+                "server: '%s', %s".formatted(ExternalTools.requireServer(version), fields));
     }
 
     @ParameterizedTest
@@ -73,7 +74,8 @@ final class RealServerNetworkIT {
 
     @Test
     void replication_through_a_client_port_is_not_reported_as_cut() {
-        try (var group = create("redis-7.2", "type: sentinel, sentinels: 1, replicas: 1, downAfter: 20s")) {
+        try (var group =
+                create("redis-7.2", "type: sentinel, sentinels: 1, replicas: 1, downAfter: 20s")) {
             group.call(group.port(1), "REPLICAOF 127.0.0.1 " + group.port(0));
 
             assertThatThrownBy(() -> group.inject("fault: isolate, target: %s", group.port(1)))

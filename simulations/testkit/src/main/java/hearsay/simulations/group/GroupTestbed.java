@@ -26,7 +26,8 @@ import java.util.concurrent.TimeUnit;
 public abstract class GroupTestbed implements LiveTestbed, Network {
 
     /// Explains why a link condition had no effect.
-protected static final String NO_TRAFFIC = "it hit no traffic between nodes; to affect clients, use a client fault such as delay-reply or drop-reply";
+    protected static final String NO_TRAFFIC =
+            "it hit no traffic between nodes; to affect clients, use a client fault such as delay-reply or drop-reply";
 
     private final Group group;
 

@@ -243,10 +243,15 @@ public abstract class FaultContract {
     }
 
     private void addLinkCases() {
-addEffect("delay = %2$s, latency = 500ms", nodes -> {
-Runnable replicate = () -> assertThat(nodes.ask(nodes.master, "INCR k\r\nWAIT 1 0")).isEqualTo(":1\r\n:1");
-assertThat(nodes.time(replicate)).isGreaterThan(DELAY);
-});
+        addEffect(
+                "delay = %2$s, latency = 500ms",
+                nodes -> {
+                    Runnable replicate =
+                            () ->
+                                    assertThat(nodes.ask(nodes.master, "INCR k\r\nWAIT 1 0"))
+                                            .isEqualTo(":1\r\n:1");
+                    assertThat(nodes.time(replicate)).isGreaterThan(DELAY);
+                });
         addEffect("loss = %1$s to %3$s, probability = 1", FaultContract::awaitCutBetweenMasters);
         addEffect(
                 "drop = %1$s, type = publish",

@@ -14,7 +14,8 @@ final class PeerGreeting {
     private static final Pattern BUS_HEADER = Pattern.compile("(?s)RCmb.{6}(?!\0\0)(.)(.)");
 
     private static final Pattern REPLICA_OR_SENTINEL =
-            Pattern.compile("\nlistening-port\r\n\\$\\d\r\n(\\d+)\r|\n(sentinel-\\w{8})-(?:cmd|pubsub)\r");
+            Pattern.compile(
+                    "\nlistening-port\r\n\\$\\d\r\n(\\d+)\r|\n(sentinel-\\w{8})-(?:cmd|pubsub)\r");
 
     private final StringBuilder start = new StringBuilder();
     private final boolean isBus;

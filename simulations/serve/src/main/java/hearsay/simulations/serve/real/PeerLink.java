@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 /// A connection from one server to another, as its relay sees it after the [PeerFaults].
 ///
-/// As with TCP, a partition closes nothing: data and the end of the stream wait until it is over.
-/// A one-way partition stalls both directions, except on an established link of the cluster bus.
-/// No fault applies until the [PeerGreeting] has named the sender, so a replica's first PING and
-/// the monitor of a managed primary always pass.
+/// As with TCP, a partition closes nothing: data and the end of the stream wait until it is over. A
+/// one-way partition stalls both directions, except on an established link of the cluster bus. No
+/// fault applies until the [PeerGreeting] has named the sender, so a replica's first PING and the
+/// monitor of a managed primary always pass.
 final class PeerLink implements Link {
     private static final long RECHECK_NANOS = 10_000_000;
 
@@ -26,7 +26,13 @@ final class PeerLink implements Link {
     ///
     /// @param node the proxy port of the receiving server
     /// @param nodesByName the proxy port for each [PeerGreeting#sender]
-    record Destination(int node, boolean isBus, LinkListener relay, PeerFaults faults, Map<String, Integer> nodesByName, Timers timers) {}
+    record Destination(
+            int node,
+            boolean isBus,
+            LinkListener relay,
+            PeerFaults faults,
+            Map<String, Integer> nodesByName,
+            Timers timers) {}
 
     private record Segment(long dueNanos, int length, Runnable deliver) {}
 
@@ -53,10 +59,12 @@ final class PeerLink implements Link {
     void onReceived(byte[] bytes) {
         greeting.append(bytes);
         boolean hasGreeted = greeting.sender().isPresent();
-        requests.add(bytes.length, () -> {
-            isEstablished = hasGreeted;
-            destination.relay.received(this, new ReceivedBytes(bytes));
-        });
+        requests.add(
+                bytes.length,
+                () -> {
+                    isEstablished = hasGreeted;
+                    destination.relay.received(this, new ReceivedBytes(bytes));
+                });
     }
 
     void onClosed() {
@@ -74,10 +82,12 @@ final class PeerLink implements Link {
     public void write(byte[] bytes, int offset, int length) {
         if (!socket.isOpen()) return;
         byte[] copy = Arrays.copyOfRange(bytes, offset, offset + length);
-        replies.add(length, () -> {
-            socket.lend(copy, 0, length);
-            socket.flush();
-        });
+        replies.add(
+                length,
+                () -> {
+                    socket.lend(copy, 0, length);
+                    socket.flush();
+                });
     }
 
     @Override
@@ -173,8 +183,13 @@ final class PeerLink implements Link {
 
         private long waitNanos(Segment segment) {
             if (pacer == null) return 0;
-            boolean isBlocked = destination.isBus && isEstablished ? destination.faults.isBlocked(from, to) : destination.faults.isCut(from, to);
-            return isBlocked ? RECHECK_NANOS : pacer.waitNanos(segment.dueNanos, segment.length, System.nanoTime());
+            boolean isBlocked =
+                    destination.isBus && isEstablished
+                            ? destination.faults.isBlocked(from, to)
+                            : destination.faults.isCut(from, to);
+            return isBlocked
+                    ? RECHECK_NANOS
+                    : pacer.waitNanos(segment.dueNanos, segment.length, System.nanoTime());
         }
     }
 }

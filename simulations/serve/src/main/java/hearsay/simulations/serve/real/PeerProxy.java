@@ -35,7 +35,11 @@ final class PeerProxy implements AutoCloseable {
             int node = ports.toProxy(server.port());
             nodesByName.put(Integer.toString(ports.toPeer(server).port()), node);
             relayTo(server, node, false);
-            if (isCluster) relayTo(new NodeAddress(server.host(), server.port() + BUS_PORT_OFFSET), node, true);
+            if (isCluster)
+                relayTo(
+                        new NodeAddress(server.host(), server.port() + BUS_PORT_OFFSET),
+                        node,
+                        true);
         }
     }
 
@@ -45,7 +49,8 @@ final class PeerProxy implements AutoCloseable {
 
     private void relayTo(NodeAddress target, int node, boolean isBus) throws IOException {
         var relay = RelayListener.to(target, loop.links(TcpLinks.PLAIN), loop.timers());
-        var destination = new PeerLink.Destination(node, isBus, relay, faults, nodesByName, loop.timers());
+        var destination =
+                new PeerLink.Destination(node, isBus, relay, faults, nodesByName, loop.timers());
         var address = new InetSocketAddress(GroupNode.HOST, ports.toPeer(target).port());
         loop.call(() -> loop.listen(address, port -> new Acceptor(destination)));
     }

@@ -22,14 +22,15 @@ import java.util.stream.IntStream;
 ///   addresses
 /// @param peerOffset the distance from a server's port to the one at which other servers reach it;
 ///   0 if they connect directly
-record ProxiedPorts(int firstServerPort, int firstProxyPort, int count, int proxyPortCount, int peerOffset) {
+record ProxiedPorts(
+        int firstServerPort, int firstProxyPort, int count, int proxyPortCount, int peerOffset) {
     private static final int MANAGED_ADDRESSES = 2;
     private static final Pattern LOGGED_PORT = Pattern.compile("(?<=127\\.0\\.0\\.1[: ])\\d{5}\\b");
     private static final Set<String> WITH_ADDRESSES = Set.of("cluster", "sentinel", "info", "role");
 
     static ProxiedPorts reserve(Topology topology, Hosting.Common common, boolean hasPeerPorts) {
         int count = topology.nodeCount();
-int peerOffset = hasPeerPorts ? count : 0;
+        int peerOffset = hasPeerPorts ? count : 0;
         boolean isManaged = topology.kind() == Topology.Kind.MANAGED;
         if (isManaged && common.firstPort() != 0)
             throw new IllegalArgumentException(
@@ -43,7 +44,8 @@ int peerOffset = hasPeerPorts ? count : 0;
                 FreePorts.reserveRangeWithBuses(count + peerOffset),
                 proxyPorts.getFirst(),
                 count,
-                proxyPorts.size(), peerOffset);
+                proxyPorts.size(),
+                peerOffset);
     }
 
     void release() {
@@ -63,7 +65,9 @@ int peerOffset = hasPeerPorts ? count : 0;
                 .toList();
     }
 
-NodeAddress toPeer(NodeAddress server) { return new NodeAddress(server.host(), server.port() + peerOffset); }
+    NodeAddress toPeer(NodeAddress server) {
+        return new NodeAddress(server.host(), server.port() + peerOffset);
+    }
 
     int toServer(int proxyPort) {
         return proxyPort - firstProxyPort + firstServerPort;

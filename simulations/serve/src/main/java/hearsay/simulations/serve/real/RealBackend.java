@@ -79,7 +79,7 @@ class RealBackend extends RealTimeBackend implements Launching.Launched {
             relaunch();
         }
         nodes().forEach(RealNode::freshView);
-nodes().forEach(servers::registerIfSentinel);
+        nodes().forEach(servers::registerIfSentinel);
         logs.open();
     }
 
@@ -100,7 +100,8 @@ nodes().forEach(servers::registerIfSentinel);
                         servers.ports().firstProxyPort(),
                         line -> {});
         proxy = started;
-for (NodeAddress server : servers.ports().servers()) started.addAlias(servers.ports().toPeer(server), server);
+        for (NodeAddress server : servers.ports().servers())
+            started.addAlias(servers.ports().toPeer(server), server);
         if (servers.program() instanceof NodeProgram.Server) addServerCommands(started);
         started.watchServers();
     }
@@ -239,7 +240,7 @@ for (NodeAddress server : servers.ports().servers()) started.addAlias(servers.po
                     TIMEOUT,
                     node.port() + " has loaded its data",
                     () -> "");
-started.forEach(servers::registerIfSentinel);
+        started.forEach(servers::registerIfSentinel);
     }
 
     private void setListening(int port, boolean isListening) {
@@ -284,9 +285,9 @@ started.forEach(servers::registerIfSentinel);
         return servers.program().differencesOf(node(port));
     }
 
-    /// The master shuts the replicas out by disabling their user. A Sentinel
-    /// does not promote a replica that has been disconnected for ten times `down-after`, so that
-    /// time is raised meanwhile.
+    /// The master shuts the replicas out by disabling their user. A Sentinel does not promote a
+    /// replica that has been disconnected for ten times `down-after`, so that time is raised
+    /// meanwhile.
     @Override
     public Runnable holdReplication(int master, List<Integer> replicas) {
         setDownAfter(Duration.ofHours(1));
@@ -329,7 +330,7 @@ started.forEach(servers::registerIfSentinel);
     @Override
     public void heal() {
         partitions.heal();
-servers.peerFaults().endCuts();
+        servers.peerFaults().endCuts();
     }
 
     @Override
@@ -340,8 +341,8 @@ servers.peerFaults().endCuts();
     @Override
     public Runnable cut(Route route) {
         if (servers.program() instanceof NodeProgram.Jvms) return partitions.cut(route);
-servers.checkIsRelayed(route);
-return servers.peerFaults().cut(route);
+        servers.checkIsRelayed(route);
+        return servers.peerFaults().cut(route);
     }
 
     @Override

@@ -36,7 +36,9 @@ final class RealManagedBackend extends RealBackend implements ManagedBackend {
         primary =
                 HostedPrimary.start(
                         new ManagedPrimary.Config(
-                                servers.ports().servers().stream().map(servers.ports()::toPeer).toList(),
+                                servers.ports().servers().stream()
+                                        .map(servers.ports()::toPeer)
+                                        .toList(),
                                 servers.topology().timeout().toMillis(),
                                 oldConnections,
                                 login.name(),

@@ -1,6 +1,5 @@
 package hearsay.simulations.serve.real;
 
-import java.util.regex.Pattern;
 import hearsay.client.connection.Reply;
 import hearsay.gossip.model.NodeId;
 import hearsay.simulations.binary.ReportedStatus;
@@ -25,13 +24,14 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// A node of a group in another process. It is asked for its view whenever that is needed.
 /// Thread-safe.
 final class RealNode implements GroupNode {
     private static final int TIMEOUT_MILLIS = 2_000;
-private static final Pattern MASTER_PORT = Pattern.compile("master_port:(\\d+)");
+    private static final Pattern MASTER_PORT = Pattern.compile("master_port:(\\d+)");
 
     private final int port;
     private final ProxiedPorts ports;
@@ -180,13 +180,15 @@ private static final Pattern MASTER_PORT = Pattern.compile("master_port:(\\d+)")
     }
 
     /// Returns the port to which a replica connects; 0 for other nodes, and without an answer.
-int configuredMasterPort() {
-if (isCluster || isSentinel() || !isResponsive()) return 0;
-try {
-var field = MASTER_PORT.matcher(call(List.of("INFO", "replication")).text());
-return field.find() ? Integer.parseInt(field.group(1)) : 0;
-} catch (UncheckedIOException e) { return 0; }
-}
+    int configuredMasterPort() {
+        if (isCluster || isSentinel() || !isResponsive()) return 0;
+        try {
+            var field = MASTER_PORT.matcher(call(List.of("INFO", "replication")).text());
+            return field.find() ? Integer.parseInt(field.group(1)) : 0;
+        } catch (UncheckedIOException e) {
+            return 0;
+        }
+    }
 
     private Reply query(String line) {
         List<String> words = List.of(line.split(" ", -1));

@@ -1,13 +1,12 @@
 package hearsay.simulations.serve.real;
 
-import hearsay.simulations.testbed.Route;
-import org.jspecify.annotations.Nullable;
 import hearsay.node.config.ConfigTokenizer;
 import hearsay.simulations.fault.Topology;
 import hearsay.simulations.group.CommonDirectives;
 import hearsay.simulations.hosting.Hosting;
 import hearsay.simulations.launch.LaunchPlan;
 import hearsay.simulations.launch.TemporaryCluster;
+import hearsay.simulations.testbed.Route;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -18,6 +17,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The launched processes of a group, with the settings of the test kit's own nodes.
 final class RealServers {
@@ -30,8 +30,8 @@ final class RealServers {
     private final Hosting.Common common;
     private final ProxiedPorts ports;
     private final List<RealNode> nodes = new ArrayList<>();
-private final PeerFaults peerFaults = new PeerFaults();
-private volatile @Nullable PeerProxy peerProxy;
+    private final PeerFaults peerFaults = new PeerFaults();
+    private volatile @Nullable PeerProxy peerProxy;
     private volatile TemporaryCluster cluster;
 
     /// Launches the processes, and waits until they are healthy.
@@ -40,7 +40,11 @@ private volatile @Nullable PeerProxy peerProxy;
         this.topology = topology;
         this.masterName = masterName;
         this.common = common;
-        ports = ProxiedPorts.reserve(topology, common, program instanceof NodeProgram.Server && topology.nodeCount() > 1);
+        ports =
+                ProxiedPorts.reserve(
+                        topology,
+                        common,
+                        program instanceof NodeProgram.Server && topology.nodeCount() > 1);
         try {
             cluster = launch();
         } catch (RuntimeException e) {
@@ -65,7 +69,7 @@ private volatile @Nullable PeerProxy peerProxy;
             launched = new TemporaryCluster(new PrintWriter(Writer.nullWriter()));
             // The error of a failed launch quotes the log, so no file need be kept.
             launched.markSucceeded();
-if (ports.peerOffset() != 0) startPeerProxy();
+            if (ports.peerOffset() != 0) startPeerProxy();
             LaunchPlan plan = basicPlan();
             program.configure(plan, launched);
             addDirectives(plan);
@@ -73,49 +77,57 @@ if (ports.peerOffset() != 0) startPeerProxy();
             return launched;
         } catch (IOException | RuntimeException e) {
             if (launched != null) launched.discard();
-closePeerProxy();
+            closePeerProxy();
             throw new IllegalStateException(program + " did not start: " + e.getMessage(), e);
         }
     }
 
     /// Replaces any earlier proxy, so that no held data reaches the new servers.
-private void startPeerProxy() throws IOException {
-closePeerProxy();
-var started = new PeerProxy(ports, peerFaults);
-peerProxy = started;
-started.listen(topology.kind() == Topology.Kind.CLUSTER);
-}
+    private void startPeerProxy() throws IOException {
+        closePeerProxy();
+        var started = new PeerProxy(ports, peerFaults);
+        peerProxy = started;
+        started.listen(topology.kind() == Topology.Kind.CLUSTER);
+    }
 
-private void closePeerProxy() {
-var running = peerProxy;
-if (running != null) running.close();
-peerProxy = null;
-}
+    private void closePeerProxy() {
+        var running = peerProxy;
+        if (running != null) running.close();
+        peerProxy = null;
+    }
 
     /// Lets the peer proxy recognize the connections of a Sentinel that has just started.
-void registerIfSentinel(RealNode node) {
-var running = peerProxy;
-if (running != null && node.isSentinel()) running.addSentinel(node.call(List.of("SENTINEL", "MYID")).orThrow().text(), node.port());
-}
+    void registerIfSentinel(RealNode node) {
+        var running = peerProxy;
+        if (running != null && node.isSentinel())
+            running.addSentinel(
+                    node.call(List.of("SENTINEL", "MYID")).orThrow().text(), node.port());
+    }
 
     /// @throws IllegalStateException if replication on the route bypasses the peer proxy
-void checkIsRelayed(Route route) {
-for (RealNode node : nodes) {
-int masterPort = node.configuredMasterPort();
-int master = ports.toProxy(masterPort);
-if (master < ports.firstProxyPort() || master >= ports.primaryPort()) continue;
-int peerPort = ports.toServer(master) + ports.peerOffset();
-if (masterPort != peerPort && (route.includes(master, node.port()) || route.includes(node.port(), master)))
-throw new IllegalStateException("%s replicates from port %s, where faults between nodes do not apply. Give REPLICAOF the port %s.".formatted(node, masterPort, peerPort));
-}
-}
+    void checkIsRelayed(Route route) {
+        for (RealNode node : nodes) {
+            int masterPort = node.configuredMasterPort();
+            int master = ports.toProxy(masterPort);
+            if (master < ports.firstProxyPort() || master >= ports.primaryPort()) continue;
+            int peerPort = ports.toServer(master) + ports.peerOffset();
+            if (masterPort != peerPort
+                    && (route.includes(master, node.port()) || route.includes(node.port(), master)))
+                throw new IllegalStateException(
+                        "%s replicates from port %s, where faults between nodes do not apply. Give REPLICAOF the port %s."
+                                .formatted(node, masterPort, peerPort));
+        }
+    }
 
-PeerFaults peerFaults() { return peerFaults; }
+    PeerFaults peerFaults() {
+        return peerFaults;
+    }
 
     private LaunchPlan basicPlan() {
         boolean isManaged = topology.kind() == Topology.Kind.MANAGED;
         return LaunchPlan.of(isManaged ? Topology.standalone(topology.replicas()) : topology)
-                .masterName(masterName).peerPortOffset(ports.peerOffset())
+                .masterName(masterName)
+                .peerPortOffset(ports.peerOffset())
                 .firstPort(ports.firstServerPort())
                 .firstSentinelPort(ports.firstServerPort() + topology.dataNodeCount())
                 .failoverTimeout(
@@ -188,7 +200,7 @@ PeerFaults peerFaults() { return peerFaults; }
     void discard() {
         nodes.forEach(RealNode::disconnect);
         cluster.discard();
-closePeerProxy();
+        closePeerProxy();
         ports.release();
     }
 }

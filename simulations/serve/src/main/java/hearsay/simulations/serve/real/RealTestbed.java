@@ -1,16 +1,13 @@
 package hearsay.simulations.serve.real;
 
 import hearsay.simulations.embedded.HitCounter;
-import hearsay.simulations.fault.Capability;
 import hearsay.simulations.group.Group;
 import hearsay.simulations.group.GroupTestbed;
 import hearsay.simulations.testbed.Effect;
 import hearsay.simulations.testbed.LinkCondition;
-import hearsay.simulations.testbed.Network;
 import hearsay.simulations.testbed.Processes;
 import hearsay.simulations.testbed.RuntimeKind;
 import hearsay.simulations.testbed.Target;
-import java.util.Optional;
 
 /// A group of separate processes, as the nemesis sees it. A signal hits all nodes of a JVM.
 /// Thread-safe.
@@ -37,9 +34,12 @@ final class RealTestbed extends GroupTestbed implements Processes {
     @Override
     public Effect impair(Target target, LinkCondition condition) {
         backend.servers.checkIsRelayed(target.route());
-group.forgetOrderedFailovers();
-var hits = new HitCounter(backend.eventLog());
-return new Effect(backend.servers.peerFaults().conditions().add(target.route(), condition, hits), hits::count, NO_TRAFFIC);
+        group.forgetOrderedFailovers();
+        var hits = new HitCounter(backend.eventLog());
+        return new Effect(
+                backend.servers.peerFaults().conditions().add(target.route(), condition, hits),
+                hits::count,
+                NO_TRAFFIC);
     }
 
     @Override
