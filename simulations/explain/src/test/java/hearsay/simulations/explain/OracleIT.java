@@ -49,7 +49,12 @@ class OracleIT {
         scenarios.flatMap(scenario -> run(scenario).stream()).forEach(score::add);
         System.out.println(String.join("\n", score.mistakes) + "\n" + score);
 
-        assertThat(List.of(score.shown, score.shownIfMissing))
+        assertThat(
+                        List.of(
+                                score.shown,
+                                score.shownIfMissing,
+                                score.shownWithOperators,
+                                score.failedStarts))
                 .allMatch(share -> share.percent() >= 99);
         assertThat(List.of(score.noLoss, score.recovered))
                 .allMatch(share -> share.right == share.total);

@@ -3,6 +3,7 @@ package hearsay.simulations.explain;
 import hearsay.simulations.belief.ProcessCondition;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.explain.align.Node;
+import hearsay.simulations.explain.cause.Cause;
 import hearsay.simulations.explain.cause.Certainty;
 import hearsay.simulations.explain.cause.Failover;
 import hearsay.simulations.explain.cause.Finding;
@@ -29,7 +30,8 @@ import java.util.stream.Stream;
 ///
 /// A "shown" statement is checked if it names a cause, a promotion, the length of an outage, a
 /// recovery or the absence of loss. The others repeat their log line, and do not count. Each run is
-/// explained with all logs, and three times with logs missing or cut.
+/// explained with all logs, three times with logs missing or cut, and three times as
+/// [OperatorLogs].
 final class TruthScore {
     /// The simulator samples the state of a node, so it sees a change a little later.
     private static final long SLACK_MILLIS = 1500;
@@ -50,6 +52,8 @@ final class TruthScore {
 
     final Scorecard.Share shown = new Scorecard.Share();
     final Scorecard.Share shownIfMissing = new Scorecard.Share();
+    final Scorecard.Share shownWithOperators = new Scorecard.Share();
+    final Scorecard.Share failedStarts = new Scorecard.Share();
     final Scorecard.Share noLoss = new Scorecard.Share();
     final Scorecard.Share recovered = new Scorecard.Share();
     final Scorecard.Share failovers = new Scorecard.Share();
@@ -59,12 +63,23 @@ final class TruthScore {
 
     void add(RunTruth truth) {
         runCount++;
-        var whole = new Check(truth, truth.logs(), shown, "all logs");
+        var whole = new Check(truth, OperatorLogs.linesOf(truth, truth.logs()), shown, "all logs");
         whole.checkStatements();
         whole.checkCoverage();
         var random = new SplittableRandom(truth.name().hashCode());
         for (int copy = 0; copy < 3; copy++)
-            new Check(truth, withoutSome(truth.logs(), random), shownIfMissing, "copy " + copy)
+            new Check(
+                            truth,
+                            OperatorLogs.linesOf(truth, withoutSome(truth.logs(), random)),
+                            shownIfMissing,
+                            "copy " + copy)
+                    .checkStatements();
+        for (int copy = 0; copy < 3; copy++)
+            new Check(
+                            truth,
+                            OperatorLogs.draw(truth, random),
+                            shownWithOperators,
+                            "operators " + copy)
                     .checkStatements();
     }
 
@@ -85,8 +100,17 @@ final class TruthScore {
 
     @Override
     public String toString() {
-        return "%s runs; right: shown %s, with logs missing %s, no loss %s, recovered %s; reported: failovers %s, outages %s"
-                .formatted(runCount, shown, shownIfMissing, noLoss, recovered, failovers, outages);
+        return "%s runs; right: shown %s, with logs missing %s, with operators %s, failed starts %s, no loss %s, recovered %s; reported: failovers %s, outages %s"
+                .formatted(
+                        runCount,
+                        shown,
+                        shownIfMissing,
+                        shownWithOperators,
+                        failedStarts,
+                        noLoss,
+                        recovered,
+                        failovers,
+                        outages);
     }
 
     private final class Check {
@@ -94,11 +118,20 @@ final class TruthScore {
         private final Explanation explanation;
         private final Scorecard.Share share;
         private final String input;
+        private final Map<String, List<OperatorLogs.Line>> files;
 
-        Check(RunTruth truth, Map<String, List<String>> logs, Scorecard.Share share, String input) {
+        Check(
+                RunTruth truth,
+                Map<String, List<OperatorLogs.Line>> files,
+                Scorecard.Share share,
+                String input) {
+            this.files = files;
             this.truth = truth;
             this.share = share;
             this.input = input;
+            Map<String, List<String>> logs = new TreeMap<>();
+            files.forEach((name, lines) ->
+                    logs.put(name, lines.stream().map(OperatorLogs.Line::text).toList()));
             var timeout = OptionalLong.of(truth.timeoutMillis());
             explanation = Explanations.of(logs, new Timeouts(timeout, timeout));
         }
@@ -106,11 +139,28 @@ final class TruthScore {
         void checkStatements() {
             for (Incident incident : explanation.incidents()) {
                 for (Finding finding : incident.findings())
-                    score(finding.statement(), () -> isTrue(finding));
+                    if (finding.cause() == Cause.FAILED_START) checkFailedStart(finding);
+                    else score(finding.statement(), () -> isTrue(finding));
                 for (Failover failover : incident.failovers())
                     for (Statement statement : failover.statements())
                         score(statement, () -> isTrue(statement, failover));
             }
+        }
+
+        /// These statements are many and easy, so they have a count of their own.
+        private void checkFailedStart(Finding finding) {
+            OperatorLogs.Line line = sourceOf(finding.statement().evidence().getFirst());
+            boolean hasFailed =
+                    line.isFailedStart()
+                            || truth.has(
+                                    line.port(),
+                                    line.millis() - SLACK_MILLIS,
+                                    line.millis() + SLACK_MILLIS,
+                                    WorldEvent.FATAL_ERROR);
+            count(
+                    failedStarts,
+                    hasFailed && line.port().equals(portOf(finding.node())),
+                    finding.statement().withCitations());
         }
 
         private void score(Statement statement, Supplier<Optional<Boolean>> check) {
@@ -180,7 +230,7 @@ final class TruthScore {
         private boolean isClusterDownTrue(Statement statement) {
             Event first = statement.evidence().getFirst();
             long middle = (timesOf(statement).getMin() + timesOf(statement).getMax()) / 2;
-            return truth.during(first.line().file(), middle - 200, middle + 200)
+            return truth.during(sourceOf(first).port(), middle - 200, middle + 200)
                     .anyMatch(state ->
                             !state.isClusterOk() || state.condition() != ProcessCondition.UP);
         }
@@ -366,13 +416,17 @@ final class TruthScore {
         }
 
         private long timeOf(Event event) {
-            return Objects.requireNonNull(truth.lineMillis().get(event.line().file()))
+            return sourceOf(event).millis();
+        }
+
+        private OperatorLogs.Line sourceOf(Event event) {
+            return Objects.requireNonNull(files.get(event.line().file()))
                     .get((int) event.line().number() - 1);
         }
 
         private String portOf(Node node) {
             return node.log()
-                    .map(log -> log.events().getFirst().line().file())
+                    .map(log -> sourceOf(log.events().getFirst()).port())
                     .or(() ->
                             node.address()
                                     .map(address ->

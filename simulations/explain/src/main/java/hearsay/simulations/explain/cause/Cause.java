@@ -6,6 +6,9 @@ import java.util.Locale;
 public enum Cause {
     CRASH(""),
     SHUTDOWN(""),
+    FAILED_START(""),
+    /// A client has made a master a replica.
+    DEMOTED(""),
     STALL(""),
     PARTITION("min-replicas-to-write"),
 

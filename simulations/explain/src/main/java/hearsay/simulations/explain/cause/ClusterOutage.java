@@ -81,9 +81,10 @@ record ClusterOutage(Event start, Event end, boolean isLasting, int nodeCount) {
         String others =
                 nodeCount == 1 ? "" : " %s logs report that it went down.".formatted(nodeCount);
         return Statement.shown(
-                "%s refused clients because the cluster was down, from %s%s.%s"
-                        .formatted(timeline.writerOf(start), Times.of(start), rest, others),
-                start,
-                end);
+                        "%s refused clients because the cluster was down, from %s%s.%s"
+                                .formatted(timeline.writerOf(start), Times.of(start), rest, others),
+                        start,
+                        end)
+                .restingOnAbsence(start.process(), start.millis(), end.millis());
     }
 }

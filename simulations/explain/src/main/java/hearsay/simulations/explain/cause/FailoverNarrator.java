@@ -62,7 +62,8 @@ final class FailoverNarrator {
         narrator.describeEnd(comeback).ifPresent(statements::add);
         time.ifPresent(known -> statements.add(known.statement()));
         failure.clusterOutages.forEach(outage -> statements.add(outage.describe(timeline)));
-        statements.add(loss.statement());
+        Statement checkedLoss = new CrossCheck(timeline).checkNoLoss(loss.statement(), failure);
+        statements.add(checkedLoss);
         return new Failover(
                 cause,
                 failure.signs(MASTER_LOST, MASTER_DOWN, DECLARES_FAILED)
@@ -71,7 +72,7 @@ final class FailoverNarrator {
                         .toList(),
                 Optional.ofNullable(failure.promotion).map(Promotion::winner),
                 time,
-                loss.verdict(),
+                checkedLoss.equals(loss.statement()) ? loss.verdict() : WriteLoss.POSSIBLE,
                 statements);
     }
 
@@ -131,6 +132,6 @@ final class FailoverNarrator {
         return Optional.of(
                 event.is(VOTES)
                         ? suggested(text + " Its own log would confirm that.", event)
-                        : shown(text, event));
+                        : new CrossCheck(timeline).checkPromotion(shown(text, event), promotion));
     }
 }

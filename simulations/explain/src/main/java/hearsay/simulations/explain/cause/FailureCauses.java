@@ -49,7 +49,8 @@ import java.util.stream.Stream;
 ///   partition  lines       lines, if it has a reason     the same process
 /// ```
 ///
-/// A stall therefore rests on the absence of lines, and is only ever suggested.
+/// A stall and a kill therefore rest on the absence of lines, and are only ever suggested. Nothing
+/// shows that a log is complete between two processes.
 final class FailureCauses {
 
     /// The error of aligned clocks, and the time that a node needs to be noticed on its return.
@@ -64,10 +65,8 @@ final class FailureCauses {
     private final Timeline timeline;
     private final Failure failure;
     private final String subject;
-    private final boolean isUnderstood;
 
-    private FailureCauses(Timeline timeline, Failure failure, boolean isUnderstood) {
-        this.isUnderstood = isUnderstood;
+    private FailureCauses(Timeline timeline, Failure failure) {
         this.timeline = timeline;
         this.failure = failure;
         boolean isSentinel =
@@ -78,9 +77,8 @@ final class FailureCauses {
                         + failure.node;
     }
 
-    /// @param isUnderstood false if so many lines are unknown that an absent one shows nothing
-    static Finding diagnose(Failure failure, Timeline timeline, boolean isUnderstood) {
-        var causes = new FailureCauses(timeline, failure, isUnderstood);
+    static Finding diagnose(Failure failure, Timeline timeline) {
+        var causes = new FailureCauses(timeline, failure);
         Finding finding =
                 causes.findOrder()
                         .or(causes::findLoggedEnd)
@@ -134,7 +132,7 @@ final class FailureCauses {
         Optional<Event> end =
                 failure.first(KILLED_FOR_MEMORY)
                         .or(() -> failure.first(CRASHED))
-                        .or(() -> failure.first(SHUTDOWN, EXITED))
+                        .or(() -> failure.first(SHUTDOWN, Signal.FINAL_SAVE, EXITED))
                         .or(() ->
                                 findPreviousProcess()
                                         .flatMap(previous ->
@@ -159,10 +157,13 @@ final class FailureCauses {
                             shown(
                                             "%s %s at %s: \"%s\""
                                                     .formatted(
-                                                            isDemoted
-                                                                    ? "The former master "
+                                                            event.process().endsDuringStart()
+                                                                    ? "A new process of "
                                                                             + failure.node
-                                                                    : subject,
+                                                                    : isDemoted
+                                                                            ? "The former master "
+                                                                                    + failure.node
+                                                                            : subject,
                                                             event.line()
                                                                             .text()
                                                                             .matches(
@@ -203,23 +204,8 @@ final class FailureCauses {
     private Optional<Finding> findUnloggedEnd() {
         Optional<Event> started = failure.first(STARTED);
         Optional<Event> before = findPreviousProcess().map(previous -> previous.events().getLast());
-        if (started.isPresent() && before.isPresent()) {
-            // Lines may be missing between two files.
-            boolean isComplete =
-                    before.get().line().file().equals(started.get().line().file())
-                            && isUnderstood
-                            && !before.get().process().endsInOmission();
-            String text =
-                    "%s was killed, or its machine failed: it started again at %s without having logged a shutdown."
-                            .formatted(subject, Times.of(started.get()));
-            return Optional.of(
-                    finding(
-                            Cause.CRASH,
-                            new Statement(
-                                    isComplete ? Certainty.SHOWN : Certainty.SUGGESTED,
-                                    text,
-                                    List.of(before.get(), started.get()))));
-        }
+        if (started.isPresent() && before.isPresent())
+            return Optional.of(finding(Cause.CRASH, describeRestart(before.get(), started.get())));
         Optional<Event> sign =
                 started.or(() -> failure.first(MASTER_REBOOTED))
                         .or(() -> failure.first(CONNECT_FAILED, MASTER_LOST));
@@ -245,6 +231,28 @@ final class FailureCauses {
                                 sign.get())));
     }
 
+    private Statement describeRestart(Event before, Event started) {
+        Statement killed =
+                suggested(
+                        "%s was killed, or its machine failed: it started again at %s, and its log has no shutdown before that."
+                                .formatted(subject, Times.of(started)),
+                        before,
+                        started);
+        boolean isWitnessed =
+                failure.signs.stream().anyMatch(sign -> !sign.log().equals(started.log()));
+        Optional<String> formerId =
+                timeline.lastIn(before.log(), started.millis() - 1, Signal.OWN_ID)
+                        .map(id -> id.value(0));
+        return started.process()
+                .first(Signal.OWN_ID)
+                .filter(id ->
+                        !isWitnessed && formerId.isPresent() && !formerId.get().equals(id.value(0)))
+                .map(id ->
+                        killed.contradictedBy(
+                                id, "the new process has another ID, and may be another node"))
+                .orElse(killed);
+    }
+
     /// A Sentinel on the master's side misses the other Sentinels, and not the master.
     private Optional<Finding> findPartitionBySentinels() {
         Optional<Event> down = failure.first(MASTER_DOWN);
@@ -266,14 +274,18 @@ final class FailureCauses {
                         finding(
                                 Cause.PARTITION,
                                 shown(
-                                        "%s was cut off by a partition: at %s, %s lost it, while %s kept it and lost other Sentinels."
-                                                .formatted(
-                                                        subject,
-                                                        Times.of(down.get()),
-                                                        timeline.writerOf(down.get()),
-                                                        timeline.writerOf(missed)),
-                                        down.get(),
-                                        missed)));
+                                                "%s was cut off by a partition: at %s, %s lost it, while %s kept it and lost other Sentinels."
+                                                        .formatted(
+                                                                subject,
+                                                                Times.of(down.get()),
+                                                                timeline.writerOf(down.get()),
+                                                                timeline.writerOf(missed)),
+                                                down.get(),
+                                                missed)
+                                        .restingOnAbsence(
+                                                missed.process(),
+                                                Math.min(missed.millis(), down.get().millis()),
+                                                to)));
     }
 
     private Optional<Finding> findInOwnLog(NodeLog log) {

@@ -27,6 +27,7 @@ import hearsay.simulations.explain.align.Timeline;
 import hearsay.simulations.explain.read.Event;
 import hearsay.simulations.explain.read.NodeLog;
 import hearsay.simulations.explain.read.ProcessLog;
+import hearsay.simulations.explain.read.Signal;
 import hearsay.simulations.explain.state.NodeState;
 import hearsay.simulations.explain.state.NodeStates;
 import java.util.ArrayList;
@@ -50,6 +51,9 @@ final class FailureFinder {
     private static final long RECONNECT_MILLIS = 2500;
 
     private static final long SAME_MOMENT_MILLIS = 150;
+
+    /// A Sentinel learns of a restart from the run ID in INFO, for which it asks this often.
+    private static final long INFO_PERIOD_MILLIS = 10_000;
 
     /// Signs that are further apart belong to different failures, even if the recovery is missing.
     private static final long MAX_SILENCE_MILLIS = 3_600_000;
@@ -106,13 +110,10 @@ final class FailureFinder {
                     addSign(timeline.subjectOf(event), event, isAboutClusterMaster(event));
             case MASTER_LOST -> onMasterLost(event);
             case CONNECT_FAILED -> onConnectFailed(event);
-            case CRASHED, KILLED_FOR_MEMORY, SHUTDOWN, EXITED ->
+            case CRASHED, KILLED_FOR_MEMORY, SHUTDOWN, FINAL_SAVE, EXITED ->
                     addSign(timeline.writerOf(event), event, isMaster(event));
             case STARTED -> onStarted(event);
-            case MASTER_REBOOTED -> {
-                addSign(timeline.subjectOf(event), event, true);
-                recover(timeline.subjectOf(event), event);
-            }
+            case MASTER_REBOOTED -> onRebooted(event);
             case READY, SHUTDOWN_FAILED -> recover(timeline.writerOf(event), event);
             case MASTER_UP, REPLICA_UP, SENTINEL_UP, CLEARS_FAILURE ->
                     recover(timeline.subjectOf(event), event);
@@ -137,6 +138,7 @@ final class FailureFinder {
 
     /// Returns whether a node's log shows it as a master that had finished starting, up to a line.
     private boolean isMaster(Event own) {
+        if (!own.is(STARTED) && own.process().endsDuringStart()) return false;
         return states.before(timeline.writerOf(own), own.millis())
                 .map(state ->
                         state.role() == NodeState.Role.MASTER
@@ -227,10 +229,52 @@ final class FailureFinder {
         return event.is(CONNECT_FAILED) && event.value(0).startsWith("Connection refused");
     }
 
+    private void onRebooted(Event rebooted) {
+        Node node = timeline.subjectOf(rebooted);
+        Failure known = latest.get(node);
+        if (known != null && isSameRestart(known, rebooted)) {
+            known.signs.add(rebooted);
+            known.isMaster |= !isReplaced(node, rebooted.millis());
+        } else {
+            addSign(node, rebooted, true);
+        }
+        recover(node, rebooted);
+    }
+
+    /// Each Sentinel reports a restart once. One that was stalled or cut off may do so at any time
+    /// while the new process runs.
+    private static boolean isSameRestart(Failure failure, Event rebooted) {
+        if (failure.recovery == null
+                || failure.signs(Signal.MASTER_REBOOTED)
+                        .anyMatch(sign -> sign.log().equals(rebooted.log()))) return false;
+        if (rebooted.millis() - failure.recovery.millis() <= INFO_PERIOD_MILLIS + LATE_SIGN_MILLIS)
+            return failure.first(
+                            STARTED,
+                            EXITED,
+                            CRASHED,
+                            CONNECT_FAILED,
+                            Signal.MASTER_LOST,
+                            Signal.MASTER_REBOOTED)
+                    .isPresent();
+        return failure.signs(STARTED)
+                .anyMatch(start -> start.process().isContinuous(start.millis(), rebooted.millis()));
+    }
+
     private void onStarted(Event started) {
         Failure open = latest.get(timeline.writerOf(started));
         boolean isOpen = open != null && open.recovery == null;
         if (!isOpen && !uncleanStarts.contains(started)) return;
+        if (open != null
+                && isOpen
+                && !uncleanStarts.contains(started)
+                && open.first(EXITED, CRASHED, KILLED_FOR_MEMORY).isPresent()
+                && started.millis() - open.signs.getLast().lastMillis() > MAX_SILENCE_MILLIS) {
+            // A start long after a logged end is no new failure. It matters only if it ends a
+            // master's absence.
+            if (open.isMaster) open.signs.add(started);
+            else latest.remove(open.node);
+            return;
+        }
 
         addSign(timeline.writerOf(started), started, !isOpen && isMaster(started));
     }

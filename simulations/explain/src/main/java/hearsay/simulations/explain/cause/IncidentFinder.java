@@ -45,7 +45,8 @@ public final class IncidentFinder {
             Timeline timeline, NodeStates states, Timeouts timeouts, boolean isUnderstood) {
         List<Finding> ofSyncs = SyncCauses.find(timeline);
         var findings = new ArrayList<>(ofSyncs);
-        timeline.logs().forEach(log -> LoggedErrors.find(log, timeline).forEach(findings::add));
+        Demotions.find(timeline, states).forEach(findings::add);
+        var crossCheck = new CrossCheck(timeline);
         List<Finding> emptyMasters =
                 ofSyncs.stream()
                         .filter(finding -> finding.cause() == Cause.RETURNED_EMPTY)
@@ -54,10 +55,12 @@ public final class IncidentFinder {
         List<Failure> failures = FailureFinder.find(timeline, states);
         findings.addAll(assignClusterOutages(failures, timeline, states));
         for (Failure failure : failures) {
-            Finding finding = FailureCauses.diagnose(failure, timeline, isUnderstood);
+            Finding finding = crossCheck.check(FailureCauses.diagnose(failure, timeline));
             findings.add(finding);
             if (!failure.isMaster) continue;
-            MissedFailovers.diagnose(failure, timeline).ifPresent(findings::add);
+            MissedFailovers.diagnose(failure, timeline)
+                    .map(crossCheck::check)
+                    .ifPresent(findings::add);
             boolean hasReturnedEmpty =
                     failure.promotion == null
                             && emptyMasters.stream()
@@ -72,15 +75,14 @@ public final class IncidentFinder {
                     FailoverNarrator.narrate(
                             failure, finding, hasReturnedEmpty, timeline, states, timeouts));
         }
-        var periods = new TreeMap<Long, Long>();
-        for (Incident incident : group(findings, failovers))
-            periods.put(
-                    incident.fromMillis() - MAX_GAP_MILLIS, incident.toMillis() + MAX_GAP_MILLIS);
-        LongPredicate isExplained =
-                millis -> {
-                    Map.Entry<Long, Long> period = periods.floorEntry(millis);
-                    return period != null && millis <= period.getValue();
-                };
+        LongPredicate isInIncident = periodsOf(group(findings, failovers));
+        // An error goes before a failure of the same rank and time, which it may explain.
+        findings.addAll(
+                0,
+                timeline.logs().stream()
+                        .flatMap(log -> LoggedErrors.find(log, timeline, isInIncident))
+                        .toList());
+        LongPredicate isExplained = periodsOf(group(findings, failovers));
         timeline.logs()
                 .forEach(log ->
                         StrayWarnings.find(log, timeline, isExplained).forEach(findings::add));
@@ -97,6 +99,18 @@ public final class IncidentFinder {
                                 topology,
                                 statement -> isUnderstood ? statement : statement.withoutGuess()))
                 .toList();
+    }
+
+    /// Returns a test of whether a time is in or near one of the incidents.
+    private static LongPredicate periodsOf(List<Incident> incidents) {
+        var periods = new TreeMap<Long, Long>();
+        for (Incident incident : incidents)
+            periods.put(
+                    incident.fromMillis() - MAX_GAP_MILLIS, incident.toMillis() + MAX_GAP_MILLIS);
+        return millis -> {
+            Map.Entry<Long, Long> period = periods.floorEntry(millis);
+            return period != null && millis <= period.getValue();
+        };
     }
 
     /// Gives each outage of a cluster to the failure that accounts for it, and returns findings for
@@ -151,6 +165,8 @@ public final class IncidentFinder {
         if (finding.cause() == Cause.CLUSTER_DOWN) return PRECEDENCE.size() + 2;
         if (finding.cause() == Cause.BACKLOG_TOO_SMALL
                 || finding.cause() == Cause.SLOW_DISK
+                || finding.cause() == Cause.FAILED_START
+                || finding.cause() == Cause.DEMOTED
                 || finding.cause() == Cause.DATA_DELETED) return PRECEDENCE.size() + 1;
         int index = PRECEDENCE.indexOf(finding.cause());
         return index >= 0 ? index : PRECEDENCE.size();

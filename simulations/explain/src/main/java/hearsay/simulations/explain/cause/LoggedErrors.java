@@ -15,6 +15,7 @@ import hearsay.simulations.explain.read.NodeLog;
 import hearsay.simulations.explain.read.Printable;
 import hearsay.simulations.explain.read.Signal;
 import java.util.List;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
 /// Finds the causes that a node names in its own log.
@@ -28,6 +29,7 @@ final class LoggedErrors {
 
     // spotless:off
     private static final List<Rule> RULES = List.of(
+            new Rule(Signal.START_FAILED, Cause.FAILED_START, "A new process of %s exited with an error %s, before it served: \"%s\""),
             new Rule(DISK_FULL, Cause.FULL_DISK, "The disk of %s was full, %s. A master refuses writes until it can save again."),
             new Rule(DISK_ERROR, Cause.DISK_ERROR, "%s could not write a file, %s: %s. A master refuses writes until it can save again."),
             new Rule(Signal.SAVE_KILLED, Cause.FAILED_SAVE, "A background save of %s was killed, %s, by signal %s. The kernel sends 9 when memory runs out. After a failed snapshot, a master refuses writes."),
@@ -41,13 +43,21 @@ final class LoggedErrors {
 
     private LoggedErrors() {}
 
-    static Stream<Finding> find(NodeLog log, Timeline timeline) {
+    /// @param isInIncident tests whether a time belongs to an incident with another cause
+    static Stream<Finding> find(NodeLog log, Timeline timeline, LongPredicate isInIncident) {
         Node node = timeline.nodes().of(log);
         return RULES.stream()
                 .flatMap(rule ->
-                        Episodes.of(timeline.in(log, Long.MIN_VALUE, Long.MAX_VALUE, rule.signal()))
-                                .stream()
-                                .map(episode -> describe(rule, node, episode)));
+                        Episodes.describe(
+                                eventsOf(rule.signal(), log, timeline),
+                                isInIncident,
+                                episode -> describe(rule, node, episode)));
+    }
+
+    private static Stream<Event> eventsOf(Signal signal, NodeLog log, Timeline timeline) {
+        return signal == Signal.START_FAILED
+                ? log.failedStarts().stream().flatMap(process -> process.first(signal).stream())
+                : timeline.in(log, Long.MIN_VALUE, Long.MAX_VALUE, signal);
     }
 
     private static Finding describe(Rule rule, Node node, List<Event> episode) {

@@ -222,6 +222,7 @@ final class MissedFailovers {
         return finding(
                 Cause.ELECTION_FAILED,
                 shown(text, started)
+                        .restingOnAbsence(started.process(), started.millis(), to)
                         .citing(Stream.concat(count.stream(), refusal.or(() -> vote).stream())),
                 "cluster-node-timeout");
     }

@@ -1,6 +1,7 @@
 package hearsay.simulations.explain.cause;
 
 import hearsay.simulations.explain.read.Event;
+import hearsay.simulations.explain.read.ProcessLog;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -31,6 +32,25 @@ public record Statement(Certainty certainty, String text, List<Event> evidence) 
         return certainty == Certainty.SUGGESTED
                 ? new Statement(Certainty.CANNOT_TELL, text, evidence)
                 : this;
+    }
+
+    /// Returns a statement that needs a line to be absent from a period. It stays shown only if the
+    /// log is continuous there.
+    Statement restingOnAbsence(ProcessLog process, long fromMillis, long toMillis) {
+        return certainty == Certainty.SHOWN && !process.isContinuous(fromMillis, toMillis)
+                ? new Statement(Certainty.SUGGESTED, text, evidence)
+                : this;
+    }
+
+    /// Returns the statement as undecided, and cites the line that contradicts it.
+    ///
+    /// @param objection a clause that says what the line shows
+    Statement contradictedBy(Event line, String objection) {
+        return new Statement(
+                Certainty.CANNOT_TELL,
+                "The logs disagree. %s But %s.".formatted(text, objection),
+                Stream.concat(evidence.stream().limit(MAX_CITATIONS - 1), Stream.of(line))
+                        .toList());
     }
 
     /// Returns the statement with more evidence.

@@ -42,19 +42,14 @@ final class StrayWarnings {
     static Stream<Finding> find(NodeLog log, Timeline timeline, LongPredicate isExplained) {
         return RULES.stream()
                 .flatMap(rule ->
-                        Episodes.of(
-                                        timeline.in(
-                                                        log,
-                                                        Long.MIN_VALUE,
-                                                        Long.MAX_VALUE,
-                                                        rule.signal())
-                                                .filter(event -> !isExplained.test(event.millis()))
-                                                .filter(event ->
-                                                        !event.is(Signal.CONNECT_FAILED)
-                                                                || event.count()
-                                                                        > HARMLESS_ATTEMPTS))
-                                .stream()
-                                .map(episode -> describe(rule, episode, timeline)));
+                        Episodes.describe(
+                                timeline.in(log, Long.MIN_VALUE, Long.MAX_VALUE, rule.signal())
+                                        .filter(event -> !isExplained.test(event.millis()))
+                                        .filter(event ->
+                                                !event.is(Signal.CONNECT_FAILED)
+                                                        || event.count() > HARMLESS_ATTEMPTS),
+                                isExplained,
+                                episode -> describe(rule, episode, timeline)));
     }
 
     private static Finding describe(Rule rule, List<Event> episode, Timeline timeline) {

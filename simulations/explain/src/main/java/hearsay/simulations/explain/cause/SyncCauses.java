@@ -297,7 +297,11 @@ final class SyncCauses {
                                 done.isPresent() ? Certainty.SHOWN : Certainty.SUGGESTED,
                                 text,
                                 List.of(ready, asked.get()))
-                        .citing(done.stream());
+                        .citing(done.stream())
+                        .restingOnAbsence(
+                                ready.process(),
+                                ready.process().events().getFirst().millis(),
+                                asked.get().millis());
         findings.add(Finding.of(Cause.RETURNED_EMPTY, timeline.writerOf(ready), statement));
     }
 

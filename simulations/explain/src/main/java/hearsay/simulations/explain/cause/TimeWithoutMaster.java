@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 
 /// The time for which a shard had no master.
 ///
+/// A master answers nobody during the save at its shutdown, so that time counts.
+///
 /// A process that ends closes its connections, so its replicas log the moment. Nobody logs when a
 /// master falls silent; that moment is calculated back from its detection, if the timeout is known.
 ///
@@ -36,6 +38,10 @@ public record TimeWithoutMaster(
     private static final long SENTINEL_PING_MILLIS = 1000;
 
     private static final long TICK_MILLIS = 100;
+
+    /// A restart by a supervisor or an operator usually takes less than this.
+    private static final long MAX_UNWATCHED_MILLIS = 300_000;
+
     private static final long SHORTEST_USUAL_TIMEOUT_MILLIS = 1000;
 
     /// The median time, beyond the node timeout, until a small cluster has agreed on a failure.
@@ -106,7 +112,9 @@ public record TimeWithoutMaster(
                 minMillis == maxMillis
                         ? describeExact(
                                 likelyMillis,
-                                isEndShown && timeline.areAligned(first.log(), end.log()),
+                                isEndShown
+                                        && isWatched(failure, first, end)
+                                        && timeline.areAligned(first.log(), end.log()),
                                 first,
                                 end)
                         : Statement.suggested(
@@ -117,6 +125,9 @@ public record TimeWithoutMaster(
                                                 Times.duration(maxMillis)),
                                 first,
                                 end);
+        Statement checked = new CrossCheck(timeline).checkOutage(statement, failure, first, end);
+        if (checked.certainty() == Certainty.CANNOT_TELL)
+            return Optional.of(lowerBound(0, endMillis, checked));
         return Optional.of(
                 new TimeWithoutMaster(
                         minMillis,
@@ -124,6 +135,17 @@ public record TimeWithoutMaster(
                         OptionalLong.of(maxMillis),
                         endMillis,
                         statement));
+    }
+
+    /// A long outage needs a witness with a continuous log. Otherwise a whole run of the master may
+    /// be missing from the input.
+    private static boolean isWatched(Failure failure, Event first, Event end) {
+        return end.millis() - first.millis() <= MAX_UNWATCHED_MILLIS
+                || failure.signs(MASTER_LOST, MASTER_DOWN, DECLARES_FAILED, HEARS_FAILED)
+                        .anyMatch(sign ->
+                                sign.millis() - first.millis() <= MAX_UNWATCHED_MILLIS
+                                        && sign.process()
+                                                .isContinuous(sign.millis(), end.millis()));
     }
 
     private static Statement describeExact(long millis, boolean isShown, Event first, Event end) {
@@ -172,7 +194,9 @@ public record TimeWithoutMaster(
                         : timeouts.nodeTimeoutMillis().orElse(SHORTEST_USUAL_TIMEOUT_MILLIS)
                                 - 2 * TICK_MILLIS;
         Optional<Event> detection = failure.first(MASTER_DOWN, DECLARES_FAILED, HEARS_FAILED);
-        return failure.first(CRASHED, EXITED, MASTER_LOST)
+        return failure.signs(Signal.FINAL_SAVE, CRASHED, EXITED, MASTER_LOST)
+                .filter(exit -> exit.is(MASTER_LOST) || !exit.process().endsDuringStart())
+                .findFirst()
                 .filter(exit ->
                         detection.stream()
                                 .allMatch(detected -> exit.millis() + soonest <= detected.millis()))

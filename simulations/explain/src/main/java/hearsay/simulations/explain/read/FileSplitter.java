@@ -29,12 +29,14 @@ final class FileSplitter {
     private static final long MAX_DISORDER_MILLIS = 1000;
 
     private static final Pattern FORK = Pattern.compile(" started by pid (\\d{1,9})");
+    private static final Pattern OWN_PORT =
+            Pattern.compile("(?: on port |listening socket \\S*:)(\\d{1,5})\\b");
     private static final Pattern KILLED_FOR_MEMORY =
             Pattern.compile("ut of memory: Kill(?:ed)? process (\\d{1,9}) ");
 
     /// Matches the lines of the logo, and the marks around and within an excerpt.
     private static final Pattern DECORATION =
-            Pattern.compile("\\W*|```\\w*|.*(?:[_.`-]{4}|`-\\._|``).*|.*\\b(?:PID|Port): \\d+\\s*");
+            Pattern.compile("\\W*|```\\w*|.*(?:[_.`-]{4}|`-\\._|``).*");
 
     private static final Pattern DAMAGED_LINE =
             Pattern.compile("\\d:[MSCX]\\b|\\d\\d:\\d\\d\\S{0,12} [*#] ");
@@ -46,17 +48,34 @@ final class FileSplitter {
     private static final class Section {
         final ProcessLog.Origin origin;
         final Map<Long, ProcessLog> byPid = new HashMap<>(); // never iterated
+        final Map<Long, ProcessLog> previousByPid = new HashMap<>(); // never iterated
         @Nullable ProcessLog latest;
         @Nullable ProcessLog latestParent;
         long childPid = -1;
         long firstMillis = Long.MAX_VALUE;
 
-        final Map<Long, String> idByPid = new HashMap<>(); // never iterated
+        final Map<String, String> idByPidAndPort = new HashMap<>(); // never iterated
         final Set<String> ids = new HashSet<>(); // never iterated
         private @Nullable LoggedLine lastEvent;
 
         Section(ProcessLog.Origin origin) {
             this.origin = origin;
+        }
+
+        /// In containers, a failed start has the same ID as the process that goes on running.
+        @Nullable ProcessLog writerOf(LoggedLine line) {
+            ProcessLog process = byPid.get(line.pid());
+            if (process == null
+                    || !process.isFailedStart()
+                    || line.millis() - process.lastLine().loggedMillis() <= MAX_DISORDER_MILLIS)
+                return process;
+            return byPid.compute(line.pid(), (pid, failed) -> previousByPid.get(pid));
+        }
+
+        void add(ProcessLog process) {
+            ProcessLog previous = byPid.put(process.pid, process);
+            if (previous != null && !previous.isFailedStart())
+                previousByPid.put(process.pid, previous);
         }
 
         boolean isShippedAgain(LoggedLine line) {
@@ -77,6 +96,8 @@ final class FileSplitter {
     private final List<ProcessLog> processes = new ArrayList<>();
     private final Map<String, Section> sections = new HashMap<>(); // never iterated
     private final Map<String, String> labels = new HashMap<>(); // never iterated
+    private final StartupLogo logo = new StartupLogo();
+    private @Nullable ProcessLog lastWriter;
     private long position;
     private int sectionCount;
     private long previousMillis;
@@ -137,7 +158,7 @@ final class FileSplitter {
         if (message != null && message.signal() == Signal.OWN_ID)
             checkIdentity(section, line, message.values().getFirst(), number);
         title = null;
-        ProcessLog process = section.byPid.get(line.pid());
+        ProcessLog process = section.writerOf(line);
         // The time of a signal handler is in another zone than that of the other lines.
         boolean isHandler = line.clock() == LoggedLine.Clock.UTC_SECONDS;
         boolean isChild =
@@ -156,7 +177,7 @@ final class FileSplitter {
             if (isHandler) return 0;
             process = new ProcessLog(section.origin, line.pid(), source);
             processes.add(process);
-            section.byPid.put(line.pid(), process);
+            section.add(process);
             section.firstMillis = Math.min(section.firstMillis, millis);
             isChild = false;
             added++;
@@ -165,6 +186,9 @@ final class FileSplitter {
         if (isChild || isHandler) process.onChildLine();
         else process.onLine(source);
         if (!isChild) section.latest = process;
+        lastWriter = process;
+        logo.applyTo(process);
+        if (message != null) recordStart(process, message, line);
         Matcher fork = line.text().contains(" started by pid ") ? FORK.matcher(line.text()) : null;
         if (fork != null && fork.find()) {
             section.latestParent = process;
@@ -182,6 +206,14 @@ final class FileSplitter {
                     isWanted.test(millis));
         if (message == null || !isKept(message, millis, isHandler)) return added;
         return added + process.add(message.signal(), message.values(), source);
+    }
+
+    private static void recordStart(ProcessLog process, Message message, LoggedLine line) {
+        process.onMessage(message);
+        if (message.signal() != Signal.READY
+                && (message.signal() != Signal.START_FAILED || process.port().isPresent())) return;
+        Matcher port = OWN_PORT.matcher(line.text());
+        if (port.find()) process.setPort(port.group(1));
     }
 
     /// Log viewers export the newest line first, which would turn effects into causes.
@@ -213,7 +245,11 @@ final class FileSplitter {
 
     /// A node changes its ID only when it has no nodes.conf, or is reset.
     private void checkIdentity(Section section, LoggedLine line, String id, long number) {
-        String previous = section.idByPid.put(line.pid(), id);
+        String port =
+                Optional.ofNullable(section.byPid.get(line.pid()))
+                        .flatMap(ProcessLog::port)
+                        .orElse("");
+        String previous = section.idByPidAndPort.put(line.pid() + ":" + port, id);
         if (previous != null
                 && !previous.equals(id)
                 && line.text().startsWith("Node configuration loaded")
@@ -265,10 +301,21 @@ final class FileSplitter {
                 return true;
         if (process.pid == line.pid() && SummerTime.isStepBack(lastMillis, line.millis()))
             return false;
+        // A start that reuses a process ID cannot precede the lines above it.
+        if (process.pid == line.pid()
+                && isFirstLineOfStart(line)
+                && section.latest.lastLine().loggedMillis() - line.millis() > MAX_DISORDER_MILLIS)
+            return true;
         // A clock that is set back loses seconds, or an hour; a new log starts over.
         return !isOtherProcess
                 && stepBackMillis > MAX_DISORDER_MILLIS
                 && stepBackMillis > (lastMillis - section.firstMillis) / 2;
+    }
+
+    /// Newer servers check the system before they print their banner.
+    private static boolean isFirstLineOfStart(LoggedLine line) {
+        return line.text().startsWith("oO0O")
+                || line.text().startsWith("WARNING Memory overcommit");
     }
 
     /// Most prefixes differ only in the digits of their time, so labels are cached without those.
@@ -294,8 +341,9 @@ final class FileSplitter {
         }
         if (text.contains("ut of memory: Kill")) return readKernelLine(number, text);
         boolean isDamaged = DAMAGED_LINE.matcher(text).find();
-        if (!processes.isEmpty() && (isDamaged || OMISSION.matcher(text).matches()))
-            processes.getLast().markOmission();
+        if (lastWriter != null && (isDamaged || OMISSION.matcher(text).matches()))
+            lastWriter.markOmission();
+        if (logo.read(text)) return 0;
         if (text.length() < 100 && DECORATION.matcher(text).matches()) return 0;
         unknownLines.addOtherText(isDamaged);
         title = text;

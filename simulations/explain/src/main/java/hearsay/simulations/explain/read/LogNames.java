@@ -37,7 +37,14 @@ final class LogNames {
     private static final Pattern POD = Pattern.compile("\\[pod/([^/\\]]+)/([^\\]]+)\\]");
     private static final Pattern TAIL_HEADING = Pattern.compile("==> (.*) <==");
     private static final Pattern PROMPT =
-            Pattern.compile("\\b(?:logs|cat|tail|less)\\b(?: +-\\S+(?: +\\d+)?)* +([^-\\s]\\S*)");
+            Pattern.compile(
+                    "(?:\\b(?:kubectl|k|oc|docker|podman|compose|crictl)\\b.* logs|(?:^|[$#>%`]|sudo) *(?:cat|tail|less))"
+                            + "(?: +-[nc] +\\S+| +-\\S+(?: +\\d+)?)* +(?!of )([^-\\s]\\S*)");
+
+    /// Matches the words before the name in a title such as "Here are the logs of redis-1".
+    private static final Pattern INTRODUCTION =
+            Pattern.compile("(?i)^.*\\b(?:logs?|output|tail) (?:of|from|for|on) (?:the )?");
+
     private static final Pattern PUNCTUATION = Pattern.compile("^[^\\p{L}\\d]+|[^\\p{L}\\d]+$");
 
     private LogNames() {}
@@ -83,7 +90,7 @@ final class LogNames {
             Matcher matcher = pattern.matcher(title);
             if (matcher.find()) return shorten(lastParts(keyOf(matcher.group(1)), 1));
         }
-        String name = trim(title);
+        String name = trim(INTRODUCTION.matcher(title).replaceFirst(""));
         return name.length() > MAX_LENGTH || name.split(" ", -1).length > 4
                 ? ""
                 : Printable.of(name);

@@ -6,11 +6,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// All that one server or Sentinel has logged, over its restarts and rotated files.
 public final class NodeLog {
 
     private final List<ProcessLog> processes = new ArrayList<>();
+    private final List<ProcessLog> failedStarts = new ArrayList<>();
     private final List<Event> events = new ArrayList<>();
     private final SortedSet<String> ids = new TreeSet<>();
     private String port = "";
@@ -29,8 +31,19 @@ public final class NodeLog {
         events.addAll(process.events());
         for (Event event : process.events()) {
             if (event.is(Signal.OWN_ID)) ids.add(event.value(0));
-            if (event.is(Signal.MODE)) port = event.value(1);
         }
+        port = process.port().orElse(port);
+    }
+
+    void addFailedStart(ProcessLog process) {
+        process.assignTo(this);
+        failedStarts.add(process);
+    }
+
+    /// Returns the processes that never listened. They show nothing about the node's state, so they
+    /// are not among its [#processes], except one in a log that has nothing else.
+    public List<ProcessLog> failedStarts() {
+        return Collections.unmodifiableList(failedStarts);
     }
 
     /// Returns a name that no other log has.
@@ -66,7 +79,10 @@ public final class NodeLog {
     }
 
     public long lineCount() {
-        return processes.stream().mapToLong(ProcessLog::lineCount).sum();
+        return Stream.concat(processes.stream(), failedStarts.stream())
+                .distinct()
+                .mapToLong(ProcessLog::lineCount)
+                .sum();
     }
 
     /// Returns what is added to a timestamp of this log to get the time on the common clock.

@@ -22,25 +22,63 @@ final class ProcessJoiner {
     static List<NodeLog> join(List<ProcessLog> processes) {
         var logs = new ArrayList<NodeLog>();
         var byStart = Comparator.comparingLong((ProcessLog log) -> log.firstLine().loggedMillis());
-        for (ProcessLog process : processes.stream().sorted(byStart).toList()) {
+        List<ProcessLog> sorted = processes.stream().sorted(byStart).toList();
+        for (ProcessLog process : sorted) {
+            if (process.isFailedStart()) continue;
             Optional<NodeLog> owner = findOwner(process, logs);
             if (owner.isPresent()) owner.get().add(process);
             else logs.add(new NodeLog(process));
         }
+        for (ProcessLog process : sorted)
+            if (process.isFailedStart()) addFailedStart(process, logs);
         logs.sort(Comparator.comparing(NodeLog::isSentinel).thenComparing(NodeLog::name));
         makeNamesUnique(logs);
         return logs;
     }
 
+    /// A failed start belongs to the only node in its file that may have its port, or else to a log
+    /// of such starts.
+    private static void addFailedStart(ProcessLog process, List<NodeLog> logs) {
+        List<NodeLog> candidates =
+                logs.stream()
+                        .filter(log -> mayShareItsPort(process, log))
+                        .filter(log ->
+                                log.processes().stream()
+                                        .anyMatch(each ->
+                                                each.origin.key().equals(process.origin.key())))
+                        .toList();
+        Optional<NodeLog> owner =
+                candidates.stream()
+                        .filter(log -> candidates.size() == 1 || last(log).isFailedStart())
+                        .findFirst();
+        if (owner.isEmpty()) logs.add(new NodeLog(process));
+        owner.orElseGet(logs::getLast).addFailedStart(process);
+    }
+
+    private static boolean mayShareItsPort(ProcessLog process, NodeLog log) {
+        return process.port().isEmpty()
+                || log.port().isEmpty()
+                || log.port().equals(process.port());
+    }
+
+    /// A node that has lost its configuration creates a new ID on its old port. It never loads
+    /// another ID.
+    private static boolean mayShareItsId(ProcessLog process, NodeLog log) {
+        Event id = process.first(Signal.OWN_ID).orElse(null);
+        if (id == null || log.ids().isEmpty() || log.ids().contains(id.value(0))) return true;
+        return !id.line().text().startsWith("Node configuration loaded")
+                && process.port().isPresent()
+                && log.port().equals(process.port());
+    }
+
     private static Optional<NodeLog> findOwner(ProcessLog process, List<NodeLog> logs) {
         Optional<String> id = process.first(Signal.OWN_ID).map(event -> event.value(0));
-        Optional<String> port = process.first(Signal.MODE).map(event -> event.value(1));
+        Optional<String> port = process.port();
         boolean hasStart = process.first(Signal.STARTED).isPresent();
         List<NodeLog> ended =
                 logs.stream()
                         .filter(log -> log.isSentinel() == process.isSentinel())
-                        .filter(log ->
-                                port.isEmpty() || log.port().orElse(port.get()).equals(port.get()))
+                        .filter(log -> mayShareItsPort(process, log) && mayShareItsId(process, log))
                         .filter(log ->
                                 last(log).lastLine().loggedMillis()
                                         <= process.firstLine().loggedMillis() + MAX_OVERLAP_MILLIS)

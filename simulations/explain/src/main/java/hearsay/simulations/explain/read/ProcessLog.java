@@ -4,8 +4,10 @@ import hearsay.simulations.serverlog.SentinelLine;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// The lines that one process and its children have written to one file.
@@ -31,7 +33,12 @@ public final class ProcessLog {
     private @Nullable NodeLog log;
     private long lineCount;
     private boolean isSentinel;
-    private long omissionAfterLine = -1;
+    private boolean wasReady;
+    private boolean hasStartError;
+    private String port = "";
+
+    /// The timestamps of the lines after which the input shows that some are missing.
+    private final NavigableSet<Long> omissions = new TreeSet<>();
 
     /// The file, or the part of one, that a process has written to.
     ///
@@ -55,13 +62,51 @@ public final class ProcessLog {
         lastLine = line;
     }
 
-    void markOmission() {
-        omissionAfterLine = lastLine.position();
+    /// Records how far the start got, even if its lines are outside the chosen period.
+    void onMessage(Message message) {
+        switch (message.signal()) {
+            case READY, MONITORS -> wasReady = true;
+            case START_FAILED -> hasStartError = true;
+            case MODE -> port = message.values().get(1);
+            default -> {}
+        }
     }
 
-    /// Returns whether the input shows that lines are missing after the last one.
-    public boolean endsInOmission() {
-        return omissionAfterLine == lastLine.position();
+    void setPort(String newPort) {
+        port = newPort;
+    }
+
+    Optional<String> port() {
+        return Optional.of(port).filter(text -> !text.isEmpty());
+    }
+
+    /// Returns whether the process gave up before it listened on its port.
+    public boolean isFailedStart() {
+        return hasStartError && !wasReady;
+    }
+
+    /// Returns whether the log has the start of the process, and ends before it is ready. At the
+    /// level `warning`, a server logs neither its port nor that it is ready.
+    public boolean endsDuringStart() {
+        boolean isBrief = lastLine.loggedMillis() - firstLine.loggedMillis() < ALIVE_GAP_MILLIS;
+        return !wasReady
+                && (isBrief || (!port.isEmpty() && omissions.isEmpty()))
+                && first(Signal.STARTED).isPresent();
+    }
+
+    void markOmission() {
+        omissions.add(lastLine.loggedMillis());
+    }
+
+    /// Returns whether the process has lines at both ends of a period on the common clock, or
+    /// beyond them, and no mark of missing lines between those.
+    public boolean isContinuous(long fromMillis, long toMillis) {
+        long from = fromMillis - log().clockCorrectionMillis();
+        long to = toMillis - log().clockCorrectionMillis();
+        Long omission = omissions.ceiling(from);
+        return firstLine.loggedMillis() <= from
+                && to <= lastLine.loggedMillis()
+                && (omission == null || omission >= to);
     }
 
     /// Drops the events up to a time, because another file has them too. A later one must remain.

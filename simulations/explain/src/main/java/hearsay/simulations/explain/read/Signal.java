@@ -5,6 +5,8 @@ package hearsay.simulations.explain.read;
 public enum Signal {
     // The life of a process.
     STARTED,
+    /// An error that ends a new process before it listens, so another one may be running.
+    START_FAILED,
     /// mode, port
     MODE,
     /// id
@@ -18,6 +20,8 @@ public enum Signal {
     SHUTDOWN,
     /// replicas in sync, replicas
     SHUTDOWN_SYNC,
+    /// The server writes its data before it exits, and answers nobody meanwhile.
+    FINAL_SAVE,
     EXITED,
     SHUTDOWN_FAILED,
     /// A bug report, or an error after which the server exits.

@@ -204,7 +204,12 @@ public final class IncidentPage implements PageData {
                                 .flatMap(Node::log)
                                 .map(NodeLog::name)
                                 .orElse("");
-        boolean isDown = event.is(Signal.EXITED, Signal.CRASHED, Signal.KILLED_FOR_MEMORY);
+        boolean isDown =
+                event.is(
+                        Signal.EXITED,
+                        Signal.CRASHED,
+                        Signal.KILLED_FOR_MEMORY,
+                        Signal.START_FAILED);
         beliefs.recordState(
                 nanos,
                 log.name(),
@@ -255,7 +260,7 @@ public final class IncidentPage implements PageData {
     private static String typeOf(Event event) {
         return switch (event.signal()) {
             case STARTED -> WorldEvent.RESTART;
-            case CRASHED, KILLED_FOR_MEMORY -> WorldEvent.FATAL_ERROR;
+            case CRASHED, KILLED_FOR_MEMORY, START_FAILED -> WorldEvent.FATAL_ERROR;
             case EXITED -> WorldEvent.EXITED;
             case SUSPECTS, MASTER_DOWN, REPLICA_DOWN, SENTINEL_DOWN -> EventNames.SUSPECTS;
             case DECLARES_FAILED, QUORUM_REACHED -> EventNames.FAILED;

@@ -80,7 +80,7 @@ public record NodeState(
             case READY -> isCluster ? Service.STARTING : Service.SERVING;
             case CLUSTER_OK, PROMOTED_BY_COMMAND -> Service.SERVING;
             case CLUSTER_DOWN -> Service.REFUSING;
-            case EXITED, CRASHED, KILLED_FOR_MEMORY -> Service.STOPPED;
+            case EXITED, CRASHED, START_FAILED, KILLED_FOR_MEMORY -> Service.STOPPED;
             default -> service;
         };
     }

@@ -1,0 +1,97 @@
+package hearsay.simulations.explain.cause;
+
+import hearsay.simulations.explain.align.Node;
+import hearsay.simulations.explain.align.Timeline;
+import hearsay.simulations.explain.read.Event;
+import hearsay.simulations.explain.read.Signal;
+import hearsay.simulations.explain.state.NodeState;
+import hearsay.simulations.explain.state.NodeStates;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Finds the masters that a client, and not a Sentinel, has made replicas.
+final class Demotions {
+
+    /// A server logs its new role at most this long before it logs the command.
+    private static final long COMMAND_MILLIS = 200;
+
+    /// Matches a Sentinel's connection. If names are redacted, its transaction identifies it.
+    private static final Pattern SENTINEL = Pattern.compile("name=sentinel-|redacted.* cmd=exec");
+
+    private final Timeline timeline;
+    private final NodeStates states;
+
+    private Demotions(Timeline timeline, NodeStates states) {
+        this.timeline = timeline;
+        this.states = states;
+    }
+
+    static Stream<Finding> find(Timeline timeline, NodeStates states) {
+        var demotions = new Demotions(timeline, states);
+        return timeline.all(Signal.FOLLOWS_BY_COMMAND)
+                .filter(order -> !SENTINEL.matcher(order.value(1)).find())
+                .filter(demotions::wasMasterInUse)
+                .flatMap(order -> demotions.describe(order).stream());
+    }
+
+    /// The same command sets up a new replica, which has neither replicas nor a history.
+    private boolean wasMasterInUse(Event order) {
+        long before = order.millis() - COMMAND_MILLIS;
+        boolean wasMaster =
+                states.before(timeline.writerOf(order), before)
+                        .map(state -> state.role() == NodeState.Role.MASTER)
+                        .orElseGet(() ->
+                                timeline.in(
+                                                order.log(),
+                                                before,
+                                                order.millis(),
+                                                Signal.ROLE_CHANGED)
+                                        .findAny()
+                                        .isPresent());
+        boolean hasLed =
+                timeline.lastIn(
+                                order.log(),
+                                order.millis(),
+                                Signal.PROMOTED_BY_COMMAND,
+                                Signal.SYNC_ASKED,
+                                Signal.STARTED)
+                        .filter(event -> !event.is(Signal.STARTED))
+                        .isPresent();
+        return wasMaster
+                && (hasLed
+                        || next(order, Signal.SYNC_REQUESTED)
+                                .filter(request -> request.number(1) > 1)
+                                .isPresent());
+    }
+
+    private Optional<Finding> describe(Event order) {
+        Optional<Event> sync = next(order, Signal.PARTIAL_SYNC, Signal.SYNC_DONE);
+        // After a partial sync, the new master has all of its writes.
+        if (sync.isPresent() && sync.get().is(Signal.PARTIAL_SYNC)) return Optional.empty();
+        Node node = timeline.writerOf(order);
+        String text =
+                "A client made the master %s a replica of %s at %s."
+                        .formatted(node, timeline.subjectOf(order), Times.of(order));
+        if (sync.isPresent())
+            text += " A full sync replaced its data, which undid any write that only it had.";
+        return Optional.of(
+                Finding.of(
+                        Cause.DEMOTED, node, Statement.shown(text, order).citing(sync.stream())));
+    }
+
+    /// Returns the first of some events while an order is in force.
+    private Optional<Event> next(Event order, Signal... signals) {
+        long until =
+                timeline.firstIn(
+                                order.log(),
+                                order.millis() + 1,
+                                Signal.FOLLOWS_BY_COMMAND,
+                                Signal.PROMOTED_BY_COMMAND,
+                                Signal.STARTED)
+                        .map(Event::millis)
+                        .orElse(Long.MAX_VALUE);
+        return timeline.firstIn(order.log(), order.millis(), signals)
+                .filter(event -> event.millis() <= until);
+    }
+}
