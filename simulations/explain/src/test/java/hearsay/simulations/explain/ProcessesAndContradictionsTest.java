@@ -145,6 +145,22 @@ class ProcessesAndContradictionsTest {
     }
 
     @Test
+    void cluster_reset_contradicts_a_partition() {
+        String id = "a".repeat(40);
+        String reset =
+                at("1:M", 0, "Node configuration loaded, I'm " + id)
+                        + at(
+                                "1:M",
+                                60,
+                                "Node hard reset, now I'm " + "b".repeat(40),
+                                "Cluster state changed: fail");
+        String peer =
+                at("1:M", 61, "Marking node %s () as failing (quorum reached).".formatted(id));
+        assertThat(textOf(explain(reset, peer)))
+                .containsPattern("cannot tell .* partition.* was reset");
+    }
+
+    @Test
     void late_win_contradicts_a_lost_election() {
         String replica =
                 losesMaster(0)

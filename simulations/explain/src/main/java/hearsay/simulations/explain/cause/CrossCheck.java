@@ -29,6 +29,13 @@ final class CrossCheck {
         Statement statement = finding.statement();
         if (statement.certainty() == Certainty.CANNOT_TELL) return finding;
         Event basis = statement.evidence().getFirst();
+        if (finding.cause() == Cause.PARTITION)
+            return finding.with(
+                    dispute(
+                            statement,
+                            findReset(basis),
+                            "%s was reset at %s, which looks the same"),
+                    finding.scenario());
         Statement checked =
                 switch (basis.signal()) {
                     case CRASHED, KILLED_FOR_MEMORY ->
@@ -151,6 +158,18 @@ final class CrossCheck {
                 .flatMap(log -> timeline.firstIn(log, sign.millis() + MARGIN_MILLIS))
                 .filter(next ->
                         next.process().isContinuous(sign.millis() - MARGIN_MILLIS, next.millis()));
+    }
+
+    /// After CLUSTER RESET, a node has no peers and reports that its cluster is down.
+    private Optional<Event> findReset(Event down) {
+        return timeline.in(
+                        down.log(),
+                        down.millis() - MARGIN_MILLIS,
+                        down.millis(),
+                        Signal.OWN_ID,
+                        Signal.ROLE_CHANGED)
+                .filter(event -> event.line().text().matches("(Node hard|Cluster) reset.*"))
+                .findFirst();
     }
 
     private Optional<Event> findLateWin(Event started) {
