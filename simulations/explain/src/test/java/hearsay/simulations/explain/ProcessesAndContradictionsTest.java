@@ -161,6 +161,15 @@ class ProcessesAndContradictionsTest {
     }
 
     @Test
+    void lost_connection_without_a_refusal_does_not_show_when_the_outage_began() {
+        String replica =
+                at("1:S", 60, "Connection with master lost.", CONNECTING)
+                        + at("1:M", 61, "MASTER MODE enabled");
+        assertThat(textOf(explain(start(1, 0) + start(2, 62), replica)))
+                .containsPattern("suggested .* no master");
+    }
+
+    @Test
     void late_win_contradicts_a_lost_election() {
         String replica =
                 losesMaster(0)

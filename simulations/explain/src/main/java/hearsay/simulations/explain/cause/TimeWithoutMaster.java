@@ -113,6 +113,7 @@ public record TimeWithoutMaster(
                         ? describeExact(
                                 likelyMillis,
                                 isEndShown
+                                        && isMomentOfExit(first, timeline)
                                         && isWatched(failure, first, end)
                                         && timeline.areAligned(first.log(), end.log()),
                                 first,
@@ -135,6 +136,18 @@ public record TimeWithoutMaster(
                         OptionalLong.of(maxMillis),
                         endMillis,
                         statement));
+    }
+
+    /// After a power cut, a connection breaks only later, as when the machine is back. A refusal
+    /// that follows at once shows that the machine was up.
+    private static boolean isMomentOfExit(Event first, Timeline timeline) {
+        return !first.is(MASTER_LOST)
+                || timeline.in(
+                                first.log(),
+                                first.millis(),
+                                first.millis() + TICK_MILLIS,
+                                Signal.CONNECT_FAILED)
+                        .anyMatch(FailureFinder::isRefusal);
     }
 
     /// A long outage needs a witness with a continuous log. Otherwise a whole run of the master may
