@@ -118,8 +118,8 @@ public final class SearchCommand implements Callable<Integer> {
 
     @Option(
             names = "--set",
-            paramLabel = "rules=CLASS",
-            description = "Searches the model with your changes to the protocol.")
+            paramLabel = "KEY=VALUE",
+            description = "With rules=CLASS, searches the model with your protocol rules.")
     private Map<String, String> settings = new LinkedHashMap<>();
 
     @Mixin private ClassPathOption classPath = new ClassPathOption();
