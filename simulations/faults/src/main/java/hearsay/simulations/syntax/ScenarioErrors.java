@@ -24,7 +24,10 @@ public final class ScenarioErrors {
     }
 
     public void add(ConfigOrigin origin, String text) {
-        var error = new BadStory.Mistake(fileName(origin), Math.max(0, origin.lineNumber()), text);
+        String where = fileName(origin);
+        var error =
+                new BadStory.Mistake(
+                        where, Math.max(0, origin.lineNumber()), withoutRepeatedKey(where, text));
         if (!errors.contains(error)) errors.add(error);
     }
 
@@ -48,6 +51,12 @@ public final class ScenarioErrors {
     /// @throws BadStory if any error was collected
     public void throwIfAny() {
         if (!errors.isEmpty()) throw new BadStory(errors);
+    }
+
+    /// Removes the key from the start of a message if its option, such as `--set rules`, names it.
+    private static String withoutRepeatedKey(String where, String text) {
+        String[] parts = text.split(": ", 2);
+        return parts.length == 2 && where.equals("--set " + parts[0]) ? parts[1] : text;
     }
 
     /// Returns the file name. An origin's description is the file name, a colon and the line.
