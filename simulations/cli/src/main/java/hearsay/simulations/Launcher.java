@@ -4,6 +4,7 @@ import hearsay.node.log.LibraryLog;
 import hearsay.simulations.claim.ClaimsCommand;
 import hearsay.simulations.clients.ClientsCommand;
 import hearsay.simulations.console.CommandFailedException;
+import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.experiment.ExperimentCommand;
 import hearsay.simulations.explain.ExplainCommand;
@@ -144,7 +145,9 @@ public final class Launcher {
         int exitCode = CommandFailedException.INTERNAL_ERROR;
         try {
             LibraryLog.begin();
-            exitCode = commandLineFor(arguments).execute(arguments);
+            CommandLine root = commandLineFor(arguments);
+            keepUserOutputOutOfJson(root, List.of(arguments));
+            exitCode = root.execute(arguments);
         } catch (OutOfMemoryError e) {
             // Commands that launch nodes pass HEARSAY_JAVA_OPTS on, and do not use it themselves.
             String variable = System.getProperty("hearsay.options.variable", "_JAVA_OPTIONS");
@@ -157,6 +160,15 @@ public final class Launcher {
             // read as "unsafe" or "invariant violated".
             exit(exitCode, arguments);
         }
+    }
+
+    /// Redirects what a user's classes print to standard error, if standard output is for JSON.
+    private static void keepUserOutputOutOfJson(CommandLine root, List<String> arguments) {
+        if (!arguments.contains(JsonOption.NAME)
+                || arguments.stream().noneMatch(word -> word.startsWith("--class-path"))) return;
+        // This binds all subcommands to the original stream.
+        root.setOut(root.getOut());
+        System.setOut(System.err);
     }
 
     /// System.exit searches all jars for a logging provider, which takes a tenth of a short
