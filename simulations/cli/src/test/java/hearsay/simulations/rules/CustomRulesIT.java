@@ -131,7 +131,7 @@ full-pause        | hearsay-rules=full-pause
     void invalid_rules_end_the_command(String rules, String message) {
         run(64, SIM + " --seeds 1 --set rules=" + rules);
 
-        assertThat(output).contains(message);
+        assertThat(output).contains(message).doesNotContain("rules: rules:");
     }
 
     @Test
@@ -167,6 +167,35 @@ full-pause        | hearsay-rules=full-pause
         assertThat(output).contains("were never consulted");
         run(0, "check protocol epoch/bump election/old-master-follows --set rules=my.Fast");
         assertThat(output).contains("1 passed, 1 not applicable");
+    }
+
+    @Test
+    void consulted_method_does_not_hide_an_untested_one() throws IOException {
+        classes = directory.resolve("classes");
+        String body =
+                "public int gossipCount(int nodes, int standard) { return standard; }"
+                        + "public long sentinelPingPeriodMillis(long standard) { return standard; }";
+        RulesCompiler.compile(classes, Map.of("Both", body));
+
+        run(0, "check protocol epoch/bump --set rules=my.Both");
+        assertThat(output).contains("Warning: no run consulted sentinelPingPeriodMillis, so");
+        run(0, "check protocol epoch/bump sentinel/ckquorum-counts-the-quorum --set rules=my.Both");
+        assertThat(output).doesNotContain("Warning");
+        run(0, "search --runs 1 --json --set rules=my.Both --out", directory.resolve("search"));
+        assertThat(output).containsPattern("\"warnings\": ?\\[\\s*\"Warning: no run consulted");
+    }
+
+    @Test
+    void resumed_search_remembers_that_it_has_consulted_the_rules() throws IOException {
+        classes = directory.resolve("classes");
+        RulesCompiler.compile(
+                classes,
+                Map.of(
+                        "Gossip",
+                        "public int gossipCount(int nodes, int standard) { return standard; }"));
+
+        run(0, "search --runs 1 --set rules=my.Gossip --out", directory.resolve("search"));
+        run(0, "search --for 1ns --set rules=my.Gossip --out", directory.resolve("search"));
     }
 
     @Test

@@ -29,12 +29,33 @@ final class Journal {
     /// @param millis the time that the search has run, over all its interruptions
     /// @param trial of a run that had a symptom, reduced to the steps of its [Trigger]
     /// @param notJudged why a run could not be judged
+    /// @param consultedRules the methods of the user's rules that a run has called
     record Line(
             long runCount,
             long millis,
             Optional<Trial> trial,
             Optional<Symptom> symptom,
-            Optional<String> notJudged) {
+            Optional<String> notJudged,
+            List<String> consultedRules) {
+
+        Line(long runCount, long millis, List<String> consultedRules) {
+            this(
+                    runCount,
+                    millis,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    consultedRules);
+        }
+
+        Line(
+                long runCount,
+                long millis,
+                Optional<Trial> trial,
+                Optional<Symptom> symptom,
+                Optional<String> notJudged) {
+            this(runCount, millis, trial, symptom, notJudged, List.of());
+        }
 
         Line(long runCount, long millis, Optional<Trial> trial, Optional<Symptom> symptom) {
             this(runCount, millis, trial, symptom, Optional.empty());
@@ -103,6 +124,7 @@ final class Journal {
         var json = new JsonObject().put("runs", line.runCount()).put("millis", line.millis());
         line.trial().ifPresent(trial -> json.put("trial", toJson(trial)));
         line.notJudged().ifPresent(reason -> json.put("notJudged", reason));
+        if (!line.consultedRules().isEmpty()) json.put("consultedRules", line.consultedRules());
         line.symptom()
                 .ifPresent(symptom ->
                         json.put("invariant", symptom.invariant()).put("symptom", symptom.text()));
@@ -126,7 +148,8 @@ final class Journal {
                         : Optional.empty(),
                 json.hasPath("notJudged")
                         ? Optional.of(json.getString("notJudged"))
-                        : Optional.empty());
+                        : Optional.empty(),
+                json.hasPath("consultedRules") ? json.getStringList("consultedRules") : List.of());
     }
 
     private static JsonObject toJson(Trial trial) {

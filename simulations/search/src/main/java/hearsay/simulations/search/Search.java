@@ -4,7 +4,6 @@ import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.check.Invariant;
 import hearsay.simulations.check.InvariantResult;
-import hearsay.simulations.check.MetricId;
 import hearsay.simulations.runner.Exploration;
 import hearsay.simulations.runner.LocalExplorer;
 import hearsay.simulations.runner.SeedResult;
@@ -28,6 +27,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -59,12 +59,12 @@ final class Search implements Exploration {
     private final Set<Path> examplesInProgress = new HashSet<>(); // never iterated
     private final Map<Long, Run> started = new HashMap<>(); // never iterated
     private final Queue<Run> repeats = new ArrayDeque<>();
+    private final Set<String> consultedRules = new TreeSet<>();
     private final TrialGenerator generator;
     private final long earlierMillis;
     private long probeCount;
     private long trialCount;
     private long reportedMillis;
-    private boolean hasConsultedRules;
 
     /// @param earlier the lines of the journal from before an interruption
     Search(
@@ -84,6 +84,7 @@ final class Search implements Exploration {
         this.realTime = realTime;
         this.progress = progress;
         for (Journal.Line line : earlier) {
+            consultedRules.addAll(line.consultedRules());
             line.notJudged().ifPresent(reason -> failures.merge(reason, 1, Integer::sum));
             // A folder is missing if its shrinking was interrupted, or if fewer were asked for.
             Optional<Tally.Finding> finding = tally.add(line);
@@ -113,9 +114,13 @@ final class Search implements Exploration {
         List<String> gaps = new ArrayList<>(failures.keySet());
         if (tally.runCount() == 0)
             gaps.add("No run was completed. Give the search more time with --for.");
-        else if (!hasConsultedRules && failures.isEmpty())
+        else if (consultedRules.isEmpty() && failures.isEmpty())
             rules.map(RulesPlan::neverConsulted).ifPresent(gaps::add);
         return Verdict.of(violations, gaps);
+    }
+
+    synchronized List<String> warnings() {
+        return rules.flatMap(each -> each.untestedWarning(consultedRules)).stream().toList();
     }
 
     Tally tally() {
@@ -167,7 +172,9 @@ final class Search implements Exploration {
     }
 
     private synchronized Run take(SeedResult result) {
-        hasConsultedRules |= MetricId.RULE_CALLS.find(result.metrics()).orElse(0) > 0;
+        List<String> consulted = rules.map(result::consultedRules).orElse(List.of());
+        if (consultedRules.addAll(consulted))
+            journal.append(new Journal.Line(tally.runCount(), millis(), consulted));
         return Objects.requireNonNull(started.remove(result.seed()));
     }
 

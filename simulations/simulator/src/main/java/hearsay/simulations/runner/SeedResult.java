@@ -8,6 +8,7 @@ import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.world.RulesPlan;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,13 +27,18 @@ public record SeedResult(
         long durationNanos,
         Optional<RunSummary> runSummary) {
 
+    /// A probe has no summary. Its only metrics name the user's rules that it has consulted.
     static SeedResult ofProbe(long number, RunResult result) {
+        List<String> consulted =
+                result.scenario()
+                        .world()
+                        .rules()
+                        .map(rules -> consultedRules(rules, result.metrics(), result.caveats()))
+                        .orElse(List.of());
         return new SeedResult(
                 number,
                 failedVerdictsOf(result),
-                result.metrics().stream()
-                        .filter(metric -> metric.name().equals(MetricId.RULE_CALLS.name()))
-                        .toList(),
+                consulted.stream().map(rule -> Metric.count(rule, 1)).toList(),
                 result.hash(),
                 result.nanos(),
                 Optional.empty());
@@ -42,6 +48,22 @@ public record SeedResult(
     /// of the campaign instead, and returns its summary.
     public boolean isOfCompletedProbe() {
         return durationNanos > 0 && runSummary.isEmpty();
+    }
+
+    /// Returns the names of the overridden methods that the run has called.
+    public List<String> consultedRules(RulesPlan rules) {
+        if (isOfCompletedProbe()) return metrics.stream().map(Metric::name).toList();
+        return runSummary
+                .map(summary -> consultedRules(rules, metrics, summary.caveats()))
+                .orElse(List.of());
+    }
+
+    private static List<String> consultedRules(
+            RulesPlan rules, List<Metric> metrics, List<String> caveats) {
+        if (MetricId.RULE_CALLS.find(metrics).orElse(0) == 0) return List.of();
+        return rules.rulesClass().overrides().stream()
+                .filter(rule -> !caveats.contains(rules.caveatAbout(rule)))
+                .toList();
     }
 
     private static List<InvariantResult> failedVerdictsOf(RunResult result) {

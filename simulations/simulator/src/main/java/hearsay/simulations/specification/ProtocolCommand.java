@@ -250,7 +250,13 @@ public final class ProtocolCommand implements Callable<Integer> {
                 RuleTable.hasNoRun(rows)
                         ? Verdict.of(List.of(), List.of(RuleTable.whyNoRun(rows)))
                         : results.verdict();
-        var table = new RuleTable(servers, rows, verdict, command(arguments.stream()));
+        var table =
+                new RuleTable(
+                        servers,
+                        rows,
+                        verdict,
+                        command(arguments.stream()),
+                        RuleRuns.untestedRuleWarnings(runs));
         return baseline == null ? table : table.judgedByBaseline();
     }
 

@@ -4,7 +4,6 @@ import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.check.InvariantResult;
-import hearsay.simulations.check.MetricId;
 import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.limit.Limit;
 import hearsay.simulations.runner.LocalSeedRunner;
@@ -21,10 +20,15 @@ import hearsay.simulations.world.RulesPlan;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 
 /// The runs of one test on one server. A failure that the test marks as known does not count
 /// against its verdict.
@@ -37,7 +41,7 @@ public final class RuleRuns {
     private final boolean needsDiagram;
     private final SortedMap<Long, RuleResult> runs = new ConcurrentSkipListMap<>();
     private final CheckCounts counts = new CheckCounts();
-    private volatile boolean hasConsultedRules;
+    private final Set<String> consultedRules = new ConcurrentSkipListSet<>();
 
     /// @throws hearsay.simulations.story.BadStory if the test cannot run on the server
     public RuleRuns(Scenario test, TestedServer server, SeedRange seeds, boolean needsDiagram) {
@@ -65,8 +69,8 @@ public final class RuleRuns {
             return new SeedResult(seed, List.of(), List.of(), 0, 0, Optional.empty());
         try {
             RunResult run = excuseUnusedRules(ScenarioRun.of(scenario, seed));
-            if (MetricId.RULE_CALLS.find(run.metrics()).orElse(0) > 0) hasConsultedRules = true;
             SeedResult summary = SeedResult.of(run);
+            scenario.world().rules().map(summary::consultedRules).ifPresent(consultedRules::addAll);
             RuleResult result = RuleResult.of(run, summary.verdict(), server.releaseIn(scenario));
             counts.add(run, result.status());
             runs.put(
@@ -79,6 +83,21 @@ public final class RuleRuns {
                     seed, new RuleResult(Status.CANNOT_TELL, seed, String.valueOf(e.getMessage())));
             return LocalSeedRunner.failed(seed, e);
         }
+    }
+
+    /// Returns a warning for each class of rules with methods that none of the tests has called.
+    static List<String> untestedRuleWarnings(List<RuleRuns> tests) {
+        Map<RulesPlan, Set<String>> consulted = new LinkedHashMap<>();
+        for (RuleRuns test : tests) {
+            Optional<RulesPlan> rules = test.scenario.world().rules();
+            if (rules.isPresent())
+                consulted
+                        .computeIfAbsent(rules.get(), unused -> new TreeSet<>())
+                        .addAll(test.consultedRules);
+        }
+        return consulted.entrySet().stream()
+                .flatMap(entry -> entry.getKey().untestedWarning(entry.getValue()).stream())
+                .toList();
     }
 
     /// Most tests have nothing to do with a given rule, which does not make them inconclusive.
@@ -104,7 +123,7 @@ public final class RuleRuns {
             return new RuleResult(Status.NOT_APPLICABLE, seeds.from(), unmet.get().describe());
         Verdict verdict = results.verdict();
         Optional<RulesPlan> rules = scenario.world().rules();
-        if (rules.isPresent() && !hasConsultedRules && verdict.outcome() == Outcome.PASSED)
+        if (rules.isPresent() && consultedRules.isEmpty() && verdict.outcome() == Outcome.PASSED)
             return new RuleResult(
                     Status.NOT_APPLICABLE, seeds.from(), rules.get().neverConsulted());
         RuleResult worst = shownSeed.map(runs::get).orElseGet(() -> worstRunOf(results));

@@ -23,7 +23,13 @@ import java.util.stream.Stream;
 /// The results of all tests on all servers.
 ///
 /// @param command repeats them
-record RuleTable(List<ServerColumn> servers, List<Row> rows, Verdict verdict, String command)
+/// @param ruleWarnings name the methods of a user's rules that no test has called
+record RuleTable(
+        List<ServerColumn> servers,
+        List<Row> rows,
+        Verdict verdict,
+        String command,
+        List<String> ruleWarnings)
         implements PageData {
 
     /// @param ranOn the server, or the version of the model
@@ -141,7 +147,7 @@ record RuleTable(List<ServerColumn> servers, List<Row> rows, Verdict verdict, St
                 else if (cell.outcome() != Outcome.PASSED) gaps.add(text);
             }
         }
-        return new RuleTable(servers, rows, Verdict.of(regressions, gaps), command);
+        return new RuleTable(servers, rows, Verdict.of(regressions, gaps), command, ruleWarnings);
     }
 
     Stream<Cell> cellsOf(int server) {
@@ -149,7 +155,8 @@ record RuleTable(List<ServerColumn> servers, List<Row> rows, Verdict verdict, St
     }
 
     List<String> warnings() {
-        return servers.stream().flatMap(server -> server.warning().stream()).toList();
+        var serverWarnings = servers.stream().flatMap(server -> server.warning().stream());
+        return Stream.concat(serverWarnings, ruleWarnings.stream()).toList();
     }
 
     List<JsonObject> sources() {

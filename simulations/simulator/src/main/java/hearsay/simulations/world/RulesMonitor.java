@@ -47,9 +47,7 @@ public final class RulesMonitor {
     /// Returns a sentence for each rule that a run with other calls did not try.
     List<String> caveats() {
         if (callCount == 0) return List.of();
-        return unconsulted.stream()
-                .map(rule -> "A run never consulted %s of the rules %s.".formatted(rule, plan))
-                .toList();
+        return unconsulted.stream().map(plan::caveatAbout).toList();
     }
 
     /// Creates the rules of a process that is starting.

@@ -2,6 +2,7 @@ package hearsay.simulations.world;
 
 import hearsay.gossip.rules.RuleName;
 import hearsay.simulations.story.BadStory;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -57,6 +58,21 @@ public record RulesPlan(RulesClass rulesClass, List<String> targets) {
     public String neverConsulted() {
         return "The rules %s were never consulted: no node or Sentinel that follows them needed %s."
                 .formatted(this, String.join(" or ", rulesClass.overrides()));
+    }
+
+    /// Returns the caveat of a run that called the class, but not this method.
+    public String caveatAbout(String rule) {
+        return "A run never consulted %s of the rules %s.".formatted(rule, this);
+    }
+
+    /// Returns a warning if all runs together have called only some methods of the class.
+    public Optional<String> untestedWarning(Collection<String> consulted) {
+        List<String> untested =
+                rulesClass.overrides().stream().filter(rule -> !consulted.contains(rule)).toList();
+        if (consulted.isEmpty() || untested.isEmpty()) return Optional.empty();
+        return Optional.of(
+                "Warning: no run consulted %s, so the rules %s are only partly tested."
+                        .formatted(String.join(" or ", untested), this));
     }
 
     /// Returns the text that [#parse] reads.

@@ -36,6 +36,33 @@ class PackagedRulesIT {
         }
     }
 
+    static class AlsoForSentinels extends FastElection {
+        @Override
+        public long sentinelPingPeriodMillis(long standard) {
+            return standard;
+        }
+    }
+
+    @Test
+    void untested_method_is_a_warning() {
+        var results =
+                Experiment.of("failover-time")
+                        .set("rules", AlsoForSentinels.class.getName())
+                        .seeds(1)
+                        .run();
+
+        assertThat(results.warnings())
+                .singleElement()
+                .asString()
+                .contains("no run consulted sentinelPingPeriodMillis, so");
+    }
+
+    @Test
+    void error_names_its_setting_once() {
+        assertThatThrownBy(Experiment.of("calm").set("rules", "my.Missing")::run)
+                .hasMessageStartingWith("set rules: there is no class");
+    }
+
     @Test
     void sweep_compares_rules() {
         var results = Experiment.of("failover-time").sweep("rules", "redis", FAST).seeds(2).run();

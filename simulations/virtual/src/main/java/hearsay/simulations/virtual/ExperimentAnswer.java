@@ -27,6 +27,7 @@ import hearsay.simulations.runner.Variant;
 import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.specification.RuleResult;
 import hearsay.simulations.statistics.Sample;
+import hearsay.simulations.world.RulesPlan;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -35,6 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 
@@ -106,6 +108,7 @@ record ExperimentAnswer(
         List<String> warnings = new ArrayList<>(new SweepFindings(results).warnings());
         for (VariantResults point : results.variants()) {
             String prefix = point.label().isEmpty() ? "" : point.label() + ": ";
+            untestedRuleWarning(point).map(prefix::concat).ifPresent(warnings::add);
             for (LimitResult limit : point.verdict().limits())
                 if (limit.warning().isPresent())
                     warnings.add(prefix + String.join(" ", limit.sentences()));
@@ -116,6 +119,14 @@ record ExperimentAnswer(
         }
         knownFailure().ifPresent(warnings::add);
         return warnings;
+    }
+
+    private static Optional<String> untestedRuleWarning(VariantResults point) {
+        Optional<RulesPlan> rules = point.scenario().world().rules();
+        if (rules.isEmpty()) return Optional.empty();
+        var consulted = new TreeSet<String>();
+        point.runs().forEach(run -> consulted.addAll(run.consultedRules(rules.get())));
+        return rules.get().untestedWarning(consulted);
     }
 
     @Override
