@@ -99,6 +99,14 @@ faults = [
     }
 
     @Test
+    void heading_does_not_repeat_the_model_for_each_class() {
+        run(0, SIM + " --seeds 1 --sweep rules=my.Fast,my.Fast@7003");
+
+        assertThat(output)
+                .contains("on the model of redis-7.2 with the rules my.Fast, my.Fast@7003");
+    }
+
+    @Test
     void voting_twice_fails_the_specification_and_violates_an_invariant() {
         run(1, "check protocol election/one-vote-per-epoch --set rules=my.VoteTwice");
 

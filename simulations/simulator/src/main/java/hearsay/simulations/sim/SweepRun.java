@@ -10,6 +10,7 @@ import hearsay.simulations.report.SweepReport;
 import hearsay.simulations.runner.Results;
 import hearsay.simulations.runner.Variant;
 import hearsay.simulations.story.BadStory;
+import hearsay.simulations.world.WorldPlan;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -43,11 +44,11 @@ public record SweepRun(
         var report = new SweepReport(results, commandOf, command());
         PrintWriter out = spec.commandLine().getOut();
         String servers =
-                variants.stream()
-                        .filter(Variant::isInVirtualTime)
-                        .map(variant -> variant.scenario().world().describeServers())
-                        .distinct()
-                        .collect(Collectors.joining(" and "));
+                WorldPlan.describeServers(
+                        variants.stream()
+                                .filter(Variant::isInVirtualTime)
+                                .map(variant -> variant.scenario().world())
+                                .toList());
         out.printf(
                 "%s, seeds %s at each of %s%s%n%n%s",
                 report.title(),

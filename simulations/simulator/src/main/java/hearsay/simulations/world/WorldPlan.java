@@ -17,13 +17,17 @@ import hearsay.simulations.status.Observer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// The initial state of a world: a formed cluster with all nodes up.
@@ -217,10 +221,29 @@ public record WorldPlan(
 
     /// Names what the nodes run, such as `the model of redis-7.2` or `Valkey 9.1.0`.
     public String describeServers() {
+        return describePrograms() + describeRules();
+    }
+
+    /// Names what several worlds run, and lists the rules of equal servers together.
+    public static String describeServers(List<WorldPlan> worlds) {
+        Map<String, Set<String>> rulesByPrefix = new LinkedHashMap<>();
+        for (WorldPlan world : worlds) {
+            String prefix =
+                    world.describePrograms()
+                            + (world.rules().isPresent() ? " with the rules " : "");
+            Set<String> names =
+                    rulesByPrefix.computeIfAbsent(prefix, unused -> new LinkedHashSet<>());
+            world.rules().ifPresent(rules -> names.add(rules.toString()));
+        }
+        return rulesByPrefix.entrySet().stream()
+                .map(entry -> entry.getKey() + String.join(", ", entry.getValue()))
+                .collect(Collectors.joining(" and "));
+    }
+
+    private String describePrograms() {
         return String.join(" and ", servers().describe())
                         .replace("the model", "the model of " + modelVersion())
-                + describeOwnServers()
-                + describeRules();
+                + describeOwnServers();
     }
 
     /// Names a user's rules, as in ` with the rules my.Rules`; "" if there are none.

@@ -28,6 +28,7 @@ import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.specification.RuleResult;
 import hearsay.simulations.statistics.Sample;
 import hearsay.simulations.world.RulesPlan;
+import hearsay.simulations.world.WorldPlan;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -61,10 +62,8 @@ record ExperimentAnswer(
     public String text() {
         Variant first = results.first().variant();
         String servers =
-                results.variants().stream()
-                        .map(each -> each.scenario().world().describeServers())
-                        .distinct()
-                        .collect(Collectors.joining(" and "));
+                WorldPlan.describeServers(
+                        results.variants().stream().map(each -> each.scenario().world()).toList());
         String heading =
                 "%s, seeds %s, on %s: %s\n"
                         .formatted(
