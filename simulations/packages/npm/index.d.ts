@@ -150,6 +150,8 @@ export interface Group extends Address {
   call(command: (string | number)[], target?: Target, options?: { database?: number }): Promise<Reply>;
   /** Returns why a test may pass without having tested its application. The fixtures report them. */
   doubts(): Promise<Doubt[]>;
+  /** Returns the doubts that a correct test may have too. The fixtures report them as warnings. */
+  caveats(): Promise<Doubt[]>;
   /** Lets the current test pass despite this group's doubts of one name, such as `"unseen-attempt"`. */
   acceptDoubt(name: string): void;
 

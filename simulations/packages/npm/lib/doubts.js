@@ -1,5 +1,5 @@
 // Reports that a test has passed, but may not have tested its application. Each doubt is reported once.
-const { DoubtfulPassError } = require("./errors.js");
+const { DoubtfulPassError, listDoubts } = require("./errors.js");
 const { isStrict, isStrictRequested } = require("./strictness.js");
 
 /** @import { Doubt, Group } from "../index.js" */
@@ -21,15 +21,38 @@ const accepted = new Map();
  * @param {(text: string) => void} [warn]
  */
 function reportDoubts(group, doubts, warn = console.warn) {
-  const known = reported.get(group) ?? new Set();
-  const fresh = doubts.filter((doubt) => !known.has(JSON.stringify(doubt)));
-  if (fresh.length === 0 || excused.has(group) || !isStrict()) return;
-  reported.set(group, new Set([...known, ...fresh.map((doubt) => JSON.stringify(doubt))]));
-  const unaccepted = fresh.filter((doubt) => !isAccepted(group, doubt));
+  const unaccepted = takeUnaccepted(group, doubts);
   if (unaccepted.length === 0) return;
   const error = new DoubtfulPassError(unaccepted);
   if (isStrictRequested()) throw error;
   warn(`Hearsay warning: ${error.message}\nTo make this an error, set HEARSAY_STRICT=true.`);
+}
+
+/**
+ * Warns, even if HEARSAY_STRICT is set.
+ *
+ * @param {Group} group
+ * @param {Doubt[]} caveats
+ * @param {(text: string) => void} [warn]
+ */
+function reportCaveats(group, caveats, warn = console.warn) {
+  const unaccepted = takeUnaccepted(group, caveats);
+  if (unaccepted.length === 0) return;
+  warn(`Hearsay cannot tell whether a fault reached the application:${listDoubts(unaccepted)}`);
+}
+
+/**
+ * Marks the doubts as reported, and returns those that need a report.
+ *
+ * @param {Group} group
+ * @param {Doubt[]} doubts
+ */
+function takeUnaccepted(group, doubts) {
+  const known = reported.get(group) ?? new Set();
+  const fresh = doubts.filter((doubt) => !known.has(JSON.stringify(doubt)));
+  if (fresh.length === 0 || excused.has(group) || !isStrict()) return [];
+  reported.set(group, new Set([...known, ...fresh.map((doubt) => JSON.stringify(doubt))]));
+  return fresh.filter((doubt) => !isAccepted(group, doubt));
 }
 
 /** @param {Group} group one whose test is over */
@@ -57,10 +80,10 @@ function isAccepted(group, doubt) {
 async function endAcceptances() {
   for (const group of [...accepted.keys()]) {
     // A group that is gone has no doubts left.
-    const doubts = await group.doubts().catch(() => []);
+    const doubts = [...await group.doubts().catch(() => []), ...await group.caveats().catch(() => [])];
     reportDoubts(group, doubts.filter((doubt) => isAccepted(group, doubt)));
     accepted.delete(group);
   }
 }
 
-module.exports = { acceptDoubt, endAcceptances, excuseDoubts, reportDoubts };
+module.exports = { acceptDoubt, endAcceptances, excuseDoubts, reportCaveats, reportDoubts };

@@ -33,10 +33,15 @@ class DoubtfulPassError extends Error {
 
   /** @param {Doubt[]} doubts */
   constructor(doubts) {
-    const lines = doubts.map(({ name, text }) => name ? `${text} If that is intended, call acceptDoubt("${name}").` : text);
-    super(["The test passed, but may not have tested the application:", ...lines].join("\n  "));
+    super(`The test passed, but may not have tested the application:${listDoubts(doubts)}`);
     this.doubts = doubts;
   }
+}
+
+/** @param {Doubt[]} doubts */
+function listDoubts(doubts) {
+  const lines = doubts.map(({ name, text }) => name ? `${text} If that is intended, call acceptDoubt("${name}").` : text);
+  return ["", ...lines].join("\n  ");
 }
 
 /** @param {FaultStatus[]} faults */
@@ -54,4 +59,4 @@ function skipReasonOf(error) {
   return [error, error?.actual].find((each) => each?.name === "HearsayError")?.skipReason;
 }
 
-module.exports = { DoubtfulPassError, HearsayError, UnmatchedFaultError, listFaults, skipReasonOf };
+module.exports = { DoubtfulPassError, HearsayError, UnmatchedFaultError, listDoubts, listFaults, skipReasonOf };

@@ -1,4 +1,4 @@
-const { acceptDoubt, reportDoubts } = require("./doubts.js");
+const { acceptDoubt, reportCaveats, reportDoubts } = require("./doubts.js");
 const { HearsayError } = require("./errors.js");
 const { readEvents, readText } = require("./http.js");
 const tracker = require("./tracker.js");
@@ -78,6 +78,11 @@ class Group {
     return (await this.#send("GET", "/doubts")).doubts;
   }
 
+  /** @returns {Promise<api.Doubt[]>} */
+  async caveats() {
+    return (await this.#send("GET", "/doubts")).caveats ?? [];
+  }
+
   /** @param {string} name */
   acceptDoubt(name) {
     acceptDoubt(this, name);
@@ -138,8 +143,9 @@ class Group {
   }
 
   async remove() {
-    const { unmatchedFaults, doubts = [] } = await this.#send("DELETE", "");
+    const { unmatchedFaults, doubts = [], caveats = [] } = await this.#send("DELETE", "");
     tracker.settleRemoved(this, unmatchedFaults);
+    reportCaveats(this, caveats);
     reportDoubts(this, doubts);
   }
 

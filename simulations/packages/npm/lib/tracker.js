@@ -1,7 +1,7 @@
 // Remembers every injected fault until it has been checked, so that an unmatched one is reported once, however its
 // group was obtained. A fault that a test injects is checked when the test ends. Any other is checked when its group is
 // removed, its server stops, or the test file ends.
-const { endAcceptances, reportDoubts } = require("./doubts.js");
+const { endAcceptances, reportCaveats, reportDoubts } = require("./doubts.js");
 const { HearsayError, UnmatchedFaultError, listFaults } = require("./errors.js");
 const { isStrict } = require("./strictness.js");
 
@@ -83,6 +83,8 @@ async function check(isSelected) {
     // statusesOf has warned about a group that is gone.
     const doubts = await group.doubts().catch(() => []);
     const isOwn = (/** @type {number} */ id) => faults.some((fault) => fault.group === group && fault.id === id);
+    const caveats = await group.caveats().catch(() => []);
+    reportCaveats(group, caveats.filter(({ fault }) => fault === null || isOwn(fault)));
     reportDoubts(group, doubts.filter(({ fault }) => fault === null || isOwn(fault)));
   }
 }

@@ -121,3 +121,22 @@ for (const [runner, prelude] of Object.entries(PRELUDES)) {
     assert.match(lenient.output, /No application connected/);
   });
 }
+
+test("a caveat warns, and does not fail a strict test", async () => {
+  const source = `${PRELUDES["node:test"]}
+    import { once } from "node:events";
+    import { createConnection } from "node:net";
+    helped("late", async (hearsay) => {
+      const group = await hearsay.single();
+      const socket = createConnection(group.port, group.host);
+      socket.write("PING\\r\\n");
+      await once(socket, "data");
+      socket.destroy();
+      await group.inject("crash");
+    });`;
+
+  const { passed, output } = await runTests("node:test", source, server, { HEARSAY_STRICT: "true" });
+
+  assert.deepEqual(passed, ["late"], output);
+  assert.match(output, /cannot tell whether a fault reached/);
+});

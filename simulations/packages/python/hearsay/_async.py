@@ -105,6 +105,7 @@ class AsyncGroup(_Wrapper[Group]):
     wait_for = _awaitable(Group.wait_for)
     nodes = _awaitable(Group.nodes)
     doubts = _awaitable(Group.doubts)
+    caveats = _awaitable(Group.caveats)
     accept_doubt = _awaitable(Group.accept_doubt)
     call = _awaitable(Group.call)
     commands = _awaitable(Group.commands)

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any, Literal, Self
 
-from . import _tracker
+from . import _attempts, _tracker
 from ._durations import Duration, with_units
 from ._errors import ReplyError
 from ._http import Http
@@ -43,7 +43,7 @@ class Group:
         self.reader = from_json(Address, description["reader"]) if "reader" in description else None
         """The reader address of a managed primary."""
         self.tls = from_json(Tls, description["tls"]) if "tls" in description else None
-        self._ledger = _tracker.open_ledger(self, http.url)
+        self._ledger = _tracker.open_ledger(self, http.url, has_tls=self.tls is not None)
 
     def inject(
         self,
@@ -63,8 +63,15 @@ class Group:
         fields: dict[str, object] = {name.replace("_", "-"): value for name, value in options.items()}
         fields.update(fault=fault, target=target, optional=optional)
         fields.setdefault("for", duration)
+        attempts = self._ledger.attempts
+        before = attempts.snapshot()
+        if fault in _attempts.RESTARTS:
+            attempts.on_restarting()
         status = from_json(FaultStatus, self._send("POST", "/faults", with_units(fields)))
         self._ledger.add(status.id)
+        # Only the server knows when a fault with a duration ends.
+        if fault in _attempts.OUTAGES and fields["for"] is None:
+            attempts.on_down(status.id, status.nodes, before)
         return Fault(self, status)
 
     @contextmanager
@@ -82,6 +89,7 @@ class Group:
     def heal(self) -> None:
         """Ends all faults, and starts the nodes that are down."""
         self.inject("heal")
+        self._ledger.attempts.on_up()
 
     def faults(self) -> list[FaultStatus]:
         return [from_json(FaultStatus, fault) for fault in self._send("GET", "/faults")["faults"]]
@@ -89,6 +97,10 @@ class Group:
     def doubts(self) -> list[Doubt]:
         """Returns why a test may pass without having tested its application. The pytest plugin reports them."""
         return [from_json(Doubt, doubt) for doubt in self._send("GET", "/doubts")["doubts"]]
+
+    def caveats(self) -> list[Doubt]:
+        """Returns the doubts that a correct test may have too. The pytest plugin reports them as warnings."""
+        return [from_json(Doubt, doubt) for doubt in self._send("GET", "/doubts").get("caveats", [])]
 
     def accept_doubt(self, name: str) -> None:
         """Lets the current test pass despite this group's doubts of one name, such as "unseen-attempt"."""
@@ -186,6 +198,7 @@ class Group:
     def _remove(self) -> None:
         result = self._send("DELETE", "")
         self._ledger.doubts_at_close = [from_json(Doubt, doubt) for doubt in result.get("doubts", [])]
+        self._ledger.caveats_at_close = [from_json(Doubt, doubt) for doubt in result.get("caveats", [])]
         self._ledger.close([from_json(FaultStatus, fault) for fault in result["unmatchedFaults"]])
 
     def _send(self, method: str, path: str, fields: Mapping[str, object] | None = None) -> Any:
@@ -216,4 +229,6 @@ class Fault:
 
     def end(self) -> None:
         """Ends the fault: a crashed node starts, a partition heals, and so on."""
+        self._group._ledger.attempts.on_restarting(self.id)
         self._group._send("DELETE", f"/faults/{self.id}")
+        self._group._ledger.attempts.on_up(self.id)

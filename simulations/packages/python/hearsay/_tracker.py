@@ -2,21 +2,29 @@
 
 import logging
 import warnings
+from collections import Counter
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
+from dataclasses import replace
 from typing import Protocol
 
+from ._attempts import AttemptWatch
 from ._errors import HearsayError, UnmatchedFaultError, list_faults
-from ._records import Doubt, FaultStatus
+from ._records import Doubt, FaultStatus, LoggedCommand
 from ._strictness import is_strict
 
 
 class TrackedGroup(Protocol):
     url: str
+    host: str
 
     def faults(self) -> list[FaultStatus]: ...
 
     def doubts(self) -> list[Doubt]: ...
+
+    def caveats(self) -> list[Doubt]: ...
+
+    def commands(self) -> list[LoggedCommand]: ...
 
     def log(self) -> str: ...
 
@@ -30,6 +38,8 @@ class Ledger:
         self.injected: set[int] = set()
         self.settled: set[int] = set()
         self.doubts_at_close: list[Doubt] = []
+        self.caveats_at_close: list[Doubt] = []
+        self.attempts = AttemptWatch(group.host)
         self.reported_doubts: set[Doubt] = set()
         self._unmatched_at_close: list[FaultStatus] | None = None
 
@@ -49,6 +59,7 @@ class Ledger:
     def close(self, unmatched: list[FaultStatus]) -> None:
         """Keeps the unmatched faults of a group that can no longer be asked."""
         self._unmatched_at_close = unmatched
+        self.attempts.stop()
         if not self.unreported():
             _ledgers.pop(self, None)
 
@@ -56,12 +67,28 @@ class Ledger:
         faults = self._ask_group() if self._unmatched_at_close is None else self._unmatched_at_close
         return [fault for fault in faults if fault.unmatched and fault.id not in self.settled]
 
-    def doubts(self) -> list[Doubt]:
+    def doubts_and_caveats(self) -> tuple[list[Doubt], list[Doubt]]:
+        """Returns those that have not been reported, and that no attempt of this process refutes."""
         try:
             doubts = self.group.doubts() if self.is_open else self.doubts_at_close
+            caveats = self.group.caveats() if self.is_open else self.caveats_at_close
         except (ConnectionError, HearsayError):
-            return []  # The check of its faults warns about a group that is gone.
-        return [doubt for doubt in doubts if doubt not in self.reported_doubts]
+            return [], []  # The check of its faults warns about a group that is gone.
+        return list(filter(self._needs_report, doubts)), list(filter(self._needs_report, caveats))
+
+    def is_confirmed(self, caveat: Doubt) -> bool:
+        """Returns whether this process shows that the application has missed the caveat's outage."""
+        if caveat.name != "unseen-attempt" or caveat.fault is None or not self.is_open:
+            return False
+        try:
+            connections = {(command.node, command.address) for command in self.group.commands()}
+        except (ConnectionError, HearsayError):
+            return False  # Without the command log, there may have been other clients.
+        return self.attempts.has_missed(caveat.fault, Counter(node for node, _ in connections))
+
+    def _needs_report(self, doubt: Doubt) -> bool:
+        is_refuted = doubt.name == "unseen-attempt" and self.attempts.has_met(doubt.fault)
+        return not is_refuted and doubt not in self.reported_doubts
 
     def _ask_group(self) -> list[FaultStatus]:
         try:
@@ -98,20 +125,35 @@ class Period:
             unmatched += own
         return unmatched
 
-    def take_doubts(self) -> list[str]:
-        """Returns the doubts about its groups and faults, and those about commands to shared groups, each once."""
-        texts = []
+    def take_doubts(self) -> tuple[list[str], list[str]]:
+        """Returns the doubts and the caveats about its groups, faults and commands to shared groups, each once."""
+        all_doubts, all_caveats = [], []
         for ledger in dict.fromkeys([*self.ledgers(), *all_ledgers()]):
-            own_ids = self.faults.get(ledger, set())
-            for doubt in ledger.doubts():
-                is_own = doubt.fault in own_ids or (doubt.about == "group" and bool(own_ids))
-                if (ledger, doubt.name) in self.accepted_doubts:
-                    ledger.reported_doubts.add(doubt)
-                elif is_own or ledger in self.created or doubt.about == "command":
-                    ledger.reported_doubts.add(doubt)
-                    advice = f' If that is intended, call accept_doubt("{doubt.name}").' if doubt.name else ""
-                    texts.append(doubt.text + advice)
-        return texts
+            doubts, caveats = ledger.doubts_and_caveats()
+            all_doubts += self._take_own(ledger, doubts)
+            for caveat in self._take_own(ledger, caveats):
+                if ledger.is_confirmed(caveat):
+                    text = f"{caveat.text} The test's process is the only known client, and made no attempt."
+                    all_doubts.append(replace(caveat, text=text))
+                else:
+                    all_caveats.append(caveat)
+        return list(map(_describe, all_doubts)), list(map(_describe, all_caveats))
+
+    def _take_own(self, ledger: Ledger, doubts: list[Doubt]) -> list[Doubt]:
+        own_ids = self.faults.get(ledger, set())
+        own = []
+        for doubt in doubts:
+            is_own = doubt.fault in own_ids or (doubt.about == "group" and bool(own_ids))
+            if (ledger, doubt.name) in self.accepted_doubts:
+                ledger.reported_doubts.add(doubt)
+            elif is_own or ledger in self.created or doubt.about == "command":
+                ledger.reported_doubts.add(doubt)
+                own.append(doubt)
+        return own
+
+
+def _describe(doubt: Doubt) -> str:
+    return doubt.text + (f' If that is intended, call accept_doubt("{doubt.name}").' if doubt.name else "")
 
 
 # An ordered set of the ledgers that are open or have something to report.
@@ -121,11 +163,12 @@ _ledgers: dict[Ledger, None] = {}
 _periods: list[Period] = []
 
 
-def open_ledger(group: TrackedGroup, server_url: str) -> Ledger:
+def open_ledger(group: TrackedGroup, server_url: str, *, has_tls: bool) -> Ledger:
     ledger = Ledger(group, server_url)
     _ledgers[ledger] = None
     if _periods:
         _periods[-1].created.append(ledger)
+        ledger.attempts.start(has_tls=has_tls)
     return ledger
 
 
@@ -137,7 +180,7 @@ def close_ledgers(server_url: str) -> list[Ledger]:
     """Closes and returns the ledgers of a server that is about to stop."""
     ledgers = [ledger for ledger in all_ledgers() if ledger.server_url == server_url]
     for ledger in ledgers:
-        ledger.doubts_at_close = ledger.doubts()
+        ledger.doubts_at_close, ledger.caveats_at_close = ledger.doubts_and_caveats()
         ledger.close(ledger.unreported())
     return ledgers
 

@@ -136,12 +136,19 @@ def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") 
 
 def _check(period: _tracker.Period, config: pytest.Config) -> None:
     _fail_if_unmatched(period)
-    if not (doubts := period.take_doubts()):
+    doubts, caveats = period.take_doubts()
+    if caveats:
+        _warn("\n  ".join(["Hearsay cannot tell whether a fault reached the application:", *caveats]))
+    if not doubts:
         return
     text = "\n  ".join(["The test passed, but may not have tested the application:", *doubts])
     if config.getoption("hearsay_strict") or is_requested():
         pytest.fail(text, pytrace=False)
-    warning = DoubtfulPassWarning(f"{text}\nTo make this an error, add --hearsay-strict.")
+    _warn(f"{text}\nTo make this an error, add --hearsay-strict.")
+
+
+def _warn(text: str) -> None:
+    warning = DoubtfulPassWarning(text)
     try:
         warnings.warn(warning, stacklevel=1)
     except DoubtfulPassWarning:

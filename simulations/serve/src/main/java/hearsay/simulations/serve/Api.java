@@ -124,17 +124,24 @@ final class Api {
     private HttpResponse removeGroup(Request request) {
         request.fields().rejectUnknown();
         var doubts = JsonViews.doubts(groupOf(request));
+        var caveats = JsonViews.caveats(groupOf(request));
         var unmatched =
                 groups.remove(request.pathParameter("group")).nemesis().faults().stream()
                         .filter(InjectedFault::isUnmatched)
                         .map(JsonViews::fault)
                         .toList();
-        return json(200, new JsonObject().put("unmatchedFaults", unmatched).put("doubts", doubts));
+        var result = new JsonObject().put("unmatchedFaults", unmatched).put("doubts", doubts);
+        return json(200, withCaveats(result, caveats));
     }
 
     private static JsonObject listDoubts(ServedGroup group, Request request) {
         request.fields().rejectUnknown();
-        return new JsonObject().put("doubts", JsonViews.doubts(group));
+        var result = new JsonObject().put("doubts", JsonViews.doubts(group));
+        return withCaveats(result, JsonViews.caveats(group));
+    }
+
+    private static JsonObject withCaveats(JsonObject result, List<JsonObject> caveats) {
+        return caveats.isEmpty() ? result : result.put("caveats", caveats);
     }
 
     private static JsonObject selectNodes(ServedGroup group, Request request) {

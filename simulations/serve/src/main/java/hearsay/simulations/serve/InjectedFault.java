@@ -42,4 +42,10 @@ record InjectedFault(int id, GroupNemesis.Injected fault, boolean isOptional) {
                 ? Optional.empty()
                 : fault.watch().doubt();
     }
+
+    Optional<FaultWatch.Doubt> caveat() {
+        return isOptional || appliedCount().orElse(0) == 0
+                ? Optional.empty()
+                : fault.watch().caveat();
+    }
 }

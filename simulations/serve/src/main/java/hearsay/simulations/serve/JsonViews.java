@@ -156,6 +156,14 @@ final class JsonViews {
         return doubts;
     }
 
+    /// Returns the doubts that should not fail a test.
+    static List<JsonObject> caveats(ServedGroup group) {
+        List<JsonObject> caveats = new ArrayList<>();
+        for (InjectedFault fault : group.nemesis().faults())
+            fault.caveat().ifPresent(caveat -> caveats.add(doubt("fault", fault.id(), caveat)));
+        return caveats;
+    }
+
     private static JsonObject doubt(String about, @Nullable Integer fault, FaultWatch.Doubt doubt) {
         return new JsonObject()
                 .put("about", about)

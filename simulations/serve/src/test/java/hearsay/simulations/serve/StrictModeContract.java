@@ -451,6 +451,54 @@ abstract class StrictModeContract {
         assertThat(complaints()).isNotEmpty();
     }
 
+    // --- Further cases, in which a correct and a mistaken test can leave the same evidence
+
+    @Test
+    void restart_that_breaks_only_an_idle_connection_is_doubted() {
+        start("type: single");
+        app.set("b", "1");
+        group.inject("fault: restart");
+        assertThat(complaints()).singleElement().asString().contains("unseen-attempt");
+    }
+
+    @Test
+    void crash_before_the_first_connection_has_a_caveat() {
+        start("type: single");
+        group.end(group.inject("fault: crash"));
+        app.set("b", "1");
+        assertOnlyCaveat("unseen-attempt");
+    }
+
+    @Test
+    void crash_after_the_last_command_has_a_caveat() {
+        start("type: single");
+        app.set("b", "1");
+        group.inject("fault: crash");
+        assertOnlyCaveat("unseen-attempt");
+    }
+
+    @Test
+    void crash_of_an_unused_replica_has_a_caveat() {
+        start("type: managed, downAfter: 1m");
+        group.inject("fault: crash, target: 'any replica'");
+        app.set("b", "1");
+        assertOnlyCaveat("unused-replica");
+    }
+
+    @Test
+    void other_shards_keep_serving_during_a_pause() {
+        start("type: cluster, replicas: 0, nodeTimeout: 1m");
+        app.set("a", "1");
+        group.inject("fault: pause, target: 'master of key a'");
+        app.set("b", "1");
+        assertOnlyCaveat("other-shard");
+    }
+
+    private void assertOnlyCaveat(String name) {
+        assertThat(group.get("/doubts").query("/caveats/0/name")).isEqualTo(name);
+        assertThat(complaints()).isEmpty();
+    }
+
     private void start(String fields) {
         group = api.create("server: '%s', %s".formatted(server(), fields));
         app = connect();

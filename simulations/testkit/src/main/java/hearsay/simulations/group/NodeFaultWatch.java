@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 ///
 /// A fault has reached the application if it met its commands, broke its connections, or hit data
 /// that it had written and that the test then read. The kernel refuses connections to a node that
-/// is down, so nobody sees those attempts. They are assumed if the application was using the shard.
+/// is down, so nobody sees those attempts. They are assumed if the application was using the shard,
+/// and a pass that rests only on that assumption gets a caveat.
 final class NodeFaultWatch implements FaultWatch {
     /// The commands whose result depends on traffic between nodes.
     private static final Set<String> BETWEEN_NODES =
@@ -42,6 +43,7 @@ final class NodeFaultWatch implements FaultWatch {
     /// True if the fault may have changed something that the test had prepared.
     private final boolean followsSetUp;
 
+    private final boolean hitsOnlyReplicas;
     private final BooleanSupplier hasAnyFaultReached;
     private volatile int commandsUntilEnd = Integer.MAX_VALUE;
     private volatile boolean hidesAttempts;
@@ -66,11 +68,20 @@ final class NodeFaultWatch implements FaultWatch {
                 scope == Scope.OUTAGE
                         || (scope == Scope.PAUSE && !backend.seesCommandsDuringPause());
         formerMasters = mastersOf(backend);
+        hitsOnlyReplicas =
+                backend.nodes().stream()
+                        .filter(node -> ports.contains(node.port()))
+                        .allMatch(NodeFaultWatch::isReplica);
         window = backend.clientFaults().log().openWindow();
     }
 
     private static List<Integer> mastersOf(Backend backend) {
         return backend.nodes().stream().filter(GroupNode::isMaster).map(GroupNode::port).toList();
+    }
+
+    private static boolean isReplica(GroupNode node) {
+        var view = node.view();
+        return view != null && !view.isMaster() && !(view instanceof SentinelView);
     }
 
     synchronized void end() {
@@ -177,7 +188,69 @@ final class NodeFaultWatch implements FaultWatch {
         // It may be part of a larger failure, as when a test kills a majority one by one.
         if (isOnOtherShard && hasAnyFaultReached.getAsBoolean()) return Optional.empty();
         logWaitingCommands();
-        return hasReachedApplication() ? Optional.empty() : Optional.of(explain(isOnOtherShard));
+        if (hasReachedApplication() || hasMovedToOtherShards()) return Optional.empty();
+        return Optional.of(explain(isOnOtherShard));
+    }
+
+    @Override
+    public Optional<Doubt> caveat() {
+        var log = backend.clientFaults().log();
+        if (!log.isRecording()
+                || !log.traffic().wasUsed()
+                || window.isFull()
+                || doubt().isPresent()) return Optional.empty();
+        if (!hasReachedApplication())
+            return hasMovedToOtherShards()
+                    ? Optional.of(
+                            doubt(
+                                    "other-shard",
+                                    "The application used only the other shards during '%s'."))
+                    : Optional.empty();
+        if (isDataChecked() || hasSubscriber()) return Optional.empty();
+        if (hidesAttempts && window.commandCount() == 0)
+            return Optional.of(
+                    doubt(
+                            "unseen-attempt",
+                            "'%s' came after the last command that a node received. The nodes cannot see attempts during an outage, so assert that the application met the error."));
+        if (!mastersOf(backend).equals(formerMasters)) return Optional.empty();
+        if (hasHitUnusedReplicas())
+            return Optional.of(
+                    doubt(
+                            "unused-replica",
+                            "'%s' hit only replicas, and nothing shows that the application read from them or waited for them."));
+        if (scope == Scope.OUTAGE && precedesFirstUse() && areTargetsResponsive())
+            return Optional.of(
+                    doubt(
+                            "unseen-attempt",
+                            "'%s' ended before its nodes received their first command. The nodes cannot see attempts during an outage, so assert that the application met the error."));
+        return Optional.empty();
+    }
+
+    /// A test that the other shards keep serving uses the target's shard only outside the fault.
+    private boolean hasMovedToOtherShards() {
+        List<LoggedCommand> since = window.commands();
+        return !isBetweenNodes()
+                && (window.mayFollow(this::usesShard) || since.stream().anyMatch(this::usesShard))
+                && since.stream()
+                        .limit(commandsUntilEnd)
+                        .anyMatch(
+                                command -> !usesShard(command) && !CommandLines.isRoutine(command));
+    }
+
+    private boolean hasHitUnusedReplicas() {
+        return hitsOnlyReplicas
+                && (scope == Scope.OUTAGE || scope == Scope.PAUSE)
+                && !window.mayFollow(command ->
+                        ports.contains(command.node()) && !CommandLines.isRoutine(command))
+                && window.commands().stream()
+                        .noneMatch(command ->
+                                isAffected(command) || BETWEEN_NODES.contains(command.command()));
+    }
+
+    private boolean precedesFirstUse() {
+        return !followsSetUp
+                && window.connections().isEmpty()
+                && !window.mayFollow(command -> true);
     }
 
     boolean hasReachedApplication() {
@@ -198,11 +271,9 @@ final class NodeFaultWatch implements FaultWatch {
                     || (hasSubscriber() && !connections().isEmpty())
                     || (!formerMasters.containsAll(mastersOf(backend)) && isOutcomeUsed(since));
         if (scope == Scope.DISCONNECTION)
-            return hasBrokenConnection(since)
-                    || (isOutcomeUsed(since)
-                            && (followsSetUp
-                                    || !window.connections().isEmpty()
-                                    || window.mayFollow(command -> true)));
+            // The nodes are back, so an application that had recovered would have sent something.
+            return (hasBrokenConnection(since) && (!since.isEmpty() || hasSubscriber()))
+                    || (isOutcomeUsed(since) && !precedesFirstUse());
         return isOutcomeUsed(since);
     }
 
@@ -254,6 +325,10 @@ final class NodeFaultWatch implements FaultWatch {
             return doubt(
                     "unseen-attempt",
                     "No node received a command from the application during or after '%s', and its attempts to connect meanwhile cannot be seen. Use the application once the nodes are back.");
+        if (scope == Scope.DISCONNECTION && window.commandCount() == 0 && !connections().isEmpty())
+            return doubt(
+                    "unseen-attempt",
+                    "No node received a command from the application during or after '%s', and its use of a broken connection cannot be seen. Use the application until it has reconnected.");
         if (window.commandCount() == 0)
             return doubt(
                     "missed-fault",

@@ -50,4 +50,10 @@ public interface FaultWatch {
 
     /// Explains why the fault may not have tested the application; empty if it has.
     Optional<Doubt> doubt();
+
+    /// Returns a doubt that must not fail the test, because a correct test leaves the same
+    /// evidence.
+    default Optional<Doubt> caveat() {
+        return Optional.empty();
+    }
 }

@@ -8,6 +8,16 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 final class DoubtfulPass {
     private DoubtfulPass() {}
 
+    /// Warns, even if the run is strict.
+    static void reportCaveats(ExtensionContext context, Collection<String> caveats) {
+        if (caveats.isEmpty()) return;
+        String text =
+                "Hearsay cannot tell whether a fault of %s reached the application:\n  %s"
+                        .formatted(context.getDisplayName(), String.join("\n  ", caveats));
+        context.publishReportEntry("hearsay.caveat", text);
+        System.err.println(text);
+    }
+
     /// Warns, or returns the failure if the run is strict.
     static @Nullable AssertionError report(ExtensionContext context, Collection<String> doubts) {
         if (doubts.isEmpty()) return null;

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -61,10 +62,17 @@ final class ExpectedFaults {
 
     /// Returns the doubts about the faults that are not optional.
     List<FaultWatch.Doubt> doubts() {
+        return collect(FaultWatch::doubt);
+    }
+
+    List<FaultWatch.Doubt> caveats() {
+        return collect(FaultWatch::caveat);
+    }
+
+    private List<FaultWatch.Doubt> collect(Function<FaultWatch, Optional<FaultWatch.Doubt>> check) {
         return expectations.stream()
                 .filter(fault -> !fault.isOptional)
-                .flatMap(fault ->
-                        Optional.ofNullable(fault.watch).flatMap(FaultWatch::doubt).stream())
+                .flatMap(fault -> Optional.ofNullable(fault.watch).flatMap(check).stream())
                 .toList();
     }
 

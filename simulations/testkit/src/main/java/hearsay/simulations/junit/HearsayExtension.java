@@ -111,8 +111,12 @@ public final class HearsayExtension
         for (var kind : Kind.values()) {
             var fixture = Fixture.of(context, kind);
             if (fixture == null) continue;
-            if (earlier == null && context.getTestMethod().isPresent() && fixture.isUsedBy(context))
+            if (earlier == null
+                    && context.getTestMethod().isPresent()
+                    && fixture.isUsedBy(context)) {
                 doubts.addAll(doubtsOf(fixture));
+                DoubtfulPass.reportCaveats(context, fixture.nodes().caveats());
+            }
             var unapplied =
                     fixture.isUsedBy(context) ? fixture.nodes().takeUnappliedFaults() : null;
             Throwable cause = earlier == null ? unapplied : earlier;

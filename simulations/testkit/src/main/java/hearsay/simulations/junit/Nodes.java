@@ -143,6 +143,15 @@ abstract class Nodes implements AutoCloseable {
         var doubts = new ArrayList<>(((FaultWatch.Source) group()).doubts());
         doubts.addAll(expectedFaults.doubts());
         doubts.addAll(further);
+        return describeUnaccepted(doubts);
+    }
+
+    /// Like [#doubts], for those that never fail a test.
+    List<String> caveats() {
+        return describeUnaccepted(expectedFaults.caveats());
+    }
+
+    private List<String> describeUnaccepted(List<FaultWatch.Doubt> doubts) {
         return doubts.stream()
                 .filter(doubt -> !acceptedDoubts.contains(doubt.name()))
                 .map(doubt ->

@@ -43,6 +43,8 @@ final class SeedCampaign {
 
     private volatile List<String> doubts = List.of();
     private volatile boolean hasUndoubtedSeed;
+    private volatile List<String> caveats = List.of();
+    private volatile boolean hasConclusiveSeed;
 
     /// @param fixture the annotation that requests the nodes
     SeedCampaign(Simulated settings, Annotation fixture, TestLifecycle test) {
@@ -63,6 +65,21 @@ final class SeedCampaign {
     /// Returns the doubts of a seed, if every seed has had some.
     List<String> doubts() {
         return hasUndoubtedSeed ? List.of() : doubts;
+    }
+
+    /// Returns the caveats of a seed, unless one has had neither doubts nor caveats.
+    List<String> caveats() {
+        return hasConclusiveSeed ? List.of() : caveats;
+    }
+
+    private void recordDoubts(Nodes nodes) {
+        List<String> seedDoubts = nodes.doubts();
+        doubts = seedDoubts;
+        if (!seedDoubts.isEmpty()) return;
+        hasUndoubtedSeed = true;
+        List<String> seedCaveats = nodes.caveats();
+        caveats = seedCaveats;
+        if (seedCaveats.isEmpty()) hasConclusiveSeed = true;
     }
 
     private static void requirePositive(String attribute, int value) {
@@ -146,8 +163,7 @@ final class SeedCampaign {
                                     return copies -> {
                                         HostingLoader.useOnThisThread(hosting);
                                         Throwable failure = test.run(copies, nodes);
-                                        doubts = nodes.doubts();
-                                        if (doubts.isEmpty()) hasUndoubtedSeed = true;
+                                        recordDoubts(nodes);
                                         if (failure == null) failure = nodes.takeUnappliedFaults();
                                         isSkipped.set(
                                                 failure != null

@@ -55,6 +55,19 @@ final class DoubtsIT {
     }
 
     @Test
+    void an_assumed_attempt_is_a_caveat_that_can_be_accepted() {
+        try (var redis = Redis.start();
+                var jedis = new Jedis(HostAndPort.from(redis.address()))) {
+            jedis.get("a");
+            redis.kill();
+            assertThat(redis.doubts()).isEmpty();
+            assertThat(redis.caveats()).hasSize(1);
+            redis.acceptDoubt("unseen-attempt");
+            assertThat(redis.caveats()).isEmpty();
+        }
+    }
+
+    @Test
     void a_fault_after_the_last_command_is_doubtful() {
         try (var redis = Redis.start();
                 var jedis = new Jedis(HostAndPort.from(redis.address()))) {
