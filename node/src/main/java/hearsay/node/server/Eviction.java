@@ -4,9 +4,12 @@ import hearsay.node.config.Settings;
 import hearsay.node.keyspace.EvictionPolicy;
 import hearsay.node.keyspace.EvictionSelector;
 import hearsay.node.keyspace.Keyspaces;
+import hearsay.node.keyspace.Value;
 import hearsay.node.port.Environment;
 import hearsay.node.server.Conditions.Condition;
 import java.util.List;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /// Enforces the memory limits: evicts keys before a command runs, according to `maxmemory-policy`,
 /// and reports when commands that need memory must be rejected.
@@ -51,6 +54,7 @@ public final class Eviction {
     private final Pause pause;
     private final CommandObserver observer;
     private final EvictionSelector selector;
+    private @Nullable BiConsumer<byte[], Value> inspector;
     private long heapLimit;
     private long usableHeap;
     private long heapBound;
@@ -221,6 +225,12 @@ public final class Eviction {
         for (int i = 0; i < SLICES_PER_TICK && inProgress && canEvict(); i++) performEvictions();
     }
 
+    /// Shows each key and its value to the inspector just before the key is evicted. The inspector
+    /// must not modify them.
+    public void beforeEviction(BiConsumer<byte[], Value> newInspector) {
+        inspector = newInspector;
+    }
+
     public long evictedKeys() {
         return evictedKeys;
     }
@@ -288,6 +298,7 @@ public final class Eviction {
             var entry = selector.next();
             if (entry == null) return Result.FAILED;
             var db = selector.selectedDatabase();
+            if (inspector != null) inspector.accept(entry.key(), entry.value());
             long memoryBefore = db.memory();
             long deleteStartNanos = observer.startTimer();
             db.evict(entry);

@@ -6,7 +6,11 @@ import hearsay.node.keyspace.SetValue;
 import hearsay.node.keyspace.StringValue;
 import hearsay.node.keyspace.Value;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// A read-only view of the values that workloads have stored in one process. After the process has
@@ -35,6 +39,29 @@ public final class KeyspaceView {
             case ListValue list -> listContains(list, element);
             case null, default -> false;
         };
+    }
+
+    /// Returns the number in a string, or the numbers in a list or set; empty for any other type.
+    public static Optional<List<Long>> numbersIn(Value value) {
+        List<Long> numbers = new ArrayList<>();
+        Consumer<byte[]> collector =
+                text -> Optional.ofNullable(parseNumber(text)).ifPresent(numbers::add);
+        switch (value) {
+            case StringValue string -> collector.accept(string.bytes());
+            case SetValue set ->
+                    set.forEach((bytes, offset, length) -> {
+                        collector.accept(Arrays.copyOfRange(bytes, offset, offset + length));
+                        return true;
+                    });
+            case ListValue list -> {
+                for (var cursor = list.cursorFromEnd(false); cursor.isOnElement(); cursor.advance())
+                    collector.accept(cursor.pack().text(cursor.position()));
+            }
+            default -> {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(numbers);
     }
 
     private @Nullable Value value(String key) {

@@ -130,6 +130,9 @@ public final class RealScenarioRun {
         ClusterOverview overview = flushAll(initial);
         var invariants =
                 new BlackBoxInvariants(scenario, group.directory(), group.members(), monitors);
+        var evictions =
+                new EvictionPoller(group, scenario, history.evictions(), this::elapsedNanos);
+        evictions.begin();
         long startMillis = awaitNextMillisecond();
         startNanos = System.nanoTime();
         var faults = new EventLog(this::elapsedNanos);
@@ -155,6 +158,7 @@ public final class RealScenarioRun {
 
             logs.subscribe(testbed::onEvent);
             logs.subscribe(this::countPromotion);
+            poller.setListener(evictions::sample);
             poller.start();
             clients.begin();
             StepReport steps =
@@ -174,6 +178,7 @@ public final class RealScenarioRun {
             poller.close();
             List<ClusterStatus> polls = new ArrayList<>(poller.polls());
             polls.add(pollWhenInSync());
+            evictions.sample(polls.getLast().statuses());
             Optional<Recovery> recovery = probe.finish(history, wasReadBack && allReadsSucceeded());
             EventLog eventLog = logs.mergeWith(faults);
             CheckResults findings =

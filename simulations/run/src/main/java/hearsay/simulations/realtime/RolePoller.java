@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,7 @@ final class RolePoller implements AutoCloseable {
     private final long intervalNanos;
     private final List<ClusterStatus> polls = new ArrayList<>();
     private final Thread thread;
+    private Consumer<List<NodeStatus>> listener = statuses -> {};
     private volatile boolean closed;
 
     /// The poll that started last, on either thread. A poll takes a while if a node is slow to
@@ -42,6 +44,11 @@ final class RolePoller implements AutoCloseable {
         this.nanoClock = nanoClock;
         intervalNanos = interval.toNanos();
         thread = Thread.ofPlatform().name("watch").daemon().unstarted(this::run);
+    }
+
+    /// Sets the listener that the polling thread calls after each poll. Call before [#start].
+    void setListener(Consumer<List<NodeStatus>> newListener) {
+        listener = newListener;
     }
 
     void start() {
@@ -120,6 +127,7 @@ final class RolePoller implements AutoCloseable {
             synchronized (polls) {
                 polls.add(new ClusterStatus(nanoClock.getAsLong(), statuses));
             }
+            listener.accept(statuses);
             LockSupport.parkNanos(intervalNanos);
         }
     }

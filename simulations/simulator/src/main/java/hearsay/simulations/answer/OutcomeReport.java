@@ -61,6 +61,7 @@ public final class OutcomeReport {
         report.reportAlarms();
         report.reportInvariants(Verdict::violated, "Violated: ", "violated ");
         report.reportInconclusive();
+        report.memory().sentences(runs.size() > 1 ? "up to " : "").forEach(report::addSentence);
         if (!report.runs.isEmpty()) {
             report.reportSteps();
             report.reportIneffectiveFaults();
@@ -111,6 +112,13 @@ public final class OutcomeReport {
                         + (count == 1 ? " is" : " are")
                         + " inconclusive: "
                         + String.join(" ", detail));
+    }
+
+    /// Includes the inconclusive runs, because a full node may be why no write was acknowledged.
+    private MemoryFindings memory() {
+        return all.stream()
+                .map(RunSummary::memory)
+                .reduce(MemoryFindings.NONE, MemoryFindings::max);
     }
 
     private void reportSteps() {
@@ -380,7 +388,8 @@ public final class OutcomeReport {
                     "%s%s keys could not be read back, so their acknowledged writes may be lost."
                             .formatted(runs.size() > 1 ? "up to " : "", unreadKeys));
         if (lossyRuns.isEmpty()) {
-            if (unreadKeys == 0) addSentence("Nothing that was acknowledged was lost.");
+            if (unreadKeys == 0 && memory().evictedOrLost() == 0)
+                addSentence("Nothing that was acknowledged was lost.");
             return;
         }
         RunSummary worst = worst(lossyRuns, lost);

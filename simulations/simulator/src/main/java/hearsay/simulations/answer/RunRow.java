@@ -43,9 +43,10 @@ public record RunRow(
             return uncertainty.failover() == FailoverState.NEVER
                     ? Double.POSITIVE_INFINITY
                     : Double.NaN;
-        // The writes to a key that could not be read back may be lost.
+        // The writes to a key that could not be read back, or was perhaps evicted, may be lost.
         if (metric.name().startsWith("lost ")
                 && (count(MetricId.UNREADABLE_KEYS) > 0
+                        || count(MetricId.EVICTED_OR_LOST) > 0
                         || count(MetricId.ACKNOWLEDGED_WRITES) == 0)) return Double.NaN;
         Double value = values.get(metric.name());
         if (value != null) return value;

@@ -58,7 +58,8 @@ public record RunSummary(
         List<String> alarms,
         int unreadKeyCount,
         List<String> caveats,
-        Uncertainty uncertainty) {
+        Uncertainty uncertainty,
+        MemoryFindings memory) {
 
     public RunSummary {
         guarantees = List.copyOf(guarantees);
@@ -69,8 +70,9 @@ public record RunSummary(
 
         alarms = List.copyOf(alarms);
         caveats = List.copyOf(caveats);
-        // The journals of 6e5424234 and earlier lack the field.
+        // The journals of 6e5424234 and earlier lack these fields.
         uncertainty = Objects.requireNonNullElse(uncertainty, Uncertainty.NONE);
+        memory = Objects.requireNonNullElse(memory, MemoryFindings.NONE);
     }
 
     /// Whether the run went wrong in a way that its invariants may allow.
@@ -158,6 +160,7 @@ public record RunSummary(
                 // This metric is absent if all keys were readable.
                 (int) MetricId.UNREADABLE_KEYS.find(result.metrics()).orElse(0),
                 result.caveats(),
-                Uncertainty.of(result, allOutages));
+                Uncertainty.of(result, allOutages),
+                MemoryFindings.of(result));
     }
 }

@@ -183,6 +183,11 @@ public final class BinaryServer {
         poller.add(ReportedStatus.shardQueriesOf(launch));
     }
 
+    /// Makes INFO stats a part of each further status.
+    public void watchStats() {
+        if (!launch.isSentinel()) poller.add(List.of(ReportedStatus.STATS));
+    }
+
     /// Asks a node for its final status, with the digest of its data, and returns whether that has
     /// arrived.
     public boolean collectFinalStatus() {

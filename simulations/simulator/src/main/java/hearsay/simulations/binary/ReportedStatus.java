@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 /// The status of a real server, from its replies to one round of queries.
 public final class ReportedStatus implements DetailedStatus {
 
+    static final String STATS = "INFO stats";
+
     private static final String PING = "PING";
     private static final String REPLICATION = "INFO replication";
     private static final String CLIENTS = "INFO clients";
@@ -208,6 +210,11 @@ public final class ReportedStatus implements DetailedStatus {
         return replies.get(MASTER_ADDRESS + masterName) instanceof Reply.Array address
                 ? OptionalInt.of(Integer.parseInt(address.items().get(1).text()))
                 : OptionalInt.empty();
+    }
+
+    /// Returns the fields of INFO stats; nothing until the server has been asked for them.
+    public Map<String, String> stats() {
+        return fields(STATS);
     }
 
     /// Returns the time at which the queries were sent.

@@ -110,6 +110,10 @@ final class AcknowledgedWrites extends InvariantCheck {
         if (staleMasterWriteCount > 0)
             addMetric(MetricId.STALE_MASTER_WRITES.of(staleMasterWriteCount));
         if (confirmedCount > 0) addMetric(MetricId.LOST_CONFIRMED_WRITES.of(confirmedCount));
+        if (!accounting.evictedOrLostWrites().isEmpty()) {
+            reportHiddenByEviction();
+            addMetric(MetricId.EVICTED_OR_LOST.of(accounting.evictedOrLostWrites().size()));
+        }
         if (accounting.unreadKeyCount() > 0) {
             addMetric(MetricId.UNREADABLE_KEYS.of(accounting.unreadKeyCount()));
         }

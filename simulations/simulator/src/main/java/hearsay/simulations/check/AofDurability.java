@@ -45,6 +45,8 @@ final class AofDurability extends InvariantCheck {
                 accounting.verifiedWrites().stream()
                         .filter(write -> ageIfSynced(write, history, incidents).isPresent())
                         .count());
+        for (var write : accounting.evictedOrLostWrites())
+            if (ageIfSynced(write, history, incidents).isPresent()) reportHiddenByEviction();
         for (var lostWrite : accounting.lostWrites()) {
             OptionalLong ageNanos = ageIfSynced(lostWrite, history, incidents);
             if (ageNanos.isEmpty()) continue;

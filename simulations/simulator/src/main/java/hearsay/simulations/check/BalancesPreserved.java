@@ -34,11 +34,11 @@ final class BalancesPreserved extends InvariantCheck {
     @Override
     void onEnd(History history, Incidents incidents) {
         if (!history.containsCall(ClientCall.MSET)) return;
-        for (var key : history.keys()) checkKey(history.of(key), incidents);
+        for (var key : history.keys()) checkKey(history.of(key), incidents, history.evictions());
         if (lostAccountSetCount > 0) addMetric(MetricId.LOST_ACCOUNT_SETS.of(lostAccountSetCount));
     }
 
-    private void checkKey(List<Operation> operations, Incidents incidents) {
+    private void checkKey(List<Operation> operations, Incidents incidents, Evictions evictions) {
         var initialSums = new TreeSet<Long>();
         long createdNanos = Long.MAX_VALUE;
         for (var operation : operations) {
@@ -56,6 +56,10 @@ final class BalancesPreserved extends InvariantCheck {
             long sum = Arrays.stream(numbers.values()).sum();
             if (sum != 0) examined();
             if (initialSums.contains(sum)) continue;
+            if (evictions.mayPrecede(operation)) {
+                reportHiddenByEviction();
+                continue;
+            }
             boolean beforeCreation = operation.invokedNanos() < createdNanos;
             if (sum == 0
                     && (beforeCreation

@@ -27,6 +27,7 @@ final class EqualReplicas extends InvariantCheck {
     private final InvariantContext context;
     private final Map<NodeId, Long> offsetsWhenHealed = new HashMap<>(); // never iterated
     private @Nullable InvariantResult undecided;
+    private boolean mayDifferByEviction;
 
     EqualReplicas(InvariantContext context) {
         super(INVARIANT);
@@ -63,6 +64,7 @@ final class EqualReplicas extends InvariantCheck {
 
     @Override
     void onEnd(History history, Incidents incidents) {
+        mayDifferByEviction = history.evictions().canSeparateReplicas();
         Map<NodeId, InspectedNode> masters = new HashMap<>(); // never iterated
         Map<NodeId, String> digests = new HashMap<>(); // never iterated
         for (var node : context.nodes()) {
@@ -84,7 +86,10 @@ final class EqualReplicas extends InvariantCheck {
     private void compare(InspectedNode node, InspectedNode master, String digest) {
         examined();
         long lag = master.offset() - node.offset();
-        if (lag < 0 || lag > PING_BYTES) {
+        boolean hasOtherOffset = lag < 0 || lag > PING_BYTES;
+        if (mayDifferByEviction) {
+            if (hasOtherOffset || !node.digest().equals(digest)) reportHiddenByEviction();
+        } else if (hasOtherOffset) {
             reportViolation(
                     context.nanos(),
                     node.name(),

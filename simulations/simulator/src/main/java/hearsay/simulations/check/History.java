@@ -49,6 +49,7 @@ public final class History {
     private int indexedCount;
 
     private final WorkerRecords workerRecords = new WorkerRecords();
+    private final Evictions evictions = new Evictions();
     private Optional<RecordedCommands> commands = Optional.empty();
 
     public void add(Operation operation) {
@@ -108,6 +109,11 @@ public final class History {
     /// Returns the entries recorded by workers that run user code.
     public WorkerRecords workerRecords() {
         return workerRecords;
+    }
+
+    /// Returns what the nodes have evicted. It is not part of the hash.
+    public Evictions evictions() {
+        return evictions;
     }
 
     /// Returns the command log, if the run has one. It is not part of the hash.

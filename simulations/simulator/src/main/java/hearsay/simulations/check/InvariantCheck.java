@@ -17,6 +17,7 @@ abstract class InvariantCheck {
     private InvariantResult.@Nullable Violated firstViolation;
     private int violationCount;
     private long evidence;
+    private boolean isHiddenByEviction;
 
     InvariantCheck(Invariant invariant, EventKind... subscriptions) {
         this.invariant = invariant;
@@ -89,6 +90,12 @@ abstract class InvariantCheck {
             firstViolation = new InvariantResult.Violated(invariant, text, nanos, subject);
     }
 
+    /// Reports something that may be a violation or the effect of an eviction. The invariant then
+    /// does not count as held.
+    final void reportHiddenByEviction() {
+        isHiddenByEviction = true;
+    }
+
     final boolean isViolated() {
         return firstViolation != null;
     }
@@ -108,6 +115,9 @@ abstract class InvariantCheck {
     /// Returns the verdict. Valid after [#onEnd].
     InvariantResult verdict() {
         if (firstViolation != null) return firstViolation;
+        if (isHiddenByEviction)
+            return new InvariantResult.NotObservable(
+                    invariant, "a violation cannot be told from the eviction of a key");
         return evidence == 0
                 ? new InvariantResult.NotExercised(invariant)
                 : new InvariantResult.Satisfied(invariant, evidence);

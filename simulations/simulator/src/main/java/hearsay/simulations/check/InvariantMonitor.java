@@ -179,6 +179,8 @@ public final class InvariantMonitor implements RunMonitor {
             } else verdicts.add(check.verdict());
         }
         verdicts.addAll(unobservable);
+        long evictedCount = history.evictions().count();
+        if (evictedCount > 0) metrics.add(MetricId.EVICTED_KEYS.of(evictedCount));
         return new CheckResults(verdicts, metrics);
     }
 }

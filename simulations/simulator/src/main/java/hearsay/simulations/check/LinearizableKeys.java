@@ -31,6 +31,11 @@ final class LinearizableKeys extends InvariantCheck {
                         history,
                         isEnforced ? LinearizabilityChecker.DEFAULT_BUDGET : METRIC_BUDGET);
         for (var violation : result.violations()) {
+            // A later read fixes the order of a list, so the search can fail before the eviction.
+            if (history.evictions().mayHaveEvicted(violation.key(), 0, Operation.NEVER)) {
+                reportHiddenByEviction();
+                continue;
+            }
             long nanos = violation.operation().completedNanos();
             reportViolation(
                     nanos,
@@ -41,7 +46,7 @@ final class LinearizableKeys extends InvariantCheck {
         if (result.unknown() == null) examined(result.keyCount());
         if (isEnforced) unknown = result.unknown();
         addMetric(MetricId.LINEARIZABILITY_KEYS.of(result.keyCount()));
-        addMetric(MetricId.NONLINEARIZABLE_KEYS.of(result.violations().size()));
+        addMetric(MetricId.NONLINEARIZABLE_KEYS.of(violationCount()));
     }
 
     @Override

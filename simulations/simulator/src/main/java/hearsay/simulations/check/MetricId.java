@@ -51,6 +51,8 @@ public record MetricId(String name, String unit) {
     public static final MetricId LOST_CONFIRMED_WRITES = register(count("lost although WAIT confirmed them"));
     public static final MetricId CONFIRMED_WRITES      = register(count("writes confirmed by WAIT"));
     public static final MetricId UNREADABLE_KEYS       = register(count("keys that could not be read back"));
+    public static final MetricId EVICTED_KEYS          = register(count("keys evicted at maxmemory"));
+    public static final MetricId EVICTED_OR_LOST       = register(count("writes evicted or lost"));
 
     // Declared data and Kubernetes.
     public static final MetricId FULL_SYNCS            = register(count("full syncs"));

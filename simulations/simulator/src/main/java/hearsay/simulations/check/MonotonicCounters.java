@@ -45,7 +45,8 @@ final class MonotonicCounters extends InvariantCheck {
                     operations.stream()
                             .filter(each -> each.call() != ClientCall.WAIT && value(each) > 0)
                             .count());
-            if (!isGloballyMonotonic(operations)) checkKey(operations, incidents);
+            if (!isGloballyMonotonic(operations))
+                checkKey(operations, incidents, history.evictions());
         }
         addMetric(MetricId.COUNTER_REGRESSIONS.of(regressionCount));
     }
@@ -70,7 +71,7 @@ final class MonotonicCounters extends InvariantCheck {
 
     /// Checks one key. Operations are in completion order, and concurrent ones do not constrain
     /// each other.
-    private void checkKey(List<Operation> operations, Incidents incidents) {
+    private void checkKey(List<Operation> operations, Incidents incidents, Evictions evictions) {
         Map<Reader, Operation> highestRead = new HashMap<>(); // never iterated
         for (var operation : operations) {
             if (operation.call() == ClientCall.WAIT || !operation.isOk()) continue;
@@ -81,10 +82,13 @@ final class MonotonicCounters extends InvariantCheck {
                 continue;
             }
             if (operation.invokedNanos() < previous.completedNanos()) continue;
+            highestRead.put(reader, operation);
+            if (evictions.wasEvicted(
+                    operation.key(), previous.invokedNanos(), operation.completedNanos())) continue;
             if (incidents.hasChangeInShard(previous.invokedNanos(), operation, affectedShards)
                     || hasResynced(previous, operation)) regressionCount++;
+            else if (evictions.mayPrecede(operation)) reportHiddenByEviction();
             else reportRegression(operation, previous);
-            highestRead.put(reader, operation);
         }
     }
 

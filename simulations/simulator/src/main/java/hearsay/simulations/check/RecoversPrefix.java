@@ -37,6 +37,11 @@ final class RecoversPrefix extends InvariantCheck {
         if (!context.anyDurability(each -> each.mode() != PersistenceMode.NOT)) return;
         var accounting = WriteAccounting.of(history);
         Map<Incarnation, Operation> firstLost = new HashMap<>(); // never iterated
+        for (var write : accounting.evictedOrLostWrites())
+            if (isElementWrite(write)
+                    && incidents.crashBeforeReload(
+                                    write, context.durabilityOf(write.node()), history)
+                            != null) reportHiddenByEviction();
         for (var lostWrite : accounting.lostWrites()) {
             if (!isElementWrite(lostWrite)) continue;
             if (context.durabilityOf(lostWrite.node()).mode() == PersistenceMode.NOT) continue;

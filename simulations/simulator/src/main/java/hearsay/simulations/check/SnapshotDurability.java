@@ -41,6 +41,9 @@ final class SnapshotDurability extends InvariantCheck {
                                 write.completedNanos()
                                         < snapshotBeforeCrash(write, history, incidents))
                         .count());
+        for (var write : accounting.evictedOrLostWrites())
+            if (write.completedNanos() < snapshotBeforeCrash(write, history, incidents))
+                reportHiddenByEviction();
         for (var lostWrite : accounting.lostWrites()) {
             long snapshotNanos = snapshotBeforeCrash(lostWrite, history, incidents);
             if (lostWrite.completedNanos() >= snapshotNanos) continue;

@@ -38,7 +38,9 @@ public final class StandardMetrics {
                         Stream.of(
                                 MetricId.STALE_MASTER_WRITES,
                                 MetricId.LOST_CONFIRMED_WRITES,
-                                MetricId.UNREADABLE_KEYS),
+                                MetricId.UNREADABLE_KEYS,
+                                MetricId.EVICTED_KEYS,
+                                MetricId.EVICTED_OR_LOST),
                         Incidents.LOSS_CAUSES.stream().map(MetricId::lostBy))
                 .toList();
     }

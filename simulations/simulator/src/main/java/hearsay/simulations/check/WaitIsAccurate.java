@@ -20,7 +20,11 @@ final class WaitIsAccurate extends InvariantCheck {
 
     private record WriteKey(int client, String key, long argument) {}
 
+    /// A write that fewer replicas had than WAIT reported.
+    private record Shortfall(Operation write, Operation confirmation, String text) {}
+
     private final InvariantContext context;
+    private final List<Shortfall> shortfalls = new ArrayList<>();
     private final Map<WriteKey, Operation> writes = new HashMap<>(); // never iterated
 
     /// The acknowledgement time of each register value, used to tell older values from newer ones.
@@ -74,11 +78,12 @@ final class WaitIsAccurate extends InvariantCheck {
             if (!node.isRunning() || hasWrite(node, write)) replicasWithWrite++;
         }
         if (replicasWithWrite >= replicas) return;
-        reportViolation(
-                wait.completedNanos(),
-                wait.node(),
-                "%s reports that %s replicas have %s, but %s have it"
-                        .formatted(wait.node(), replicas, write, replicasWithWrite));
+        shortfalls.add(
+                new Shortfall(
+                        write,
+                        wait,
+                        "%s reports that %s replicas have %s, but %s have it"
+                                .formatted(wait.node(), replicas, write, replicasWithWrite)));
     }
 
     private boolean hasWrite(InspectedNode node, Operation write) {
@@ -102,6 +107,13 @@ final class WaitIsAccurate extends InvariantCheck {
 
     @Override
     void onEnd(History history, Incidents incidents) {
+        for (var shortfall : shortfalls) {
+            Operation write = shortfall.write;
+            long nanos = shortfall.confirmation.completedNanos();
+            if (history.evictions().mayHaveEvicted(write.key(), write.invokedNanos(), nanos))
+                reportHiddenByEviction();
+            else reportViolation(nanos, write.node(), shortfall.text);
+        }
         addMetric(MetricId.CONFIRMED_WRITES.of(confirmedCount));
     }
 }

@@ -4,7 +4,9 @@ import hearsay.simulations.check.RedisReply.Number;
 import hearsay.simulations.check.RedisReply.Numbers;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 ///   INCR          later replies do not include it
 ///   XADD          no consumer ever received it, and the stream does not hold it
 /// ```
+///
+/// A write is not lost if its key still held it when it was evicted; see [Evictions].
 final class WriteAccounting {
 
     private final History history;
@@ -26,6 +30,8 @@ final class WriteAccounting {
     private final List<Operation> kept = new ArrayList<>();
     private final Map<Operation, Operation> duplicates = new HashMap<>(); // never iterated
     private final List<Operation> verifiedWrites = new ArrayList<>();
+    private final List<Operation> evictedOrLost = new ArrayList<>();
+    private final Set<Operation> evictedIncrements = new HashSet<>(); // never iterated
     private int unreadKeyCount;
 
     private WriteAccounting(History history) {
@@ -41,6 +47,12 @@ final class WriteAccounting {
     /// Returns the lost writes, ordered by key and then by reply.
     List<Operation> lostWrites() {
         return lostWrites;
+    }
+
+    /// Returns the writes for which an eviction cannot be told from a loss. They are not among the
+    /// [#lostWrites].
+    List<Operation> evictedOrLostWrites() {
+        return evictedOrLost;
     }
 
     /// Returns the list and set writes whose elements survived, ordered by key and then by reply.
@@ -87,7 +99,7 @@ final class WriteAccounting {
         verifiedWrites.addAll(writes);
         switch (call) {
             case RPUSH, SADD -> accountElements(operations, writes, finalValue);
-            case INCR -> accountCounter(writes, finalValue);
+            case INCR -> accountCounter(operations, writes, finalValue);
             default -> accountRegister(operations, writes, finalValue);
         }
     }
@@ -115,11 +127,27 @@ final class WriteAccounting {
                 finalValue instanceof Numbers numbers ? numbers.values().clone() : new long[0];
         Arrays.sort(present);
         var removed = argumentsOf(operations, ClientCall.SREM);
+        for (var evicted : history.evictions().valuesOf(writes.getFirst().key()))
+            removed.addAll(evicted.numbers());
+        // An eviction takes the whole key, so it cannot have spared an older element.
+        long oldestKeptNanos = Operation.NEVER;
         for (var write : writes) {
             boolean isPresent = Arrays.binarySearch(present, write.argument()) >= 0;
-            if (isPresent) kept.add(write);
-            else if (!removed.contains(write.argument())) lostWrites.add(write);
+            if (isPresent) {
+                kept.add(write);
+                oldestKeptNanos = Math.min(oldestKeptNanos, write.completedNanos());
+            } else if (!removed.contains(write.argument())) {
+                addMissing(write, write.invokedNanos() < oldestKeptNanos && mayBeEvicted(write));
+            }
         }
+    }
+
+    private boolean mayBeEvicted(Operation write) {
+        return history.evictions().hasUntracedSince(write.key(), write.invokedNanos());
+    }
+
+    private void addMissing(Operation write, boolean mayBeEvicted) {
+        (mayBeEvicted ? evictedOrLost : lostWrites).add(write);
     }
 
     private static Set<Long> argumentsOf(List<Operation> operations, ClientCall call) {
@@ -132,25 +160,92 @@ final class WriteAccounting {
     /// Marks as lost the writes that began after the surviving value's write was acknowledged.
     private void accountRegister(
             List<Operation> operations, List<Operation> writes, RedisReply finalValue) {
-        long survivorCompletedNanos = Long.MIN_VALUE;
-        if (finalValue instanceof Number(long value)) {
-            for (var operation : operations) {
-                if ((operation.call() == ClientCall.SET || operation.call() == ClientCall.GETSET)
-                        && operation.argument() == value) {
-                    survivorCompletedNanos =
-                            operation.isOk() ? operation.completedNanos() : Operation.NEVER;
-                }
-            }
-        }
+        long survivorCompletedNanos =
+                finalValue instanceof Number(long value)
+                        ? acknowledgementOf(value, operations)
+                        : evictedUntilNanos(operations);
+        // An eviction cannot bring back an older value.
+        boolean isAbsent = !(finalValue instanceof Number);
         for (var write : writes)
-            if (write.invokedNanos() >= survivorCompletedNanos) lostWrites.add(write);
+            if (write.invokedNanos() >= survivorCompletedNanos)
+                addMissing(write, isAbsent && mayBeEvicted(write));
     }
 
-    /// The returned sums increase as long as nothing is lost. Otherwise, marks as lost the fewest
-    /// increments that explain the rest; of two with the same sum, the earlier one.
-    private void accountCounter(List<Operation> writes, RedisReply finalValue) {
+    /// Returns when the write of a register's value was acknowledged; `Long.MIN_VALUE` if no client
+    /// wrote it.
+    private static long acknowledgementOf(long value, List<Operation> operations) {
+        for (var operation : operations.reversed())
+            if ((operation.call() == ClientCall.SET || operation.call() == ClientCall.GETSET)
+                    && operation.argument() == value)
+                return operation.isOk() ? operation.completedNanos() : Operation.NEVER;
+        return Long.MIN_VALUE;
+    }
+
+    /// Returns the time before which a register's writes were evicted, or overwritten by one that
+    /// was.
+    private long evictedUntilNanos(List<Operation> operations) {
+        long until = Long.MIN_VALUE;
+        for (var evicted : history.evictions().valuesOf(operations.getFirst().key()))
+            for (long value : evicted.numbers())
+                until =
+                        Math.max(
+                                until,
+                                Math.min(
+                                        evicted.nanos() + 1, acknowledgementOf(value, operations)));
+        return until;
+    }
+
+    /// A counter starts from zero after each eviction, so each evicted value accounts for
+    /// increments as the final value does.
+    private void accountCounter(
+            List<Operation> operations, List<Operation> writes, RedisReply finalValue) {
+        var evictedValues = history.evictions().valuesOf(writes.getFirst().key());
+        var remaining = new ArrayList<>(writes);
+        for (var evicted : evictedValues) {
+            var earlier =
+                    remaining.stream()
+                            .filter(write -> write.invokedNanos() <= evicted.nanos())
+                            .toList();
+
+            long value = evicted.numbers().isEmpty() ? 0 : evicted.numbers().getFirst();
+            var included = without(earlier, findMissingIncrements(earlier, value));
+            accountJump(operations, included, value);
+            evictedIncrements.addAll(included);
+            remaining.removeIf(evictedIncrements::contains);
+        }
         long last = finalValue instanceof Number(long value) ? value : 0;
-        if (isStrictlyIncreasing(writes, last)) return;
+        var missing = findMissingIncrements(remaining, last);
+        // Increments are anonymous, so those that seem to be missing may stand for earlier ones.
+        for (var write : missing) addMissing(write, mayBeEvicted(writes.getFirst()));
+        if (!evictedValues.isEmpty()) accountJump(operations, without(remaining, missing), last);
+    }
+
+    private static List<Operation> without(List<Operation> writes, Collection<Operation> excluded) {
+        var lookup = new HashSet<>(excluded); // never iterated
+        return writes.stream().filter(write -> !lookup.contains(write)).toList();
+    }
+
+    /// If a failover or a crash loses an eviction, the counter jumps back up to its old value. The
+    /// sums then still increase, although the increments since that eviction are gone.
+    private void accountJump(List<Operation> operations, List<Operation> included, long last) {
+        if (included.size() >= last) return;
+        long unanswered =
+                operations.stream()
+                        .filter(each -> each.call() == ClientCall.INCR)
+                        .filter(each -> each.outcome() instanceof OperationOutcome.Unknown)
+                        .count();
+
+        long later = unanswered;
+        for (var write : List.of(inExecutionOrder(included)).reversed()) {
+            if (sum(write) + later < last) evictedOrLost.add(write);
+            later += write.argument();
+        }
+    }
+
+    /// The returned sums increase as long as nothing is lost. Otherwise, returns the fewest
+    /// increments that explain the rest; of two with the same sum, the earlier one.
+    private List<Operation> findMissingIncrements(List<Operation> writes, long last) {
+        if (isStrictlyIncreasing(writes, last)) return List.of();
         var ordered = inExecutionOrder(writes);
         var kept =
                 longestIncreasing(
@@ -158,19 +253,22 @@ final class WriteAccounting {
         Map<Long, Operation> keptBySum = new HashMap<>(); // never iterated
         for (int i = 0; i < kept.length; i++)
             if (kept[i]) keptBySum.put(sum(ordered[i]), ordered[i]);
+        List<Operation> missing = new ArrayList<>();
         for (int i = 0; i < kept.length; i++) {
             if (kept[i]) continue;
-            lostWrites.add(ordered[i]);
+            missing.add(ordered[i]);
             var duplicate = keptBySum.get(sum(ordered[i]));
-            if (duplicate != null) duplicates.put(ordered[i], duplicate);
+            if (duplicate != null) duplicates.putIfAbsent(ordered[i], duplicate);
         }
+        return missing;
     }
 
     /// Returns whether the final value of a counter can include all of these acknowledged
     /// increments.
     boolean canAllSurvive(String key, List<Operation> increments) {
         long last = finalRead(history.of(key)) instanceof Number(long value) ? value : 0;
-        return isStrictlyIncreasing(List.of(inExecutionOrder(increments)), last);
+        var remaining = without(increments, evictedIncrements);
+        return isStrictlyIncreasing(List.of(inExecutionOrder(remaining)), last);
     }
 
     private static Operation[] inExecutionOrder(List<Operation> increments) {
@@ -250,7 +348,8 @@ final class WriteAccounting {
         if (!isRead) return;
         verifiedWrites.addAll(writes);
         for (var write : writes)
-            if (!deliveredMessages.contains(write.argument())) lostWrites.add(write);
+            if (!deliveredMessages.contains(write.argument()))
+                addMissing(write, mayBeEvicted(write));
     }
 
     /// Returns whether WAIT confirmed to the client that a replica has this write.

@@ -21,6 +21,8 @@ record MetricSelection(List<MetricId> shown, int omittedCount) {
                     MetricId.LOST_WRITES,
                     MetricId.EMPTIED_SHARDS,
                     MetricId.UNREADABLE_KEYS,
+                    MetricId.EVICTED_OR_LOST,
+                    MetricId.EVICTED_KEYS,
                     MetricId.REPEATED_EXECUTIONS,
                     MetricId.CLIENT_FAULT_HITS,
                     MetricId.PROBE_KILLS,

@@ -71,6 +71,7 @@ public final class ScenarioRun {
     private final SimulatedTestbed testbed;
     private final FaultScheduler nemesis;
     private final RunMonitor monitor;
+    private final EvictionRecorder evictionRecorder;
     private List<RecordedMessage> messages = List.of();
     private long checkpointNanos;
     private long settleDeadlineNanos;
@@ -114,6 +115,8 @@ public final class ScenarioRun {
         monitor.attach(world);
         world.network().setTap(monitor.tap());
         history.setListener(monitor::onOperation);
+        evictionRecorder = new EvictionRecorder(scenario, world, history.evictions());
+        evictionRecorder.begin();
     }
 
     /// Runs a scenario to completion on the calling thread.
@@ -282,6 +285,7 @@ public final class ScenarioRun {
     }
 
     private RunResult result() {
+        evictionRecorder.sample();
         return result(monitor.finish(history));
     }
 
@@ -490,6 +494,8 @@ public final class ScenarioRun {
         workloadRunner.readBack(() -> readBackDone[0] = true);
         runUntil(world, () -> readBackDone[0]);
         workloadRunner.stop();
+        // The buffers of these reads make a full master evict, and its replicas have to follow.
+        if (history.evictions().count() > 0) world.runFor(CATCH_UP_NANOS);
     }
 
     private static void runUntil(World world, BooleanSupplier done) {

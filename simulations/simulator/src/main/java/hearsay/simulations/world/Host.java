@@ -7,6 +7,7 @@ import hearsay.gossip.member.NodesConf;
 import hearsay.gossip.model.Address;
 import hearsay.gossip.model.NodeId;
 import hearsay.node.disk.AtomicFile;
+import hearsay.node.keyspace.Value;
 import hearsay.node.parts.NodeComponents;
 import hearsay.node.port.Log;
 import hearsay.node.version.ServerVersion;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -89,6 +91,7 @@ public final class Host {
     private Optional<ServerVersion> version = Optional.empty();
     private Optional<ServerProgram> program = Optional.empty();
     private Runnable beforeNextStart = () -> {};
+    private BiConsumer<byte[], Value> evictionListener = (key, value) -> {};
 
     Host(
             Address address,
@@ -140,7 +143,7 @@ public final class Host {
     }
 
     /// Returns whether the process is a running node that regards itself as a master.
-    boolean isMaster() {
+    public boolean isMaster() {
         var status = status();
         return status != null
                 && status.monitoredMasters().isEmpty()
@@ -201,6 +204,15 @@ public final class Host {
 
     void beforeNextStart(Runnable action) {
         beforeNextStart = action;
+    }
+
+    /// Sets the listener for the keys that this host's modelled processes are about to evict.
+    public void setEvictionListener(BiConsumer<byte[], Value> listener) {
+        evictionListener = listener;
+    }
+
+    void onEviction(byte[] key, Value value) {
+        evictionListener.accept(key, value);
     }
 
     /// Returns the number of times a process was started on this host.

@@ -224,6 +224,7 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
     @Override
     public void onCreated(NodeComponents components) {
         parts = components;
+        components.server().eviction().beforeEviction(host::onEviction);
         membership = components.membership();
         if (membership == null) return;
         member = membership.member();

@@ -69,7 +69,8 @@ class OutcomeReportTest {
                 List.of(),
                 0,
                 List.of(),
-                Uncertainty.NONE);
+                Uncertainty.NONE,
+                MemoryFindings.NONE);
     }
 
     @Test
@@ -159,7 +160,8 @@ class OutcomeReportTest {
                         List.of(),
                         0,
                         List.of(),
-                        Uncertainty.NONE);
+                        Uncertainty.NONE,
+                        MemoryFindings.NONE);
 
         assertThat(OutcomeReport.of(List.of(inconclusiveRun)))
                 .containsExactly(

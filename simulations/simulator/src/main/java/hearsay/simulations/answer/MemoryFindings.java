@@ -1,0 +1,65 @@
+package hearsay.simulations.answer;
+
+import hearsay.simulations.check.History;
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.OperationOutcome;
+import hearsay.simulations.scenario.RunResult;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/// The effects of `maxmemory` in a run.
+///
+/// @param evictedOrLost the missing writes for which an eviction cannot be told from a loss
+/// @param refused the operations that got the OOM error
+public record MemoryFindings(long evictedKeys, long evictedOrLost, long refused) {
+
+    public static final MemoryFindings NONE = new MemoryFindings(0, 0, 0);
+
+    static MemoryFindings of(RunResult result) {
+        History history = result.history();
+        long refused = 0;
+        for (int i = 0; i < history.size(); i++)
+            if (history.reply(i) == null
+                    && history.get(i).outcome() instanceof OperationOutcome.Refused(var error)
+                    && error.contains("OOM command not allowed")) refused++;
+        return new MemoryFindings(
+                history.evictions().count(),
+                (long) MetricId.EVICTED_OR_LOST.find(result.metrics()).orElse(0),
+                refused);
+    }
+
+    /// Returns the greater of each count.
+    MemoryFindings max(MemoryFindings other) {
+        return new MemoryFindings(
+                Math.max(evictedKeys, other.evictedKeys),
+                Math.max(evictedOrLost, other.evictedOrLost),
+                Math.max(refused, other.refused));
+    }
+
+    /// @param prefix precedes each count, such as `up to `
+    List<String> sentences(String prefix) {
+        List<String> sentences = new ArrayList<>();
+        if (refused > 0)
+            sentences.add(
+                    prefix
+                            + count(refused, "operation")
+                            + " refused with -OOM, which means that a node is at its maxmemory and can evict nothing.");
+        if (evictedKeys > 0)
+            sentences.add(
+                    prefix
+                            + count(evictedKeys, "key")
+                            + " evicted at maxmemory, which does not count as a loss.");
+        if (evictedOrLost > 0)
+            sentences.add(
+                    prefix
+                            + count(evictedOrLost, "acknowledged write")
+                            + " either evicted or lost, and the check cannot tell which. To find losses, raise maxmemory.");
+        return sentences;
+    }
+
+    private static String count(long number, String noun) {
+        return String.format(
+                Locale.ROOT, "%,d %s%s", number, noun, number == 1 ? " was" : "s were");
+    }
+}

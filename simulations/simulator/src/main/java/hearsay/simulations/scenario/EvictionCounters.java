@@ -1,0 +1,73 @@
+package hearsay.simulations.scenario;
+
+import hearsay.simulations.check.Evictions;
+import hearsay.simulations.fault.Fault;
+import hearsay.simulations.world.WorldPlan;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/// Infers the evictions of real servers from samples of their `evicted_keys` counters.
+public final class EvictionCounters {
+
+    private final Evictions evictions;
+    private final boolean isNeeded;
+
+    /// The keys of workloads have no TTL, so only an `allkeys` policy can evict them.
+    private final boolean affectsWorkloads;
+
+    private final Map<Integer, Long> lastCounts = new HashMap<>(); // never iterated
+    private final Set<Integer> evictingPorts = new HashSet<>(); // never iterated
+
+    public EvictionCounters(Scenario scenario, Evictions evictions) {
+        this.evictions = evictions;
+        String policies = policiesOf(scenario);
+        affectsWorkloads = policies.contains("allkeys-");
+        isNeeded = affectsWorkloads || policies.contains("volatile-");
+    }
+
+    /// Returns a text that contains each `maxmemory-policy` that the scenario configures or sends.
+    private static String policiesOf(Scenario scenario) {
+        List<String> texts = new ArrayList<>();
+        WorldPlan world = scenario.world();
+        for (int port = world.firstPort(); port <= world.lastPort(); port++)
+            texts.add(world.directivesOf(port).getOrDefault("maxmemory-policy", ""));
+        for (var scheduled : scenario.allFaults().toList())
+            if (scheduled.fault() instanceof Fault.Order(String command)) texts.add(command);
+        return String.join(" ", texts).toLowerCase(Locale.ROOT);
+    }
+
+    /// Returns false if the scenario has no policy that evicts, so that the servers need not be
+    /// asked.
+    public boolean isNeeded() {
+        return isNeeded;
+    }
+
+    /// Excludes what a server had evicted before the run.
+    public void setBaseline(int port, Map<String, String> stats) {
+        lastCounts.put(port, Long.parseLong(stats.getOrDefault("evicted_keys", "0")));
+    }
+
+    /// @param stats the fields of INFO stats; empty if the server did not answer
+    /// @param nanos a time after the reply
+    public void onSample(int port, Map<String, String> stats, long nanos) {
+        String field = stats.get("evicted_keys");
+        if (field == null) {
+            // The server may have gone on evicting between its last sample and its exit.
+            if (evictingPorts.remove(port)) evictions.addUnknownKeys(nanos);
+            return;
+        }
+        long count = Long.parseLong(field);
+        long previous = lastCounts.getOrDefault(port, 0L);
+        lastCounts.put(port, count);
+        // A restart or CONFIG RESETSTAT resets the counter.
+        long added = count < previous ? count : count - previous;
+        evictions.addCount(added);
+        if (added > 0 && affectsWorkloads) evictingPorts.add(port);
+        if (count != previous && evictingPorts.contains(port)) evictions.addUnknownKeys(nanos);
+    }
+}

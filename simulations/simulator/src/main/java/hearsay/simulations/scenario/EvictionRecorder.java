@@ -1,0 +1,63 @@
+package hearsay.simulations.scenario;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import hearsay.node.keyspace.Value;
+import hearsay.simulations.check.Evictions;
+import hearsay.simulations.status.KeyspaceView;
+import hearsay.simulations.world.Host;
+import hearsay.simulations.world.World;
+import java.util.Map;
+
+/// Records the evictions in a simulated world, of modelled nodes and of real servers.
+final class EvictionRecorder {
+
+    /// The period at which real servers report their status.
+    private static final long SAMPLE_NANOS = 100_000_000;
+
+    private final World world;
+    private final Evictions evictions;
+    private final EvictionCounters counters;
+
+    EvictionRecorder(Scenario scenario, World world, Evictions evictions) {
+        this.world = world;
+        this.evictions = evictions;
+        counters = new EvictionCounters(scenario, evictions);
+    }
+
+    void begin() {
+        for (Host host : world.hosts())
+            host.setEvictionListener(
+                    (key, value) -> onEviction(host, new String(key, UTF_8), value));
+        if (counters.isNeeded()) samplePeriodically();
+    }
+
+    private void onEviction(Host host, String key, Value value) {
+        long nanos = world.nanos();
+        evictions.addCount(1);
+        // The history lists the accounts of the transfers workload under their hash tag.
+        int tagEnd = key.startsWith("{") ? key.indexOf('}') : -1;
+        String name = tagEnd < 0 ? key : key.substring(1, tagEnd);
+        var numbers = KeyspaceView.numbersIn(value);
+        if (!host.isMaster()) evictions.addOnReplica(name, nanos);
+        else if (tagEnd < 0 && numbers.isPresent()) evictions.addValue(name, nanos, numbers.get());
+        else evictions.addUntraced(name, nanos);
+    }
+
+    private void samplePeriodically() {
+        sample();
+        var unused = world.eventQueue().after(SAMPLE_NANOS, this::samplePeriodically);
+    }
+
+    /// Reads the counters that the real servers have reported last.
+    void sample() {
+        if (!counters.isNeeded()) return;
+        for (Host host : world.hosts()) {
+            var server = host.binary();
+            if (server != null) server.watchStats();
+            var status = server == null ? null : server.status();
+            counters.onSample(
+                    host.port(), status == null ? Map.of() : status.stats(), world.nanos());
+        }
+    }
+}
