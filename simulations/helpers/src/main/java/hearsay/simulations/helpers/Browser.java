@@ -193,11 +193,12 @@ public final class Browser implements AutoCloseable {
                         1));
     }
 
-    /// Clicks the button, link or diagram node with this text.
+    /// Clicks the button, link or diagram node with this text. Buttons in a closed section do not
+    /// count, because one would be found before the page has drawn the intended one.
     public void clickText(String text) {
         withElement(
                 By.xpath(
-                        "//button[contains(.,'%1$s')] | //a[contains(.,'%1$s')] | //*[name()='g'][*[name()='text']='%1$s']"
+                        "//button[contains(.,'%1$s')][not(ancestor::details[not(@open)])] | //a[contains(.,'%1$s')] | //*[name()='g'][*[name()='text']='%1$s']"
                                 .formatted(text)),
                 WebElement::click);
     }
