@@ -78,11 +78,15 @@ final class TextFaultsIT {
         }
     }
 
+    /// A node of a cluster would not do, because gossip can make it save nodes.conf at any time.
     @Test
-    void fault_without_effect_fails_the_test(Cluster cluster) {
-        cluster.inject("full-disk = all");
+    void fault_without_effect_fails_the_test() {
+        try (var redis = Redis.start()) {
+            redis.inject("full-disk = all");
 
-        assertThat(cluster.takeUnappliedFaults()).hasMessageContaining("no node wrote to the disk");
+            assertThat(redis.takeUnappliedFaults())
+                    .hasMessageContaining("no node wrote to the disk");
+        }
     }
 
     @Test
