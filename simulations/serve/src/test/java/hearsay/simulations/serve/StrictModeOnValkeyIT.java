@@ -1,10 +1,8 @@
 package hearsay.simulations.serve;
 
 import hearsay.tiers.ExternalTools;
-import hearsay.tiers.Soak;
 
 /// Strict mode on real servers, behind the proxy.
-@Soak
 final class StrictModeOnValkeyIT extends StrictModeContract {
     @Override
     String server() {

@@ -14,14 +14,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Launches JVMs with only the kit on the class path.
 class ProcessesIT {
     /// The example of the guide. Most of its time goes into recording the AOT cache.
     @Test
-    @Tag("soak")
     @HearsayCluster(jvms = 3, bus = ClusterBus.AKKA, nodeTimeoutMillis = 3000)
     void a_replica_takes_over(Cluster cluster) {
         var replica = cluster.replica(0);
