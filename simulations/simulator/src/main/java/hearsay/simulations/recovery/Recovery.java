@@ -7,7 +7,8 @@ import java.util.Locale;
 
 /// The finding on whether one shard recovers while the load runs.
 ///
-/// @param millis the time from the first trouble until the last, if it has recovered; otherwise 0
+/// @param millis the time from the first degraded moment until the last, if it has recovered;
+///   otherwise 0
 /// @param reason the evidence as a clause, if it has not
 public record Recovery(int slot, State state, long millis, String reason) {
     public static final Comparator<Recovery> BY_SEVERITY =

@@ -55,9 +55,9 @@ public record RecoveryJudge(
     }
 
     public Recovery judge(ShardLoad shard) {
-        BitSet troubled = shard.troubledTicks(end);
-        clearRareFailures(shard, troubled);
-        boolean endsWell = troubled.isEmpty() || end - troubled.length() >= ticksToProve(troubled);
+        BitSet degraded = shard.degradedTicks(end);
+        clearRareFailures(shard, degraded);
+        boolean endsWell = degraded.isEmpty() || end - degraded.length() >= ticksToProve(degraded);
         if (clients == Clients.UNSEEN)
             return endsWell
                     ? finding(
@@ -65,7 +65,7 @@ public record RecoveryJudge(
                             State.NOT_TESTED,
                             "only the operations of a workload are counted, and none ran")
                     : cannotTell(shard, "commands still queue up when the clients stop");
-        Recovery found = endsWell ? judgeServing(shard, troubled) : judgeTroubled(shard, troubled);
+        Recovery found = endsWell ? judgeServing(shard, degraded) : judgeDegraded(shard, degraded);
         if (clients == Clients.INDEPENDENT || found.staysDown()) return found;
         return finding(
                 shard,
@@ -74,32 +74,32 @@ public record RecoveryJudge(
     }
 
     /// Random arrivals cause an occasional timeout at a busy node. That is no relapse, if the shard
-    /// has served again, and all its later trouble is brief, rare and over when the load ends.
-    private void clearRareFailures(ShardLoad shard, BitSet troubled) {
-        if (troubled.length() >= end) return;
+    /// has served again, and all its later degradation is brief, rare and over when the load ends.
+    private void clearRareFailures(ShardLoad shard, BitSet degraded) {
+        if (degraded.length() >= end) return;
         int served = end;
-        for (int last = troubled.length() - 1; last >= calm; ) {
-            int first = troubled.previousClearBit(last) + 1;
+        for (int last = degraded.length() - 1; last >= calm; ) {
+            int first = degraded.previousClearBit(last) + 1;
             if (last + 1 - first >= BRIEF_TICKS) break;
-            last = troubled.previousSetBit(first - 1);
+            last = degraded.previousSetBit(first - 1);
             int since = Math.max(calm, last + 1);
             if (first - since >= TICKS_PER_SECOND && shard.failsRarely(since, end)) served = since;
         }
-        troubled.clear(served, end);
+        degraded.clear(served, end);
     }
 
     /// A shard that has relapsed must serve for longer than it did before the relapse.
-    private int ticksToProve(BitSet troubled) {
+    private int ticksToProve(BitSet degraded) {
         int needed = PROOF_TICKS;
         int previous = calm;
-        for (int tick : troubled.stream().filter(each -> each >= calm).toArray()) {
+        for (int tick : degraded.stream().filter(each -> each >= calm).toArray()) {
             needed = Math.max(needed, tick - previous);
             previous = tick;
         }
         return needed;
     }
 
-    private Recovery judgeServing(ShardLoad shard, BitSet troubled) {
+    private Recovery judgeServing(ShardLoad shard, BitSet degraded) {
         if (end - calm < PROOF_TICKS) return tooShort(shard);
         if (offered(calm, end) == 0)
             return cannotTell(shard, "the clients sent nothing after the last fault");
@@ -109,23 +109,23 @@ public record RecoveryJudge(
                     shard,
                     "the clients are served, but the master or a replica has had no idle time for %s, and may be falling behind"
                             .formatted(format((int) shard.busyTicks().get(end - 1))));
-        if (troubled.isEmpty()) return finding(shard, State.KEEPS_UP, "");
-        int first = troubled.nextSetBit(0);
-        if (shard.offered().total() > 0 && shard.useful().sum(troubled.length(), end) == 0)
-            return cannotTell(shard, "no operation reached the shard after its trouble");
+        if (degraded.isEmpty()) return finding(shard, State.KEEPS_UP, "");
+        int first = degraded.nextSetBit(0);
+        if (shard.offered().total() > 0 && shard.useful().sum(degraded.length(), end) == 0)
+            return cannotTell(shard, "no operation reached the shard after it was degraded");
         if (hasLoadFallen(first) || hasLoadMovedAway(shard, first))
             return cannotTell(
                     shard,
                     "it serves again only under less load than before, so end the run at the usual rate");
-        return new Recovery(shard.slot(), State.RECOVERS, millis(longestEpisode(troubled)), "");
+        return new Recovery(shard.slot(), State.RECOVERS, millis(longestEpisode(degraded)), "");
     }
 
     /// A disturbance after a proven recovery begins a new episode. A relapse without one does not.
-    private int longestEpisode(BitSet troubled) {
-        int first = troubled.nextSetBit(0);
+    private int longestEpisode(BitSet degraded) {
+        int first = degraded.nextSetBit(0);
         int previous = first;
         int longest = 0;
-        for (int tick : troubled.stream().toArray()) {
+        for (int tick : degraded.stream().toArray()) {
             // An operation that a fault harms may have become due in the tick before it.
             if (disturbances.previousSetBit(tick + 1) > previous + PROOF_TICKS) first = tick;
             longest = Math.max(longest, tick + 1 - first);
@@ -136,8 +136,8 @@ public record RecoveryJudge(
 
     /// Returns whether both a shard's rate and its share of the load have fallen. Every shard is
     /// tested, so four standard deviations are allowed.
-    private boolean hasLoadMovedAway(ShardLoad shard, int firstTrouble) {
-        int until = Math.max(firstTrouble, start + TICKS_PER_SECOND);
+    private boolean hasLoadMovedAway(ShardLoad shard, int firstDegraded) {
+        int until = Math.max(firstDegraded, start + TICKS_PER_SECOND);
         double before = shard.offered().sum(start, until);
         double after = shard.offered().sum(end - PROOF_TICKS, end);
         if (after / PROOF_TICKS >= (1 - MIN_CHANGE) * before / (until - start)) return false;
@@ -148,11 +148,11 @@ public record RecoveryJudge(
         return before / allBefore - after / allAfter > 4 * deviation;
     }
 
-    /// Compares the final load with the median second before the trouble, which a short spike does
-    /// not raise. Arrivals are random, so two standard deviations are allowed.
-    private boolean hasLoadFallen(int firstTrouble) {
+    /// Compares the final load with the median second before the degradation, which a short spike
+    /// does not raise. Arrivals are random, so two standard deviations are allowed.
+    private boolean hasLoadFallen(int firstDegraded) {
         long[] before =
-                IntStream.range(0, Math.max(1, (firstTrouble - start) / TICKS_PER_SECOND))
+                IntStream.range(0, Math.max(1, (firstDegraded - start) / TICKS_PER_SECOND))
                         .map(second -> start + second * TICKS_PER_SECOND)
                         .mapToLong(from -> offered(from, from + TICKS_PER_SECOND))
                         .sorted()
@@ -166,17 +166,17 @@ public record RecoveryJudge(
         return shards.stream().mapToLong(shard -> shard.offered().sum(from, until)).sum();
     }
 
-    private Recovery judgeTroubled(ShardLoad shard, BitSet troubled) {
-        int since = Math.max(calm, troubled.nextSetBit(0));
+    private Recovery judgeDegraded(ShardLoad shard, BitSet degraded) {
+        int since = Math.max(calm, degraded.nextSetBit(0));
         if (end - calm < PROOF_TICKS) return tooShort(shard);
         if (end - since < PROOF_TICKS)
-            return cannotTell(shard, "its trouble begins just before the load ends" + RUN_LONGER);
-        if (end - troubled.length() >= TICKS_PER_SECOND
-                && shard.useful().sum(troubled.length(), end) > 0)
+            return cannotTell(shard, "it degrades just before the load ends" + RUN_LONGER);
+        if (end - degraded.length() >= TICKS_PER_SECOND
+                && shard.useful().sum(degraded.length(), end) > 0)
             return cannotTell(
                     shard,
                     "it has served for only %s when the load ends%s"
-                            .formatted(format(end - troubled.length()), RUN_LONGER));
+                            .formatted(format(end - degraded.length()), RUN_LONGER));
         int trend = trendOf(shard.backlog(), Math.max(PROOF_TICKS, (end - since) / 2));
         boolean isFalling = trend < 0 || trendOf(shard.backlog(), PROOF_TICKS) < 0;
         if (isFalling && !hasRefilled(shard.backlog()) && !hasGrownToAcceptLimit(shard))
@@ -207,7 +207,7 @@ public record RecoveryJudge(
                 String.format(
                         Locale.ROOT,
                         "after %s, %s, while the nodes execute %,.0f commands a second%s",
-                        format(end - troubled.nextSetBit(0)),
+                        format(end - degraded.nextSetBit(0)),
                         operations,
                         perSecond(shard.served().sum(end - PROOF_TICKS, end)),
                         trend > 0 ? " and the backlog grows" : ""));

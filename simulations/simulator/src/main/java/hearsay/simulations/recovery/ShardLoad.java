@@ -123,7 +123,7 @@ public record ShardLoad(
     }
 
     /// Returns the ticks with a backlog, or in which operations failed or hung.
-    BitSet troubledTicks(int until) {
+    BitSet degradedTicks(int until) {
         BitSet ticks = backlogTicks(until);
         for (int tick = 0; tick < until; tick++)
             if (harmed.get(tick) > TOLERATED_HARM * offered.get(tick)) ticks.set(tick);
