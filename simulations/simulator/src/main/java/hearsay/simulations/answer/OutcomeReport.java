@@ -343,7 +343,7 @@ public final class OutcomeReport {
         addSentence(
                 runs.size() == 1
                         ? reason
-                        : "%s of %s runs had no failover. With seed %s: %s"
+                        : "%s of %s runs had no failover for some lost master. With seed %s: %s"
                                 .formatted(
                                         missed.size(),
                                         runs.size(),
