@@ -88,10 +88,13 @@ public record RunRow(
         if (metric.equals(MetricId.PEAK_BACKLOG)
                 && recovery.filter(found -> found.backlog().remains()).isPresent())
             return Double.POSITIVE_INFINITY;
+        return isCutOffByFailures(metric) ? Double.POSITIVE_INFINITY : value;
+    }
+
+    /// Returns whether the metric is a latency that errors or timeouts have kept low.
+    public boolean isCutOffByFailures(MetricId metric) {
         double failedPercent = 100 - values.getOrDefault(MetricId.AVAILABILITY.name(), 100.0);
-        return failedPercent > LATENCY_TAILS.getOrDefault(metric, 100.0)
-                ? Double.POSITIVE_INFINITY
-                : value;
+        return failedPercent > LATENCY_TAILS.getOrDefault(metric, 100.0);
     }
 
     /// Explains why [#highestOf] is above the measured value.

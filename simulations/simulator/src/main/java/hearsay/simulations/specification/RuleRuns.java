@@ -77,6 +77,11 @@ public final class RuleRuns {
             for (String caveat : run.caveats())
                 if (!run.steps().warnings().contains(caveat) && !isAboutRules(caveat))
                     caveats.add(caveat);
+            for (String invariant : summary.verdict().notObservable().keySet())
+                if (!scenario.uncheckedInvariants().contains(invariant))
+                    caveats.add(
+                            "The invariant %s could not be checked in every run."
+                                    .formatted(invariant));
             runs.put(
                     seed,
                     needsDiagram && seed == seeds.from() ? result.withDiagramOf(run) : result);
@@ -91,7 +96,7 @@ public final class RuleRuns {
 
     /// Returns the caveats of all runs, except those about steps and a user's rules, which are
     /// reported separately.
-    List<String> caveats() {
+    public List<String> caveats() {
         return List.copyOf(caveats);
     }
 

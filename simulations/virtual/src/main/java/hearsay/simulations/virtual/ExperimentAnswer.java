@@ -44,8 +44,13 @@ import java.util.stream.DoubleStream;
 /// The results of an experiment, in the types that the test kit shares with the simulator.
 ///
 /// @param rule present for a protocol test
+/// @param testCaveats what `check protocol` notes below its table
 record ExperimentAnswer(
-        Results results, Sweep sweep, CommandLineBuilder commands, Optional<RuleResult> rule)
+        Results results,
+        Sweep sweep,
+        CommandLineBuilder commands,
+        Optional<RuleResult> rule,
+        List<String> testCaveats)
         implements Experiments.Answer {
 
     @Override
@@ -116,6 +121,7 @@ record ExperimentAnswer(
                             || point.verdict().incompleteOperation().isPresent()))
                 warnings.add(prefix + "Warning: " + String.join(" ", point.answer()));
         }
+        warnings.addAll(testCaveats);
         knownFailure().ifPresent(warnings::add);
         return warnings;
     }
@@ -151,7 +157,8 @@ record ExperimentAnswer(
                                     isCampaign()
                                             ? "This experiment has no sweep."
                                             : describePoints()));
-        return new ExperimentAnswer(new Results(points, results.isChoice()), sweep, commands, rule);
+        return new ExperimentAnswer(
+                new Results(points, results.isChoice()), sweep, commands, rule, testCaveats);
     }
 
     @Override
@@ -167,6 +174,10 @@ record ExperimentAnswer(
             throw new IllegalStateException(
                     "A kill or the end of a run came before the peak of memory. Raise world.memory or lasts.\n"
                             + text());
+        if (point().rows().stream().anyMatch(row -> row.isCutOffByFailures(id)))
+            throw new IllegalStateException(
+                    "Too many operations failed to measure %s, because their latency ends with their error or timeout. Ask for the availability or the outage.\n%s"
+                            .formatted(metric, text()));
         double[] values = point().neededValuesOf(id);
         if (values.length == 0)
             throw new IllegalStateException("No run needed a failover.\n" + text());

@@ -76,7 +76,8 @@ record PlannedExperiment(Plan plan) {
                         results,
                         sweep,
                         commandOf(variants, plan.scenario(), all(Option.SERVER)),
-                        Optional.empty());
+                        Optional.empty(),
+                        List.of());
         if (directory.isPresent()) answer.save(directory.get());
         return answer;
     }
@@ -133,7 +134,8 @@ record PlannedExperiment(Plan plan) {
                 results,
                 new Sweep(List.of(), settings),
                 command,
-                Optional.of(runs.resultOf(results.first())));
+                Optional.of(runs.resultOf(results.first())),
+                runs.caveats());
     }
 
     private Experiment experimentOf(List<Variant> variants) {

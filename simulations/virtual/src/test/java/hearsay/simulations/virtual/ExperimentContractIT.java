@@ -290,6 +290,30 @@ class ExperimentContractIT {
     }
 
     @Test
+    void timeout_of_failed_operations_is_not_returned_as_their_latency() throws IOException {
+        Path file =
+                Files.writeString(
+                        directory.resolve("pause.conf"),
+                        """
+                        about = test, lasts = 10s, world.standalone = yes
+                        workloads = [{ kind = counters, rate = 50, timeout = 100ms }]
+                        faults = [{ at = 1s, pause = 7000, for = 3s }]
+                        """);
+        var results = Experiment.of(file.toString()).seeds(1).run();
+
+        assertThat(results.metric(Metric.named("latency median")).worst()).isLessThan(10);
+        assertThatThrownBy(() -> results.metric(Metric.LATENCY_P99))
+                .hasMessageContaining("Too many operations failed");
+    }
+
+    @Test
+    void protocol_test_warns_of_an_invariant_that_it_could_not_check() {
+        assertThat(Experiment.ofProtocol("manual/repeated").seeds(1).run().warnings())
+                .contains("The invariant votes-suffice could not be checked in every run.");
+        assertThat(Experiment.ofProtocol("manual/handover").seeds(1).run().warnings()).isEmpty();
+    }
+
+    @Test
     void memory_at_a_kill_is_not_returned_as_the_peak() throws IOException {
         Path file =
                 Files.writeString(
