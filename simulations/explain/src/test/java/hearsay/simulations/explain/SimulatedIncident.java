@@ -59,6 +59,8 @@ record SimulatedIncident(
         return cause == recipe().cause()
                 || recipe().sideEffects().contains(cause)
                 || (cause == Cause.CRASH && hasCrash)
+                // A sync loop consists of failed syncs, and a log that is cut short shows only one.
+                || (cause == Cause.FAILED_SYNC && recipe().cause() == Cause.SYNC_LOOP)
                 || (cause == Cause.CLUSTER_DOWN && hasLogged("Cluster state changed: fail"))
                 || (cause == Cause.NO_ELIGIBLE_REPLICA
                         && hasLogged("-failover-abort-no-good-slave"));
