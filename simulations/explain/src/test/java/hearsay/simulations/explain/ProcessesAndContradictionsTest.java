@@ -248,6 +248,36 @@ class ProcessesAndContradictionsTest {
     }
 
     @Test
+    void redacted_name_does_not_show_that_a_client_demoted_the_master() {
+        String master =
+                start(1, 0)
+                        + at("1:M", 5, SYNC_ASKED)
+                        + at(
+                                "1:S",
+                                60,
+                                "REPLICAOF 10.0.0.2:6379 enabled (user request from 'id=4 laddr=10.0.0.1:6379 name=*redacted* user=*redacted*')",
+                                "MASTER <-> REPLICA sync: Finished with success");
+        String order = "+convert-to-slave slave 10.0.0.1:6379 10.0.0.1 6379 @ m 10.0.0.2 6379";
+
+        assertThat(textOf(explain(master))).contains("A client or a Sentinel made", "undid");
+        assertThat(causesOf(explain(master, at("1:X", 60, order)))).doesNotContain(Cause.DEMOTED);
+        assertThat(causesOf(explain(master, at("1:X", 20, order)))).contains(Cause.DEMOTED);
+    }
+
+    @Test
+    void warning_before_the_banner_belongs_to_the_new_process_of_a_container() {
+        for (String warning :
+                List.of(
+                        "WARNING: Changing databases number from 16 to 1 since we are in cluster mode",
+                        "WARNING Memory overcommit must be enabled!")) {
+            String master = start(1, 0) + at("1:C", 90, warning) + start(1, 90);
+            assertThat(textOf(explain(master, losesMaster(60))))
+                    .containsPattern("no master for (about )?30")
+                    .doesNotContain("was running");
+        }
+    }
+
+    @Test
     void recurring_warning_is_one_incident_and_does_not_absorb_others() {
         String tilts =
                 IntStream.range(0, 72)

@@ -19,6 +19,11 @@ final class Demotions {
     /// Matches a Sentinel's connection. If names are redacted, its transaction identifies it.
     private static final Pattern SENTINEL = Pattern.compile("name=sentinel-|redacted.* cmd=exec");
 
+    /// Valkey 9 logs neither the name nor the command of a connection.
+    private static final Pattern ANONYMOUS = Pattern.compile(" name=\\*redacted\\*(?!.* cmd=)");
+
+    private static final long CLOCK_ERROR_MILLIS = 2500;
+
     private final Timeline timeline;
     private final NodeStates states;
 
@@ -70,14 +75,30 @@ final class Demotions {
         // After a partial sync, the new master has all of its writes.
         if (sync.isPresent() && sync.get().is(Signal.PARTIAL_SYNC)) return Optional.empty();
         Node node = timeline.writerOf(order);
+        boolean isAnonymous = ANONYMOUS.matcher(order.value(1)).find();
+        if (isAnonymous && isLoggedBySentinel(order)) return Optional.empty();
         String text =
-                "A client made the master %s a replica of %s at %s."
-                        .formatted(node, timeline.subjectOf(order), Times.of(order));
+                "%s made the master %s a replica of %s at %s."
+                        .formatted(
+                                isAnonymous ? "A client or a Sentinel" : "A client",
+                                node,
+                                timeline.subjectOf(order),
+                                Times.of(order));
         if (sync.isPresent())
             text += " A full sync replaced its data, which undid any write that only it had.";
-        return Optional.of(
-                Finding.of(
-                        Cause.DEMOTED, node, Statement.shown(text, order).citing(sync.stream())));
+        Statement statement =
+                isAnonymous
+                        ? Statement.suggested(text + " The log hides the sender's name.", order)
+                        : Statement.shown(text, order);
+        return Optional.of(Finding.of(Cause.DEMOTED, node, statement.citing(sync.stream())));
+    }
+
+    private boolean isLoggedBySentinel(Event order) {
+        return timeline.between(
+                        order.millis() - CLOCK_ERROR_MILLIS,
+                        order.millis() + CLOCK_ERROR_MILLIS,
+                        Signal.RECONFIGURES)
+                .anyMatch(sent -> timeline.subjectOf(sent).equals(timeline.writerOf(order)));
     }
 
     /// Returns the first of some events while an order is in force.

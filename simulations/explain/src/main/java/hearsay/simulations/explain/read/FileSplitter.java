@@ -171,9 +171,10 @@ final class FileSplitter {
         var source = new SourceLine(file, number, ++position, millis, line.role(), line.text());
 
         int added = 0;
+        boolean precedesBanner = !isChild && line.role() == 'C' && isFirstLineOfStart(line);
         if (process == null
                 || (isStart && !process.events().isEmpty())
-                || (isStart && hasRun(process, millis))) {
+                || ((isStart || precedesBanner) && hasRun(process, millis))) {
             if (isHandler) return 0;
             process = new ProcessLog(section.origin, line.pid(), source);
             processes.add(process);
@@ -312,10 +313,11 @@ final class FileSplitter {
                 && stepBackMillis > (lastMillis - section.firstMillis) / 2;
     }
 
-    /// Newer servers check the system before they print their banner.
+    /// Newer servers check the system and their settings before they print their banner.
     private static boolean isFirstLineOfStart(LoggedLine line) {
         return line.text().startsWith("oO0O")
-                || line.text().startsWith("WARNING Memory overcommit");
+                || line.text().startsWith("WARNING Memory overcommit")
+                || line.text().startsWith("WARNING: Changing databases number");
     }
 
     /// Most prefixes differ only in the digits of their time, so labels are cached without those.
