@@ -244,7 +244,7 @@ final class HostAgent implements Membership.Owner, AutoCloseable {
     }
 
     @Override
-    public void onLargerCluster(Set<HostAddress> members) {
+    public void moveTo(Set<HostAddress> members) {
         nextCluster = members;
         system.terminate();
     }

@@ -4,6 +4,7 @@ import akka.Done;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.eventstream.EventStream;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -16,6 +17,7 @@ import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.GetCurrentState;
 import akka.cluster.typed.Subscribe;
+import akka.remote.artery.ThisActorSystemQuarantinedEvent;
 import hearsay.simulations.machines.JsonSerializable;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -66,6 +68,9 @@ final class Membership extends AbstractBehavior<Membership.Command> {
     /// @param active the members that are reachable and not leaving
     record MembersChanged(Set<HostAddress> members, Set<HostAddress> active) implements Command {}
 
+    /// The peer drops all messages of this actor system, and sends it none.
+    record QuarantinedBy(HostAddress peer) implements Command {}
+
     record Tick() implements Command {}
 
     /// @param hosts the counted hosts, in order
@@ -85,7 +90,8 @@ final class Membership extends AbstractBehavior<Membership.Command> {
         /// Reports the counted hosts. The first call means that the agent is ready.
         void onHostsChanged(List<KnownHost> hosts);
 
-        void onLargerCluster(Set<HostAddress> members);
+        /// Leaves the current cluster, and joins that of the given members.
+        void moveTo(Set<HostAddress> members);
     }
 
     static final String NAME = "membership";
@@ -109,6 +115,16 @@ final class Membership extends AbstractBehavior<Membership.Command> {
             context.watch(context.spawn(followCluster(context.getSelf()), "cluster"));
             system.receptionist().tell(Receptionist.register(AGENTS, context.getSelf()));
             system.receptionist().tell(Receptionist.subscribe(AGENTS, listings));
+            var quarantines =
+                    context.messageAdapter(
+                            ThisActorSystemQuarantinedEvent.class,
+                            event ->
+                                    new QuarantinedBy(
+                                            Remoting.hostAddress(event.remoteAddress().address())));
+            system.eventStream()
+                    .tell(
+                            new EventStream.Subscribe<>(
+                                    ThisActorSystemQuarantinedEvent.class, quarantines));
             Duration interval =
                     system.settings().config().getDuration("hearsay.agent.greeting-interval");
             return Behaviors.withTimers(timers -> {
@@ -197,6 +213,7 @@ final class Membership extends AbstractBehavior<Membership.Command> {
                 greetUnsettled();
             }
             case MembersChanged changed -> cluster = changed;
+            case QuarantinedBy(var peer) -> onQuarantine(peer);
             case Tick() -> greetUnsettled();
         }
         recount();
@@ -212,7 +229,15 @@ final class Membership extends AbstractBehavior<Membership.Command> {
         if (isApart
                 && !isRemoved(greeting.sender)
                 && shouldDissolve(cluster.members, greeting.members))
-            owner.onLargerCluster(greeting.members);
+            owner.moveTo(greeting.members);
+    }
+
+    /// No greeting crosses a quarantine, and the split-brain resolver reacts only to one by a
+    /// fellow member. An agent that is alone therefore needs a new actor system.
+    private void onQuarantine(HostAddress peer) {
+        boolean isAgent =
+                owner.roster().hosts().stream().anyMatch(host -> host.address().equals(peer));
+        if (isAgent && cluster.members.equals(Set.of(address))) owner.moveTo(Set.of(peer));
     }
 
     /// Returns true if, of two clusters that should be one, ours is the one to dissolve. Of equally

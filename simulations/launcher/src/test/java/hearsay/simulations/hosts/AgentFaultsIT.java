@@ -87,6 +87,27 @@ class AgentFaultsIT {
             runSchedule(seed, 6, expected);
     }
 
+    /// If a partition interrupts a join, the cluster may down and quarantine the new member, which
+    /// has had no welcome and forms a cluster of its own.
+    @Test
+    void quarantined_agent_in_a_cluster_of_its_own_rejoins() throws Exception {
+        try (var group = new TestGroup(directory, CONFIG, InProcessSimulator::new)) {
+            KnownHost first = group.found();
+            KnownHost second = group.handshake(first, group.token("a"));
+            Blackholes.isolate(second.address().ip());
+            group.startAndAwait("b");
+            Blackholes.quarantine(group.agent("a"), group.agent("b"));
+
+            Blackholes.isolate("");
+
+            Eventually.holdsWithin(
+                    TestGroup.TIMEOUT,
+                    () -> assertThat(group.output("a")).contains("Host b has come"));
+        } finally {
+            Blackholes.isolate("");
+        }
+    }
+
     private static SeedRange seeds(int steps) {
         return new SeedRange(0, (steps + 1) * SEEDS_PER_STEP - 1);
     }
@@ -155,12 +176,20 @@ class AgentFaultsIT {
 
     private static void assertOneCluster(TestGroup group) throws IOException {
         Set<Object> incarnations = new HashSet<>();
-        for (String name : HOSTS)
-            incarnations.add(Cluster.get(group.agent(name).system()).selfMember().uniqueAddress());
+        var views = new StringBuilder();
+        for (String name : HOSTS) {
+            var cluster = Cluster.get(group.agent(name).system());
+            incarnations.add(cluster.selfMember().uniqueAddress());
+            views.append(
+                    "%n%s: %s"
+                            .formatted(
+                                    name, cluster.isTerminated() ? "terminated" : cluster.state()));
+        }
         for (String name : HOSTS) {
             var state = Cluster.get(group.agent(name).system()).state();
-            assertThat(state.getUnreachable()).isEmpty();
+            assertThat(state.getUnreachable()).as("%s", views).isEmpty();
             assertThat(state.getMembers())
+                    .as("%s", views)
                     .allMatch(member -> member.status().equals(MemberStatus.up()))
                     .<Object>extracting(Member::uniqueAddress)
                     .containsExactlyInAnyOrderElementsOf(incarnations);

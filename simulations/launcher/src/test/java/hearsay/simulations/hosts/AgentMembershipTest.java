@@ -166,7 +166,7 @@ class AgentMembershipTest implements Membership.Owner {
     }
 
     @Override
-    public void onLargerCluster(Set<HostAddress> members) {
+    public void moveTo(Set<HostAddress> members) {
         moves.add(members);
     }
 }

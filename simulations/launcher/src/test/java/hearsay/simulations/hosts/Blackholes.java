@@ -1,17 +1,23 @@
 package hearsay.simulations.hosts;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import akka.actor.AbstractExtensionId;
 import akka.actor.ExtendedActorSystem;
 import akka.actor.Extension;
+import akka.cluster.typed.Cluster;
 import akka.remote.RemoteActorRefProvider;
+import akka.remote.artery.ArteryTransport;
 import akka.remote.testkit.Blackhole;
 import akka.remote.testkit.Direction;
 import akka.remote.testkit.SetThrottle;
 import akka.remote.testkit.Unthrottled;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import hearsay.tiers.Eventually;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import scala.Option;
 
 /// Drops the messages between actor systems of this JVM, with the test mode of Akka's remoting that
 /// its multi-node test kit uses. Akka loads this extension into each system that has [#CONFIG], so
@@ -64,6 +70,25 @@ public final class Blackholes extends AbstractExtensionId<Extension> {
         agent.stop();
         system.finalTerminate();
         agent.termination().join();
+    }
+
+    /// Does what Akka does to a member that it has downed. That needs a handshake, which also
+    /// crosses a blackhole.
+    static void quarantine(HostAgent by, HostAgent other) {
+        var system = (ExtendedActorSystem) by.system().classicSystem();
+        var transport = (ArteryTransport) ((RemoteActorRefProvider) system.provider()).transport();
+        var peer = Cluster.get(other.system()).selfMember().uniqueAddress();
+        Eventually.holdsWithin(
+                TestGroup.TIMEOUT,
+                () -> {
+                    transport.quarantine(peer.address(), Option.apply(peer.longUid()), "test");
+                    assertThat(
+                                    transport
+                                            .association(peer.address())
+                                            .associationState()
+                                            .isQuarantined(peer.longUid()))
+                            .isTrue();
+                });
     }
 
     private static void set(ExtendedActorSystem from, ExtendedActorSystem to, boolean drop) {
