@@ -15,7 +15,6 @@ import hearsay.simulations.junit.SentinelOptions;
 import hearsay.simulations.junit.Sentinels;
 import hearsay.simulations.process.Signal;
 import hearsay.simulations.program.RespConnection;
-import hearsay.tiers.Eventually;
 import hearsay.tiers.ExternalTools;
 import java.io.IOException;
 import java.time.Duration;
@@ -48,7 +47,7 @@ final class KitProcessesIT {
 
         var elections = cluster.protocol().events("elected");
         master.pause();
-        Eventually.holds(() -> assertThat(Signal.isStopped(process)).isTrue());
+        assertThat(Signal.isStopped(process)).isTrue();
         assertThat(neighbour.isPaused()).isTrue();
         master.kill();
         assertThat(process.isAlive()).isFalse();

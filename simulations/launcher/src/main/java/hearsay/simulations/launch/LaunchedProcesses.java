@@ -24,8 +24,7 @@ final class LaunchedProcesses implements Processes {
     private final ProcessTestbed testbed;
     private final ProcessTestbed.Completion completion;
 
-    // A signal takes effect only when its process is next scheduled, so these have the processes
-    // that were sent SIGKILL and SIGSTOP.
+    // The processes that were sent SIGKILL and SIGSTOP. The system may report their state later.
     private final Set<ProcessIdentity> killed = ConcurrentHashMap.newKeySet();
     private final Set<ProcessIdentity> paused = ConcurrentHashMap.newKeySet();
 
