@@ -54,6 +54,28 @@ class RealFormationIT {
         }
     }
 
+    @Test
+    void no_tick_can_fall_between_the_meets_of_a_replica_and_its_new_role() throws Exception {
+        try (var master = new ScriptedServer(request -> OK);
+                var replica = new ScriptedServer(request -> OK);
+                var formation =
+                        new ClusterFormation(
+                                directory,
+                                new ClusterPlan(1, 1, replica.port() - 1, true),
+                                List.of(member(master), member(replica)),
+                                System::nanoTime,
+                                Duration.ofSeconds(60).toNanos())) {
+            formation.awaitPong(Map.of());
+            // The reply to MEET comes only with that to the next command.
+            replica.setScript(request -> request.contains("MEET") ? "" : OK + OK);
+
+            formation.attachReplicas();
+
+            assertThat(receivedMeet(replica, master)).isTrue();
+            assertThat(replica.requests().getLast()).startsWith("CLUSTER REPLICATE");
+        }
+    }
+
     private static boolean receivedMeet(ScriptedServer node, ScriptedServer other) {
         return node.requests().contains("CLUSTER MEET 127.0.0.1 " + other.port());
     }

@@ -183,17 +183,26 @@ public final class ClusterFormation implements AutoCloseable {
     /// Heartbeats can take half the node timeout to spread a new role, so the replica meets all
     /// nodes again. It sends these MEETs at its next tick, already as a replica. They are ordered
     /// first, because a replica refuses commands while it loads.
+    ///
+    /// All commands go in one write, so that no tick falls between them. If Valkey reads a MEET
+    /// with the old role late, it ignores the new role as stale from then on.
     private void replicate(int port, int masterPort) {
-        if (members.size() <= PAIRWISE_MEET_LIMIT)
-            for (LaunchedMember other : members)
-                if (other.port() != port)
-                    call(
-                            port,
-                            "CLUSTER",
-                            "MEET",
-                            other.host(),
-                            Integer.toString(other.port() + peerPortOffset));
-        call(port, "CLUSTER", "REPLICATE", idOf(masterPort));
+        List<LaunchedMember> peers =
+                members.size() <= PAIRWISE_MEET_LIMIT
+                        ? members.stream().filter(other -> other.port() != port).toList()
+                        : List.of();
+        RespConnection replica = connection(port);
+        try {
+            for (LaunchedMember peer : peers) replica.write(meetCommand(peer));
+            replica.write("CLUSTER", "REPLICATE", idOf(masterPort));
+            replica.skip(peers.size() + 1);
+        } catch (ErrorReplyException e) {
+            throw new CommandFailedException(
+                    "The node on port %s refused to become a replica of %s: %s"
+                            .formatted(port, masterPort, e.getMessage()));
+        } catch (IOException e) {
+            throw connectionLost(port, e);
+        }
     }
 
     /// Waits until every node reports a healthy cluster and agrees on all roles, and every replica
@@ -305,12 +314,12 @@ public final class ClusterFormation implements AutoCloseable {
     }
 
     private void meet(LaunchedMember member, LaunchedMember other) {
-        call(
-                member.port(),
-                "CLUSTER",
-                "MEET",
-                other.host(),
-                Integer.toString(other.port() + peerPortOffset));
+        call(member.port(), meetCommand(other));
+    }
+
+    private String[] meetCommand(LaunchedMember peer) {
+        String port = Integer.toString(peer.port() + peerPortOffset);
+        return new String[] {"CLUSTER", "MEET", peer.host(), port};
     }
 
     private List<ClusterNodesLine> fetchNodes(LaunchedMember member) {
