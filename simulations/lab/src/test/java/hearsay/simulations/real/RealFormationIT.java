@@ -89,10 +89,11 @@ class RealFormationIT {
                         flags);
     }
 
+    /// A Hearsay node would first get a marker, to which a script must not reply.
     private static LaunchedMember member(ScriptedServer node) {
         var process = ProcessHandle.current();
         long startMillis = process.info().startInstant().map(Instant::toEpochMilli).orElseThrow();
         return new LaunchedMember(
-                "127.0.0.1", node.port(), NodeKind.HEARSAY, process.pid(), startMillis);
+                "127.0.0.1", node.port(), NodeKind.REDIS_SERVER, process.pid(), startMillis);
     }
 }
