@@ -27,13 +27,16 @@ import org.jspecify.annotations.Nullable;
 /// Admission checks: decides from the state of the client and the node whether a well-formed
 /// command may run.
 ///
-/// There are three sets of checks, each in Redis' order. [Rejection] holds the error messages.
+/// There are four sets of checks, each in Redis' order. [Rejection] holds the error messages.
 ///
 /// ```
 ///   SET color red                    a client's command           [#check]
+///   SET color red                    our master's command         [#checkMasterCommand]
 ///   EVAL "#!lua flags=…              the start of a script        [#checkScriptStart]
 ///     redis.call('SET', …            each command it calls        [#checkScriptCall]
 /// ```
+///
+/// The commands of an AOF are not checked; see [Dispatcher#replay].
 ///
 /// To add a reason, add a [Rejection] with its messages and a check in each set where it applies.
 /// EXEC is checked as if it had the flags of all queued commands.
@@ -148,15 +151,14 @@ final class Admission {
             if (outOfMemory != null) return outOfMemory;
         }
         boolean write = hasAnyFlag(session, command, WRITE);
-        if (conditions.isSet(Condition.DISK_ERROR)
-                && (write || (command.is(Flag.HEALTH_CHECK) && !session.isMaster()))) {
+        if (conditions.isSet(Condition.DISK_ERROR) && (write || command.is(Flag.HEALTH_CHECK))) {
             var error = diskError.apply(session);
             if (error != null) return error;
         }
         if (write && conditions.isSet(Condition.TOO_FEW_REPLICAS)) {
             return Rejection.TOO_FEW_REPLICAS.text();
         }
-        if (write && conditions.isSet(Condition.READ_ONLY) && !session.isMaster()) {
+        if (write && conditions.isSet(Condition.READ_ONLY)) {
             return Rejection.READ_ONLY.text();
         }
         if (isResp2Subscriber(session) && !command.is(Flag.ALLOWED_IN_PUBSUB)) {
@@ -165,9 +167,7 @@ final class Admission {
         if (conditions.isSet(Condition.STALE) && lacksFlag(session, command, Flag.STALE)) {
             return Rejection.STALE.text();
         }
-        if (conditions.isSet(Condition.LOADING)
-                && !session.isMaster()
-                && lacksFlag(session, command, Flag.LOADING)) {
+        if (conditions.isSet(Condition.LOADING) && lacksFlag(session, command, Flag.LOADING)) {
             return VersionedError.LOADING.text(version);
         }
         if (conditions.isSet(Condition.REPLACING_DATA) && command.is(Flag.NO_ASYNC_LOADING)) {
@@ -183,6 +183,20 @@ final class Admission {
             return Rejection.REPLICA.text();
         }
         return null;
+    }
+
+    /// Returns the error, including its code, if our master's command may not run, or null. The
+    /// master has admitted it already, so only this node's own resources count: its memory with
+    /// `replica-ignore-maxmemory no`, and its disk.
+    @Nullable String checkMasterCommand(Session session, Command command) {
+        redirected = false;
+        if (conditions.isSet(Condition.MEMORY_LIMITED)) {
+            var outOfMemory = checkMemory(session, command);
+            if (outOfMemory != null) return outOfMemory;
+        }
+        boolean cannotPersist =
+                conditions.isSet(Condition.DISK_ERROR) && hasAnyFlag(session, command, WRITE);
+        return cannotPersist ? diskError.apply(session) : null;
     }
 
     /// Rechecks the ACL for a queued command when it runs, since the user may have lost a
@@ -234,7 +248,7 @@ final class Admission {
     private @Nullable String checkMemory(Session session, Command command) {
         boolean overLimit = eviction.evictAndCheckOom();
         if (!session.isMuted()) currentRequest.flushPushesBeforeReply();
-        boolean heapFull = !overLimit && !session.isMaster() && eviction.isHeapFull();
+        boolean heapFull = !overLimit && !session.mustObey() && eviction.isHeapFull();
         if (!overLimit && !heapFull) return null;
         boolean willBeQueued = session.transaction() != null && !command.is(Flag.ENDS_MULTI);
         if (!willBeQueued && !hasAnyFlag(session, command, DENYOOM)) return null;
@@ -248,7 +262,7 @@ final class Admission {
         int length = request.end() - request.start();
         boolean isLarge = length > LARGE_REQUEST_BYTES;
         if (!isLarge && !conditions.isSet(Condition.HEAP_FULL)) return true;
-        if (!command.is(Flag.DENYOOM) || session.isMaster()) return true;
+        if (!command.is(Flag.DENYOOM) || session.mustObey()) return true;
         if (eviction.isHeapFull()) return false;
         return !isLarge
                 || eviction.hasRoomFor(length + request.count() * overheadPerArgument(command));
@@ -336,7 +350,7 @@ final class Admission {
         if (isStale && !program.has(ScriptFlag.ALLOW_STALE))
             return Rejection.STALE.scriptStartText();
         if (program.has(ScriptFlag.NO_WRITES)) return null;
-        if (conditions.isSet(Condition.READ_ONLY) && !run.caller().isMaster()) {
+        if (conditions.isSet(Condition.READ_ONLY) && !run.caller().mustObey()) {
             return Rejection.READ_ONLY.scriptStartText();
         }
         if (run.readOnly()) return Rejection.ONLY_READS.scriptStartText();
@@ -375,26 +389,26 @@ final class Admission {
         if (run.readOnly() && (isWrite || command.is(Flag.MAY_REPLICATE))) {
             return Rejection.ONLY_READS.scriptCallText();
         }
-        boolean isMaster = caller.isMaster();
+        boolean mustObey = caller.mustObey();
         if (isWrite && !run.hasWritten()) {
-            var error = checkFirstWrite(session, isMaster);
+            var error = checkFirstWrite(session, mustObey);
             if (error != null) return error;
         }
-        if (run.isDeniedByOom() && !run.hasWritten() && !isMaster && command.is(Flag.DENYOOM)) {
+        if (run.isDeniedByOom() && !run.hasWritten() && !mustObey && command.is(Flag.DENYOOM)) {
             return Rejection.OUT_OF_MEMORY.scriptCallText();
         }
         if (isWrite) run.markWritten();
-        if (!conditions.isSet(Condition.CLUSTER) || isMaster) return null;
+        if (!conditions.isSet(Condition.CLUSTER) || mustObey) return null;
         return checkScriptSlots(run, session, command, request);
     }
 
     /// Extracted because the JVM inlines [#checkScriptCall] only up to 325 bytes of bytecode.
-    private @Nullable String checkFirstWrite(Session session, boolean isMaster) {
-        if (conditions.isSet(Condition.READ_ONLY) && !isMaster)
+    private @Nullable String checkFirstWrite(Session session, boolean mustObey) {
+        if (conditions.isSet(Condition.READ_ONLY) && !mustObey)
             return Rejection.READ_ONLY.scriptCallText();
         if (conditions.isSet(Condition.TOO_FEW_REPLICAS))
             return Rejection.TOO_FEW_REPLICAS.scriptCallText();
-        boolean hasDiskError = conditions.isSet(Condition.DISK_ERROR) && !isMaster;
+        boolean hasDiskError = conditions.isSet(Condition.DISK_ERROR) && !mustObey;
         return hasDiskError ? diskError.apply(session) : null;
     }
 

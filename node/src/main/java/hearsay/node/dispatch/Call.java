@@ -272,7 +272,7 @@ public final class Call {
         reservedBytes += bytes;
         if (reservedBytes < nextHeapCheckBytes) return;
         nextHeapCheckBytes = reservedBytes + HEAP_CHECK_INTERVAL_BYTES;
-        if (session.isMaster() || server.eviction().hasRoomFor(reservedBytes)) return;
+        if (session.mustObey() || server.eviction().hasRoomFor(reservedBytes)) return;
         throw CommandError.heapFull();
     }
 

@@ -165,6 +165,15 @@ public final class Dispatcher implements RequestRunner {
         server.blockedClients().serveReady(this);
     }
 
+    @Override
+    public void replay(Session session, Arguments request) {
+        startTiming();
+        server.currentRequest().begin(session, request);
+        var command = find(session, request);
+        if (command != null) runOrEnqueue(session, command, command, request);
+        server.currentRequest().endKeepingSession();
+    }
+
     /// Runs a command that has passed all admission checks except the heap check.
     public void call(Session session, Command command, Arguments request) {
         if (!admission.hasHeapRoom(session, command, request)) {
@@ -214,6 +223,7 @@ public final class Dispatcher implements RequestRunner {
             depth--;
         }
         propagate(call, call.propagation().target(server.changes().count() != before));
+        if (session.isAof()) return;
         var blocked = session.blocked();
         if (blocked != null && blocked.isCountedAtEnd()) {
             feedMonitors(session, command, call);
@@ -468,8 +478,10 @@ public final class Dispatcher implements RequestRunner {
 
     private void admitAndRun(Session session, Command command, Arguments request) {
         var effective = command.forRequest(components, request);
-        var error = admission.check(session, effective, request);
-        var transaction = session.transaction();
+        var error =
+                session.isMaster()
+                        ? admission.checkMasterCommand(session, effective)
+                        : admission.check(session, effective, request);
         if (error != null) {
             reject(session, command, error);
         } else if (admission.mustWait(session, effective)) {
@@ -478,7 +490,16 @@ public final class Dispatcher implements RequestRunner {
         } else if (migrationGate.mustWait(session, effective, request)) {
             session.postponedRequest(request.copy());
             server.blockedClients().block(session, migrationGate.blockedState(session, effective));
-        } else if (transaction != null && !command.is(Flag.RUNS_IN_MULTI)) {
+        } else {
+            runOrEnqueue(session, command, effective, request);
+        }
+    }
+
+    /// @param effective the command with the flags that this request gives it
+    private void runOrEnqueue(
+            Session session, Command command, Command effective, Arguments request) {
+        var transaction = session.transaction();
+        if (transaction != null && !command.is(Flag.RUNS_IN_MULTI)) {
             enqueue(session, transaction, effective, request);
         } else {
             callWithSessionFlags(session, command, request);
@@ -559,19 +580,22 @@ public final class Dispatcher implements RequestRunner {
     private void replyError(Session session, String error) {
         server.statistics().errorReplies++;
         commandStats.recordError(error);
-        if (session.isMaster() || session.isReplica()) logError(session, error);
+        if (session.mustObey() || session.isReplica()) logError(session, error);
         session.replies().error(error);
     }
 
-    /// Logs an error reply to our master or a replica, which indicates a replication problem.
+    /// Logs an error reply to our master, a replica or the AOF. It can mean that data is missing.
     private void logError(Session session, String error) {
-        boolean master = session.isMaster();
+        String direction =
+                switch (session.kind()) {
+                    case MASTER -> "replica is sending an error to its master";
+                    case AOF -> "server is sending an error to its AOF-loading-client";
+                    default -> "master is sending an error to its replica";
+                };
         server.log()
                 .warning(
                         "== CRITICAL == This "
-                                + (master ? "replica" : "master")
-                                + " is sending an error to its "
-                                + (master ? "master" : "replica")
+                                + direction
                                 + ": '"
                                 + error
                                 + "' after processing the command '"

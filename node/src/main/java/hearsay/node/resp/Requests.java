@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 /// "Inline commands".
 public final class Requests implements RequestLookahead {
 
+    /// The default of `proto-max-bulk-len`.
+    public static final long DEFAULT_MAX_BULK_LENGTH = 512L * 1024 * 1024;
+
     private static final int MAX_INLINE_LENGTH = 64 * 1024;
     private static final int MAX_UNAUTHENTICATED_ARGS = 10;
     private static final int MAX_UNAUTHENTICATED_BULK_LENGTH = 16 * 1024;
@@ -46,7 +49,7 @@ public final class Requests implements RequestLookahead {
     private boolean inRequest;
     private boolean allocationRequested;
 
-    private long maxBulkLength = 512L * 1024 * 1024;
+    private long maxBulkLength = DEFAULT_MAX_BULK_LENGTH;
     private boolean authenticated = true;
 
     public Requests(BufferPool buffers) {

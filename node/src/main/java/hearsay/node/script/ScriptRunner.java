@@ -357,7 +357,7 @@ public final class ScriptRunner implements Component {
     public void kill(boolean isScriptKill) {
         var run = running;
         if (run == null) throw new ScriptException("NOTBUSY No scripts in execution right now.");
-        if (run.caller().isMaster()) {
+        if (run.caller().mustObey()) {
             throw new ScriptException(
                     "UNKILLABLE The busy script was sent by a master instance in the context of"
                             + " replication and cannot be killed.");

@@ -212,7 +212,7 @@ public final class ClientLimits {
 
     private static ClientClass classOf(Session session) {
         return switch (session.kind()) {
-            case NORMAL, MASTER, MONITOR, SLOT_IMPORT -> ClientClass.NORMAL;
+            case NORMAL, MASTER, AOF, MONITOR, SLOT_IMPORT -> ClientClass.NORMAL;
             case REPLICA, SLOT_EXPORT -> ClientClass.REPLICA;
             case PUBSUB -> ClientClass.PUBSUB;
         };

@@ -12,6 +12,10 @@ public interface RequestRunner {
     /// blocks.
     void execute(Session session, Arguments request);
 
+    /// Executes one command of an AOF, or queues it in the open transaction. The command was
+    /// admitted when it first ran, so the node's present state cannot refuse or postpone it.
+    void replay(Session session, Arguments request);
+
     /// Executes the queued requests of a transaction as part of EXEC. Admission checks were done
     /// when they were queued.
     ///

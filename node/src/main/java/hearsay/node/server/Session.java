@@ -22,6 +22,8 @@ public final class Session {
         REPLICA,
         /// Our master. Its commands are executed without a reply.
         MASTER,
+        /// The AOF that is being loaded. It has no connection.
+        AOF,
         MONITOR,
         /// The source of an atomic slot migration. Its commands are executed like a master's.
         SLOT_IMPORT,
@@ -186,7 +188,7 @@ public final class Session {
     public void kind(Kind newKind) {
         kind = newKind;
         set(SPECIAL_KIND, newKind != Kind.NORMAL);
-        set(REPLICATED, newKind == Kind.MASTER || newKind == Kind.SLOT_IMPORT);
+        set(REPLICATED, mustObey() || newKind == Kind.SLOT_IMPORT);
     }
 
     /// Returns whether the dispatcher can skip its per-session checks: no transaction, special
@@ -199,9 +201,20 @@ public final class Session {
         return kind == Kind.MASTER;
     }
 
-    /// Returns whether the session's commands have already run on another node: our master or the
-    /// source of a slot migration. They are not redirected, never block, see expired keys and get
-    /// no reply.
+    public boolean isAof() {
+        return kind == Kind.AOF;
+    }
+
+    /// Returns whether refusing one of the session's commands would lose an acknowledged write.
+    ///
+    /// Source: `mustObeyClient` in server.c of Redis 7.2.
+    public boolean mustObey() {
+        return isMaster() || isAof();
+    }
+
+    /// Returns whether the session's commands have already run once: on our master, on the source
+    /// of a slot migration, or before a restart. They are not redirected, never block, see expired
+    /// keys and get no reply.
     public boolean isReplicated() {
         return hasFlag(REPLICATED);
     }

@@ -13,7 +13,7 @@ public final class SessionFlags {
     public static String of(Session session) {
         var flags = new StringBuilder();
         switch (session.kind()) {
-            case NORMAL -> {}
+            case NORMAL, AOF -> {}
             case PUBSUB -> flags.append('P');
             case REPLICA -> flags.append('S');
             case MASTER -> flags.append('M');

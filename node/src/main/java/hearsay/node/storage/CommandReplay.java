@@ -7,8 +7,9 @@ import hearsay.node.server.RequestRunner;
 import hearsay.node.server.Session;
 import java.util.function.Consumer;
 
-/// Replays the commands of an AOF. Like a master's commands, they run even if the node would
-/// currently reject them from a client.
+/// Replays the commands of an AOF. They pass none of the checks for clients.
+///
+/// Source: `loadSingleAppendOnlyFile` in aof.c of Redis 7.2.
 final class CommandReplay {
 
     private final RequestRunner runner;
@@ -23,8 +24,7 @@ final class CommandReplay {
         this.runner = runner;
         this.session = session;
         this.discardTransaction = discardTransaction;
-        session.kind(Session.Kind.MASTER);
-        session.authenticated(true);
+        session.kind(Session.Kind.AOF);
     }
 
     /// Starts a new file, keeping the selected database.
@@ -65,7 +65,7 @@ final class CommandReplay {
             throw new LoadException(
                     "Unknown command '" + request.text(0) + "' reading the append only file");
         }
-        runner.execute(session, request);
+        runner.replay(session, request);
         session.replies().clear();
     }
 

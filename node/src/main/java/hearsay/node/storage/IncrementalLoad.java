@@ -11,6 +11,7 @@ import hearsay.node.persistence.LoadedData;
 import hearsay.node.persistence.RdbException;
 import hearsay.node.port.DeclaredData;
 import hearsay.node.resp.ProtocolException;
+import hearsay.node.resp.Requests;
 import hearsay.node.script.Functions;
 import hearsay.node.script.ScriptException;
 import hearsay.node.server.Conditions.Condition;
@@ -105,6 +106,10 @@ final class IncrementalLoad {
         disk = server.environment().disk();
         startMillis = server.nowMillis();
         var session = server.sessions().createInternal(new SilentLink("file"), startMillis);
+        // A lower limit may have been set after the file was written.
+        long maxBulkLength = server.settings().network().protoMaxBulkLen();
+        session.requests()
+                .setMaxBulkLength(Math.max(Requests.DEFAULT_MAX_BULK_LENGTH, maxBulkLength));
         commands = new CommandReplay(server.runner(), session, server::clearTransaction);
         throttle = new KeyThrottle(startMillis);
         declared = server.environment().machine().declaredData();

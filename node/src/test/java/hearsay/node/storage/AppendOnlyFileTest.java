@@ -12,6 +12,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The append-only file")
 class AppendOnlyFileTest {
@@ -57,6 +59,50 @@ class AppendOnlyFileTest {
                 > FCALL f 0
                 "hi"
                 """);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--min-replicas-to-write 1",
+                "--replicaof 127.0.0.1 7000 --replica-serve-stale-data no",
+                "--maxmemory 1",
+                "--user default on nopass ~* +@read"
+            })
+    void loading_skips_the_checks_for_clients(String arguments) {
+        writeThreeKeys();
+        assertThat(node(arguments.split(" ")).server().dataset().storedKeys()).isEqualTo(3);
+    }
+
+    @Test
+    void a_client_pause_does_not_postpone_loaded_commands() {
+        var node = writeThreeKeys();
+        new TranscriptRunner(node)
+                .run(
+                        """
+                        > CLIENT PAUSE 10000 WRITE
+                        OK
+                        > DEBUG LOADAOF
+                        OK
+                        > DBSIZE
+                        (integer) 3
+                        """);
+    }
+
+    @Test
+    void loaded_commands_are_not_counted_or_logged_as_slow() {
+        writeThreeKeys();
+        var node = node("--slowlog-log-slower-than", "0");
+        assertThat(node.server().statistics().commandsProcessed).isZero();
+        new TranscriptRunner(node).run("> SLOWLOG LEN\n(integer) 0\n");
+    }
+
+    private TestNode writeThreeKeys() {
+        var node = node("--enable-debug-command", "yes");
+        var client = node.connect();
+        client.request("SET", "a", "1");
+        client.request("EVAL", "redis.call('SADD', 'b', 1) redis.call('RPUSH', 'c', 1)", "0");
+        return node;
     }
 
     @Test

@@ -151,7 +151,7 @@ final class ClusterChangeCommands {
         var membership = ClusterAccess.of(call);
         var server = call.server();
         var session = call.session();
-        boolean isFromMaster = session.isMaster();
+        boolean isFromMaster = session.mustObey();
         var migrations = call.components().slotMigrations();
         var tasks = call.components().importTasks();
         if (migrations != null && tasks == null && (isFromMaster || membership.member().isMaster()))
@@ -257,7 +257,7 @@ final class ClusterChangeCommands {
     /// Holds the client's replies until nodes.conf is written, so that an acknowledged change is
     /// durable.
     private static void holdReplies(Sessions sessions, Session session, Membership membership) {
-        if (!membership.isSaving() || session.isMaster()) return;
+        if (!membership.isSaving() || session.mustObey()) return;
         membership.whenSaved(sessions.suspendReplies(session));
     }
 

@@ -77,13 +77,13 @@ public final class FunctionCommands {
             replace = true;
         }
         boolean shouldReplace = replace;
-        boolean isFromMaster = call.session().isMaster();
+        boolean mustObey = call.session().mustObey();
         ScriptRequests.translateErrors(() ->
                 call.reply()
                         .bulk(
                                 call.components()
                                         .functions()
-                                        .load(call.bytes(codeIndex), shouldReplace, isFromMaster)));
+                                        .load(call.bytes(codeIndex), shouldReplace, mustObey)));
         call.server().changes().count(1);
     }
 

@@ -197,7 +197,7 @@ final class SlotMigrationCommands {
             finish(call, migrations);
         } else if (call.is(2, "EXPORT") && tasks != null) {
             export(call, migrations, tasks);
-        } else if (session.isMaster() || migrations.onSubcommand(session, call.text(2))) {
+        } else if (session.mustObey() || migrations.onSubcommand(session, call.text(2))) {
             // No reply. A Valkey master passes the source's messages on to its replicas.
         } else if (tasks != null) {
             // Also the answer to a real Redis 8, whose protocol we do not speak.
@@ -219,7 +219,7 @@ final class SlotMigrationCommands {
     private static void establish(Call call, SlotMigrations migrations) {
         var member = ClusterAccess.of(call).member();
         var session = call.session();
-        if (!session.isMaster()) requireCanStart(member);
+        if (!session.mustObey()) requireCanStart(member);
         var request = parseJobRequest(call, member, "SOURCE");
         if (!request.spec
                 .slots()
@@ -260,7 +260,7 @@ final class SlotMigrationCommands {
 
     /// Parses the named arguments, which may come in any order.
     private static JobRequest parseJobRequest(Call call, Member member, String peerKeyword) {
-        boolean isMirrored = call.session().isMaster();
+        boolean isMirrored = call.session().mustObey();
         String name = null;
         NodeId peer = null;
         OwnedRanges owned = null;
@@ -307,7 +307,7 @@ final class SlotMigrationCommands {
         boolean isSuccess = state.equalsIgnoreCase("SUCCESS");
         if (name.length() != NodeId.LENGTH || !(isSuccess || state.equalsIgnoreCase("FAILED")))
             throw CommandError.syntax();
-        if (!call.session().isMaster()) throw new CommandError("ERR No such slot migration job");
+        if (!call.session().mustObey()) throw new CommandError("ERR No such slot migration job");
         migrations.finishMirrored(name, isSuccess, fields.getOrDefault("MESSAGE", ""));
     }
 

@@ -3,7 +3,6 @@ package hearsay.simulations.world;
 import hearsay.node.parts.NodeComponents;
 import hearsay.node.script.ScriptRunner;
 import hearsay.node.server.CommandCosts;
-import hearsay.node.server.Conditions.Condition;
 import hearsay.node.server.Server;
 import hearsay.node.server.Session;
 import hearsay.node.server.Shutdown;
@@ -127,7 +126,7 @@ final class SimulatedCpu implements CommandCosts, TimedLoop.Owner, TurnComponent
 
     @Override
     public long onCall(Session session, String fullName) {
-        if (isReplayingAof(session)) return 0;
+        if (session.isAof()) return 0;
         if (!singleDurations.isEmpty()) {
             Duration single = singleDurations.remove(session.link().remoteAddress());
             if (single != null) {
@@ -182,12 +181,7 @@ final class SimulatedCpu implements CommandCosts, TimedLoop.Owner, TurnComponent
     private boolean endsReplicatedWrite(Session session) {
         return session.isReplicated()
                 && session.transaction() == null
-                && !isReplayingAof(session)
                 && !STREAM_UPKEEP.contains(session.lastCommand());
-    }
-
-    private boolean isReplayingAof(Session session) {
-        return session.isMaster() && server.conditions().isSet(Condition.LOADING);
     }
 
     private void spendDuration() {
