@@ -47,6 +47,11 @@ final class FullSync {
     private long keyCount;
     private long declaredBytes;
     private long declaredBytesSent;
+
+    /// The bytes written to the links after the last field of declared data. They are the old
+    /// values of keys that clients have changed.
+    private long bytesAfterField;
+
     private boolean hasMore = true;
     private boolean finished;
     private boolean isFormatTooOld;
@@ -134,11 +139,13 @@ final class FullSync {
 
     /// Returns whether all links can accept more data.
     boolean isWritable() {
-        // A field of declared data stands for more than a link can buffer.
-        long limit = declaredBytesSent > 0 && hasDeclaredDataLeft() ? 0 : MAX_UNSENT_BYTES;
+        // A field of declared data stands for more than a link can buffer, so the previous one must
+        // have been sent.
+        boolean awaitsField = declaredBytesSent > 0 && hasDeclaredDataLeft();
+        long limit = awaitsField ? bytesAfterField : MAX_UNSENT_BYTES;
         for (var replica : replicas) {
             var link = replica.session.link();
-            long burst = hasTimedKeys() && limit > 0 ? pace.burstBytes(link) : 0;
+            long burst = hasTimedKeys() && !awaitsField ? pace.burstBytes(link) : 0;
             if (link.unsent() > Math.max(limit, burst)) return false;
         }
         return true;
@@ -167,6 +174,7 @@ final class FullSync {
         writer.writeAux(DeclaredData.AUX_FIELD, total - declaredBytesSent);
         declaredBytesSent = total;
         writer.flush();
+        bytesAfterField = 0;
         flushLinks();
     }
 
@@ -208,6 +216,7 @@ final class FullSync {
     }
 
     private void sendToAll(byte[] bytes, int from, int length) {
+        bytesAfterField += length;
         for (int i = 0; i < replicas.size(); i++) replicas.get(i).sink.write(bytes, from, length);
     }
 

@@ -402,6 +402,14 @@ final class FullSyncScheduler {
                 && !sync.isThrottled(keySaveDelay(), server.nowMillis());
     }
 
+    /// Flushes the links for which the diskless sync waits. Clients fill them between slices too,
+    /// because the old value of a key is written before the key changes.
+    void flushFullLinks() {
+        var sync = runningSync();
+        if (sync != null && replicas.isReleased(sync.turn()) && !sync.isWritable())
+            sync.flushLinks();
+    }
+
     /// Sends the next slice of a file transfer and of the diskless sync.
     void sendSlice() {
         var replica = nextFileReceiver();

@@ -471,6 +471,7 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
     void send() {
         releasedTurnCount = turnCount;
         releasedOffset = turnEndOffset;
+        syncs.flushFullLinks();
         if (!hasUnsentData) return;
         hasUnsentData = releasedOffset < stream.offset();
         for (int i = 0; i < attached.size(); i++) {

@@ -56,6 +56,19 @@ class SlowSnapshotTest {
         assertThat(master.call("INFO persistence")).contains("rdb_current_bgsave_time_sec:-1");
     }
 
+    @Test
+    void old_values_that_fill_the_link_between_slices_are_flushed() {
+        master.set("rdbcompression", "no");
+        for (int i = 0; i < 10; i++) master.call("SETRANGE key:" + i + " 1000000 x");
+        setDelay("rdb-key-save-delay", "500000");
+        startReplicating();
+        network.advance(200);
+        for (int i = 0; i < 10; i++) master.call("APPEND key:" + i + " y");
+        network.advance(10_000);
+        assertThat(replica.info("master_link_status")).isEqualTo("up");
+        assertThat(replica.call("DEBUG DIGEST")).isEqualTo(master.call("DEBUG DIGEST"));
+    }
+
     /// Each key takes 100 ms.
     @Test
     void info_reports_keys_saved_so_far() {

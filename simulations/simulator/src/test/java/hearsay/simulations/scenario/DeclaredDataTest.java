@@ -76,6 +76,20 @@ class DeclaredDataTest {
     }
 
     @Test
+    void old_values_of_changed_keys_do_not_stall_a_diskless_sync() {
+        var result =
+                ScenarioFixture.run(
+                        """
+                        world { masters = 1, data = 200mb }
+                        lasts = 20s
+                        workloads = [{ kind = streams, reads = 0, rate = 200 }]
+                        faults = [{ at = 8s, restart = 7001 }]
+                        """);
+        assertThat(ScenarioFixture.metric(MetricId.FULL_SYNCS, result)).isEqualTo(1);
+        assertThat(ScenarioFixture.metric(MetricId.UNFINISHED_FULL_SYNCS, result)).isZero();
+    }
+
+    @Test
     void a_replica_that_frees_its_old_data_does_not_time_out() {
         var result =
                 run(
