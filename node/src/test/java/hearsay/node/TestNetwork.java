@@ -139,6 +139,7 @@ public final class TestNetwork {
         private final TestDisk disk = new TestDisk();
         private final Settings settings = new Settings(new TestDisk().configFiles());
         private boolean paused;
+        private long clockOffsetMillis;
         private final @Nullable TestMember member;
         private @Nullable Client client;
 
@@ -147,7 +148,7 @@ public final class TestNetwork {
             Links links = (host, to, timeout, listener) -> open(this, to, timeout, listener);
             var environment =
                     new Environment(
-                            () -> Instant.ofEpochMilli(nowMillis),
+                            () -> Instant.ofEpochMilli(nowMillis + clockOffsetMillis),
                             () -> nowMillis * 1_000_000,
                             RandomGeneratorFactory.of("L64X128MixRandom").create(port),
                             links,
@@ -201,6 +202,11 @@ public final class TestNetwork {
         /// Changes a setting as CONFIG SET does.
         public void set(String directive, String value) {
             settings.set(List.of(directive, value), new Settings.SetContext(true, false));
+        }
+
+        /// Steps the server's wall clock.
+        public void stepClock(long millis) {
+            clockOffsetMillis += millis;
         }
 
         /// Pauses or resumes the node. Its links stay open.

@@ -203,9 +203,8 @@ final class Cron {
             if (isRefused(node)) nodes.scheduleRefusedCheck(node, nextCheckMillis(node));
             else if (needsOnlyPing(node))
                 nodes.scheduleCheckWhenSilent(node, state.settings.pingAfterMillis() + 1);
-            else
-                nodes.scheduleCheck(
-                        node, needsCheckEveryTick(node) ? state.now : nextCheckMillis(node));
+            else if (needsCheckEveryTick(node)) nodes.checkNow(node);
+            else nodes.scheduleCheck(node, nextCheckMillis(node));
         }
     }
 

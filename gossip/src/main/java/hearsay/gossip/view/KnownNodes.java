@@ -388,7 +388,8 @@ public final class KnownNodes implements Iterable<Node> {
         else checks.schedule(position, node.pongReceived() + millis);
     }
 
-    private void checkNow(Node node) {
+    /// Schedules a check in the next tick, whatever the clock shows then.
+    public void checkNow(Node node) {
         scheduleCheck(node, IMMEDIATELY);
     }
 

@@ -48,6 +48,15 @@ class HeartbeatTest {
     }
 
     @Test
+    void a_stuck_link_is_reopened_after_the_clock_is_set_back() {
+        var peer = fixture.addPeers(1).getFirst();
+        while (!fixture.tick().contains(new Effect.CloseLink(peer.link())))
+            assertThat(fixture.now).isLessThan(1_700_000_060_000L);
+        fixture.now -= 3_600_000;
+        assertThat(fixture.tick()).hasAtLeastOneElementOfType(Effect.OpenLink.class);
+    }
+
+    @Test
     @DisplayName("18: a node is not pinged again while a PONG is pending")
     void does_not_ping_while_pong_is_pending() {
         var peer = fixture.addPeers(1).getFirst();

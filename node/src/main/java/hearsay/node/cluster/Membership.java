@@ -9,6 +9,7 @@ import hearsay.gossip.member.Member;
 import hearsay.node.bus.Bus;
 import hearsay.node.disk.EffectQueue;
 import hearsay.node.port.Log;
+import hearsay.node.port.Stopwatch;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ public final class Membership {
     private final PacketFilter packetFilter = new PacketFilter();
 
     /// Time of the first tick that was skipped during a save.
-    private long firstMissedTickMillis = UNSET;
+    private @Nullable Stopwatch sinceMissedTick;
 
     /// Manual failover state: a replica waits for this offset, and its master waits for writes to
     /// drain.
@@ -123,9 +124,10 @@ public final class Membership {
         if (haveRoutesChanged) actions.onRoutesChanged();
         haveRoutesChanged = false;
         if (isSaving() && !isSaveScheduled) {
-            if (firstMissedTickMillis == UNSET) firstMissedTickMillis = nowMillis;
+            if (sinceMissedTick == null) sinceMissedTick = new Stopwatch(nowMillis);
             // Bypass the queue: these effects are not persisted, and clients must see them now.
-            for (var effect : member.onStalled(nowMillis - firstMissedTickMillis, nowMillis)) {
+            for (var effect :
+                    member.onStalled(sinceMissedTick.elapsedMillis(nowMillis), nowMillis)) {
                 execute(effect);
             }
             return;
@@ -240,8 +242,8 @@ public final class Membership {
             newEffects.addAll(deliver(deferredEvents.remove(), nowMillis));
         applyEffects(newEffects);
         reportPausedOffset(nowMillis);
-        boolean missedTick = firstMissedTickMillis != UNSET;
-        firstMissedTickMillis = UNSET;
+        boolean missedTick = sinceMissedTick != null;
+        sinceMissedTick = null;
         if (missedTick) tick(nowMillis);
     }
 

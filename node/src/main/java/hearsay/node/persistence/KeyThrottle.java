@@ -1,5 +1,7 @@
 package hearsay.node.persistence;
 
+import hearsay.node.port.Stopwatch;
+
 /// Throttles a snapshot so that tests can act while it runs. Enforces an average delay per key
 /// since the start, and has no cost when the delay is 0.
 ///
@@ -9,11 +11,11 @@ package hearsay.node.persistence;
 /// Source: `rdb-key-save-delay` and `key-load-delay` of Redis 7.2.
 public final class KeyThrottle {
 
-    private final long startMillis;
+    private final Stopwatch stopwatch;
     private double accumulatedDelayMicros;
 
     public KeyThrottle(long nowMillis) {
-        startMillis = nowMillis;
+        stopwatch = new Stopwatch(nowMillis);
     }
 
     /// Returns the total delay for `keyCount` keys, in microseconds.
@@ -30,6 +32,6 @@ public final class KeyThrottle {
     ///
     /// @param delay the current setting; resetting it to 0 ends the wait
     public boolean canProceed(int delay, long nowMillis) {
-        return delay == 0 || accumulatedDelayMicros <= (nowMillis - startMillis) * 1000.0;
+        return delay == 0 || accumulatedDelayMicros <= stopwatch.elapsedMillis(nowMillis) * 1000.0;
     }
 }

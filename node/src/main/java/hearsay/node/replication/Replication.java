@@ -8,6 +8,7 @@ import hearsay.node.config.ReplicationSettings;
 import hearsay.node.info.InfoText;
 import hearsay.node.persistence.LoadProgress;
 import hearsay.node.persistence.SnapshotHeader;
+import hearsay.node.port.Stopwatch;
 import hearsay.node.resp.Arguments;
 import hearsay.node.resp.Replies;
 import hearsay.node.script.Functions;
@@ -49,7 +50,7 @@ public final class Replication implements TurnComponent.Sending {
     /// The stream offset up to which the AOF is durable, or -1 without an AOF.
     private long aofOffset = -1;
 
-    private long lastCronMillis;
+    private Stopwatch sinceCron = new Stopwatch(0);
 
     /// The time for which a dual-channel sync has buffered declared writes.
     private long bufferingMillis;
@@ -333,13 +334,19 @@ public final class Replication implements TurnComponent.Sending {
         takeDeclaredWrites();
         var link = master();
         if (link != null) link.everyTick();
-        if (nowMillis - lastCronMillis < 1000) return;
-        lastCronMillis = nowMillis - nowMillis % 100;
+        if (!tryStartCron(nowMillis)) return;
         if (link != null) link.everySecond();
         boolean canPing = failover.isSyncingWithoutDeadline() || !setSlotReplication.mustWait();
         replicas.everySecond(isMaster() && canPing);
         feed.everySecond();
         role.updateConditions();
+    }
+
+    /// Returns true once a second.
+    private boolean tryStartCron(long nowMillis) {
+        if (sinceCron.elapsedMillis(nowMillis) < 1000) return false;
+        sinceCron = new Stopwatch(nowMillis - nowMillis % TICK_MILLIS);
+        return true;
     }
 
     /// Accounts for one tick of declared writes. A master refuses them when it is out of memory.
@@ -366,8 +373,7 @@ public final class Replication implements TurnComponent.Sending {
         if (link == null || !link.isLoading()) return;
         countBufferingTick(link);
         link.everyTick();
-        if (nowMillis - lastCronMillis < 1000) return;
-        lastCronMillis = nowMillis - nowMillis % 100;
+        if (!tryStartCron(nowMillis)) return;
         link.everySecond();
     }
 

@@ -4,6 +4,7 @@ import hearsay.gossip.migration.MigrationJob;
 import hearsay.gossip.migration.MigrationSpec;
 import hearsay.gossip.model.NodeId;
 import hearsay.node.cluster.Membership;
+import hearsay.node.port.Stopwatch;
 import hearsay.node.resp.Arguments;
 import hearsay.node.server.Server;
 import hearsay.node.server.Session;
@@ -26,6 +27,7 @@ final class ImportTask {
     private int retries;
     private long startMillis;
     private long changedMillis;
+    private Stopwatch sinceChange = new Stopwatch(0);
     private @Nullable MigrationLink link;
 
     ImportTask(Server server, Membership membership, MigrationSpec spec, NodeId source) {
@@ -86,7 +88,7 @@ final class ImportTask {
     }
 
     void tick() {
-        long elapsedMillis = server.nowMillis() - changedMillis;
+        long elapsedMillis = sinceChange.elapsedMillis(server.nowMillis());
         if (state == State.FAILED && elapsedMillis >= RETRY_DELAY_MILLIS) {
             retries++;
             attempt();
@@ -135,6 +137,7 @@ final class ImportTask {
         if (closing != null) closing.close();
         state = next;
         changedMillis = server.nowMillis();
+        sinceChange = new Stopwatch(changedMillis);
     }
 
     private void log(String text) {

@@ -133,6 +133,14 @@ class MembershipTest {
         }
 
         @Test
+        void a_clock_that_is_set_back_does_not_extend_service_during_save() {
+            advance(1_000);
+            now -= 3_600_000;
+            advance(NODE_TIMEOUT_MILLIS);
+            assertThat(member.isOk()).isFalse();
+        }
+
+        @Test
         void resumes_serving_after_rejoin_delay_once_saved() {
             advance(NODE_TIMEOUT_MILLIS);
             receivePong();
