@@ -280,6 +280,11 @@ public final class Replication implements TurnComponent.Sending {
         replacement.setCallbacks(onStart, onEnd);
     }
 
+    /// Called for each command that is appended to the AOF.
+    public void onAofAppended() {
+        feed.countUnstreamedWrite();
+    }
+
     /// Records the offset up to which the AOF is durable, or -1 if the AOF has been disabled, and
     /// unblocks the clients waiting for it.
     public void onAofSynced(long offset) {

@@ -51,6 +51,16 @@ final class ReplicationFeed implements Propagation.Sink {
         recordWriteOffset();
     }
 
+    /// Advances the offset for a write that only the AOF gets. WAIT would otherwise count the first
+    /// replica before it has loaded that write.
+    ///
+    /// Source: `replicationFeedSlaves` in replication.c of Redis 7.2.
+    void countUnstreamedWrite() {
+        if (isListening || !isMaster.getAsBoolean()) return;
+        stream.advanceWithoutBacklog();
+        recordWriteOffset();
+    }
+
     /// Records the current session's last write offset, for WAIT.
     private void recordWriteOffset() {
         var session = server.currentRequest().session();

@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 /// database changes. A replica copies its master's stream byte for byte, so that offsets mean the
 /// same along a chain of replicas and after a promotion.
 ///
-/// Without a backlog there are no replicas, nothing is written, and the offset does not advance. No
-/// replica knows the current ID then, and the next backlog starts a new history.
+/// Without a backlog there are no replicas, nothing is written, and the offset counts only the
+/// commands of the AOF. No replica knows the current ID then, and the next backlog starts a new
+/// history.
 public final class ReplicationStream {
 
     /// The consumer that forwards the stream to replicas.
@@ -117,8 +118,8 @@ public final class ReplicationStream {
                     new Backlog(backlogSize(), offsetWithoutBacklog, forwarder::oldestNeededOffset);
     }
 
-    /// Frees the backlog after a long time without replicas. Later writes do not advance the
-    /// offset, so they belong to a new history.
+    /// Frees the backlog after a long time without replicas. Later writes are not in the stream, so
+    /// they belong to a new history.
     void expireBacklog() {
         offsetWithoutBacklog = offset();
         backlog = null;
@@ -186,6 +187,10 @@ public final class ReplicationStream {
     /// Appends a command that belongs to no database.
     void append(Arguments command) {
         if (backlog != null) commands.write(command);
+    }
+
+    void advanceWithoutBacklog() {
+        offsetWithoutBacklog++;
     }
 
     /// Appends raw stream bytes.

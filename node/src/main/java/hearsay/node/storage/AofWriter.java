@@ -107,6 +107,9 @@ final class AofWriter {
 
     private long syncedBytes;
 
+    /// Replication offset up to which everything is synced.
+    private long syncedOffset;
+
     /// The offset last reported through the callbacks.
     private long reportedOffset = NO_OFFSET;
 
@@ -329,9 +332,10 @@ final class AofWriter {
         writtenOffset = previousOffset;
     }
 
-    /// Discards the buffered data.
-    void discardBuffer() {
+    /// Discards the buffered data, which the base includes. It is durable once the AOF is valid.
+    void onFirstBaseStarted() {
         bufferedBytes = 0;
+        onSynced(appendedBytes, callbacks.streamOffset());
     }
 
     /// Returns whether to extend the turn briefly, so that more clients share its fsync.
@@ -500,9 +504,14 @@ final class AofWriter {
         else background.submitSeparately(syncSteps(currentFile), onComplete);
     }
 
-    /// Starts a background sync when the AOF becomes valid, because clients may be waiting for
-    /// their writes to be synced.
-    void syncSoon() {
+    /// Makes the AOF valid. Clients may be waiting for their writes since the base, so those are
+    /// synced now, unless the policy never syncs.
+    void onFirstBaseInstalled() {
+        isValid = true;
+        if (settings().fsyncPolicy() == FsyncPolicy.NO) {
+            reportOffset(syncedOffset);
+            return;
+        }
         write(false);
         var currentFile = file;
         if (currentFile == null || bufferedBytes > 0 || isSyncing) return;
@@ -559,6 +568,7 @@ final class AofWriter {
 
     private void onSynced(long upTo, long offset) {
         syncedBytes = Math.max(syncedBytes, upTo);
+        syncedOffset = offset;
         if (isValid) reportOffset(offset);
     }
 

@@ -37,6 +37,7 @@ public final class AppendOnlyFile implements Propagation.Sink {
     private final Propagation propagation;
     private final TurnClock clock;
     private final Settings settings;
+    private final Runnable onAppended;
     private final CommandWriter commands;
     private State state = State.OFF;
 
@@ -51,6 +52,7 @@ public final class AppendOnlyFile implements Propagation.Sink {
     private long lastTimestampSecond;
 
     /// @param factory creates the base files
+    /// @param onAppended called after each appended command
     AppendOnlyFile(
             AofFiles files,
             AofWriter writer,
@@ -58,7 +60,8 @@ public final class AppendOnlyFile implements Propagation.Sink {
             SnapshotFile.Factory factory,
             Propagation propagation,
             TurnClock clock,
-            Settings settings) {
+            Settings settings,
+            Runnable onAppended) {
         this.files = files;
         this.writer = writer;
         this.background = background;
@@ -66,6 +69,7 @@ public final class AppendOnlyFile implements Propagation.Sink {
         this.propagation = propagation;
         this.clock = clock;
         this.settings = settings;
+        this.onAppended = onAppended;
         commands = new CommandWriter(writer::append);
     }
 
@@ -192,7 +196,7 @@ public final class AppendOnlyFile implements Propagation.Sink {
     Rewrite beginRewrite() throws IOException {
         files.createDirectory();
         // Changes appended before the AOF becomes valid are included in its base.
-        if (state == State.AWAITING_BASE) writer.discardBuffer();
+        if (state == State.AWAITING_BASE) writer.onFirstBaseStarted();
         // Sync first, or a power failure could lose the end of this file while keeping the next
         // one.
         writer.finish();
@@ -230,8 +234,7 @@ public final class AppendOnlyFile implements Propagation.Sink {
         sizeAfterRewrite = currentSize();
         if (state != State.AWAITING_BASE || rewrite.generation() != enableCount) return;
         state = State.ON;
-        writer.setValid(true);
-        writer.syncSoon();
+        writer.onFirstBaseInstalled();
     }
 
     /// Deletes the files that a rewrite has replaced.
@@ -265,6 +268,7 @@ public final class AppendOnlyFile implements Propagation.Sink {
     public void append(int database, Arguments command) {
         if (settings.storage().timestamps()) writeTimestamp();
         commands.write(database, command);
+        onAppended.run();
     }
 
     @Override

@@ -83,7 +83,8 @@ public final class Storage implements TurnComponent.Batching {
                         this::createSnapshotFile,
                         server.propagation(),
                         clock,
-                        settings);
+                        settings,
+                        replication::onAofAppended);
         rewriter =
                 new AofRewriter(
                         appendOnly,
