@@ -749,6 +749,7 @@
                 <hearsay.conversations>10000</hearsay.conversations>
                 <hearsay.listeners.seeds>15</hearsay.listeners.seeds>
                 <hearsay.restarts>1-4</hearsay.restarts>
+                <hearsay.configurations>1-150</hearsay.configurations>
                 <hearsay.corruption>30</hearsay.corruption>
                 <hearsay.tls.combinations>2000</hearsay.tls.combinations>
                 <packets>100000</packets>

@@ -29,6 +29,9 @@ abstract class RestartableServer implements AutoCloseable {
     final Path directory;
     private @Nullable ServerClients clients;
 
+    /// The first command of each connection.
+    private String login = "PING";
+
     private RestartableServer(int port, Path directory) {
         this.port = port;
         this.directory = directory;
@@ -59,7 +62,10 @@ abstract class RestartableServer implements AutoCloseable {
         run(args);
         DifferentialServers.awaitCondition(this::isListening);
         clients = new ServerClients(port);
-        DifferentialServers.awaitCondition(() -> call("PING").equals("PONG"));
+        int password = directives.indexOf("--requirepass") + 1;
+        login = password == 0 ? "PING" : "AUTH " + directives.get(password);
+        for (var client : List.of("A", "INFO")) clients.call(client, login);
+        DifferentialServers.awaitCondition(() -> info("loading").equals("0"));
     }
 
     private boolean isListening() throws IOException {
@@ -77,7 +83,8 @@ abstract class RestartableServer implements AutoCloseable {
     void stop(String saveMode) throws Exception {
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             var shutdownCommand =
-                    ("SHUTDOWN " + saveMode + "\r\n").getBytes(StandardCharsets.US_ASCII);
+                    (login + "\r\nSHUTDOWN " + saveMode + "\r\n")
+                            .getBytes(StandardCharsets.US_ASCII);
             do {
                 socket.getOutputStream().write(shutdownCommand);
             } while (!awaitExit());
