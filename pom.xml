@@ -826,7 +826,7 @@
             <version>3.11.0</version>
             <configuration>
               <!-- All files of this commit have passed. Remove the line when the formatter or its options change. -->
-              <ratchetFrom>6e5424234</ratchetFrom>
+              <ratchetFrom>8fc7ff73a</ratchetFrom>
               <java>
                 <googleJavaFormat>
                   <version>2.0.0</version>

@@ -15,7 +15,7 @@
 
   <properties>
     <api.check.skip>false</api.check.skip>
-    <api.sources>gossip/src/main/java/hearsay/gossip/bus gossip/src/main/java/hearsay/gossip/model</api.sources>
+    <api.sources>gossip/src/main/java/hearsay/gossip/bus gossip/src/main/java/hearsay/gossip/model gossip/src/main/java/hearsay/rules</api.sources>
   </properties>
 
   <build>

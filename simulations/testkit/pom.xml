@@ -145,27 +145,6 @@
       <id>lint</id>
       <build>
         <plugins>
-          <!-- japicmp takes a new attribute of an annotation for an abstract method, although it has a default. Remove
-               these lines when the release in .ci/released-api has the attributes. -->
-          <plugin>
-            <groupId>com.github.siom79.japicmp</groupId>
-            <artifactId>japicmp-maven-plugin</artifactId>
-            <configuration>
-              <parameter>
-                <excludes>
-                  <exclude>hearsay.simulations.junit.HearsayCluster#jvms()</exclude>
-                  <exclude>hearsay.simulations.junit.HearsayCluster#bus()</exclude>
-                  <exclude>hearsay.simulations.junit.HearsayCluster#server()</exclude>
-                  <exclude>hearsay.simulations.junit.HearsaySentinel#jvms()</exclude>
-                  <exclude>hearsay.simulations.junit.HearsaySentinel#bus()</exclude>
-                  <exclude>hearsay.simulations.junit.HearsaySentinel#server()</exclude>
-                  <exclude>hearsay.simulations.junit.HearsayRedis#server()</exclude>
-                  <exclude>hearsay.simulations.junit.HearsayManagedPrimary#server()</exclude>
-                  <exclude>hearsay.simulations.junit.Simulated#capacity()</exclude>
-                </excludes>
-              </parameter>
-            </configuration>
-          </plugin>
           <!-- The Javadoc of the public API has no broken references. -->
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>

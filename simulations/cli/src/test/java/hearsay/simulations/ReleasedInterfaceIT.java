@@ -160,10 +160,11 @@ class ReleasedInterfaceIT {
 
     /// The release ran the seeds 1 and 2. Another version may repeat them, because its results can
     /// differ.
-    @Test
-    void sweep_of_6e5424234_continues_with_its_columns_and_json_fields(@TempDir Path directory)
-            throws IOException {
-        Path release = RELEASED_DIR.resolve("6e5424234");
+    @ParameterizedTest
+    @ValueSource(strings = {"6e5424234", "8fc7ff73a"})
+    void released_sweep_continues_with_its_columns_and_json_fields(
+            String commit, @TempDir Path directory) throws IOException {
+        Path release = RELEASED_DIR.resolve(commit);
         Path saved = release.resolve("sweep");
         Path sweep = directory.resolve("sweep");
         copyFolder(saved, sweep);
@@ -186,6 +187,41 @@ class ReleasedInterfaceIT {
         assertThat(sweep.resolve("sweep.journal"))
                 .content()
                 .startsWith(Files.readString(saved.resolve("sweep.journal")));
+    }
+
+    /// The stored folder lacks only its plots.
+    @Test
+    void campaign_of_8fc7ff73a_continues_with_its_journal_and_json_fields(@TempDir Path directory)
+            throws IOException {
+        Path saved = RELEASED_DIR.resolve("8fc7ff73a/campaign");
+        Path campaign = directory.resolve("campaign");
+        copyFolder(saved, campaign);
+
+        String output =
+                CliResult.run(
+                                "sim",
+                                saved.resolveSibling("study.conf").toString(),
+                                "--seeds=2",
+                                "--out=" + campaign)
+                        .assertSuccess();
+
+        assertThat(output).contains("saved runs are not reused").doesNotContain("damaged");
+        assertThat(campaign.resolve("sweep.journal"))
+                .content()
+                .startsWith(Files.readString(saved.resolve("sweep.journal")));
+        assertThat(fieldPaths(Files.readString(campaign.resolve("figures.json"))))
+                .containsAll(fieldPaths(Files.readString(saved.resolve("figures.json"))));
+    }
+
+    /// The stored folder lacks only its logs and traces.
+    @Test
+    void run_of_8fc7ff73a_replays_with_its_json_fields() throws IOException {
+        Path saved = RELEASED_DIR.resolve("8fc7ff73a/steps");
+
+        var json = JsonResult.run("replay", saved.toString()).assertSuccess();
+
+        assertThat(fieldPaths(json.toString()))
+                .containsAll(fieldPaths(Files.readString(saved.resolve("figures.json"))));
     }
 
     private static void copyFolder(Path from, Path to) throws IOException {

@@ -27,12 +27,13 @@ class ReleasedInterfaceTest {
     private static final CommandLine HEARSAY = Launcher.commandLine();
 
     /// Returns one line per released command, such as `hearsay up: --port= --json`. An option that
-    /// ends in `=` takes a value. The file of 6e5424234 has only what the earlier ones lack.
+    /// ends in `=` takes a value. Since 6e5424234, a file has only what the earlier ones lack.
     static List<String> commands() throws IOException {
         var lines = new ArrayList<>(Files.readAllLines(RELEASED_DIR.resolve("options.txt")));
         lines.addAll(Files.readAllLines(RELEASED_DIR.resolve("options-f9cae336.txt")));
         lines.addAll(Files.readAllLines(RELEASED_DIR.resolve("options-d8e96002.txt")));
         lines.addAll(Files.readAllLines(RELEASED_DIR.resolve("options-6e5424234.txt")));
+        lines.addAll(Files.readAllLines(RELEASED_DIR.resolve("options-8fc7ff73a.txt")));
         return lines;
     }
 

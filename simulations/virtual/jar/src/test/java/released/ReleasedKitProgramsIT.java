@@ -71,6 +71,20 @@ class ReleasedKitProgramsIT {
     }
 
     @Test
+    void program_of_8fc7ff73a_keeps_its_output() throws Exception {
+        run(KitOf8fc7ff73a.class)
+                .assertPrinted(
+                        "passing: [{rules=redis}]",
+                        "slow: VIOLATED",
+                        "delayed: true",
+                        "failovers: [1.0, 1.0]",
+                        "has a log: true",
+                        "protocol: PASSED",
+                        "after: second",
+                        "own process: true");
+    }
+
+    @Test
     void strict_option_turns_the_warning_into_an_error() throws Exception {
         var result = run(KitOfF9cae336.class, "-Dhearsay.strict=true");
 
