@@ -169,6 +169,9 @@ final class CommandSteps {
         final String command;
         final boolean isNamed;
         final long startNanos = context.testbed.nanos();
+        long attemptNanos = startNanos;
+        long previousAttemptNanos;
+        int attemptCount;
 
         Exchange(Step step, Step.Send send, int port) {
             this.step = step;
@@ -193,7 +196,10 @@ final class CommandSteps {
                                 .formatted(send.client()));
                 return;
             }
-            context.log.hideAll(context.testbed.nanos());
+            previousAttemptNanos = attemptNanos;
+            attemptNanos = context.testbed.nanos();
+            if (++attemptCount == 1) context.log.hideAll(attemptNanos);
+            else context.log.hideEarlierAttempts(attemptNanos);
             client.hasSentSecret |= !CommandRedactor.ofLine(command).equals(command);
             scheduler.call(client, port, command, reply -> {});
             if (send.isPending())
@@ -260,7 +266,10 @@ final class CommandSteps {
         }
 
         private void onMatch(Answer answer) {
-            context.log.hideBefore(context.replyWrittenNanos());
+            boolean hasBlocked = context.replyWrittenNanos() > attemptNanos;
+            if (hasBlocked) context.log.hideBefore(context.replyWrittenNanos());
+            else if (attemptCount > 1)
+                context.log.addGap(port, previousAttemptNanos, context.testbed.nanos());
             long takenNanos = context.replyWrittenNanos() - startNanos;
             if (answer.isReply
                     && send.within().isPositive()

@@ -15,6 +15,17 @@ import java.util.function.Predicate;
 ///
 /// A step sees what has occurred since the previous one was met. One instant can have several
 /// occurrences in any order, and each meets only one `expect`.
+///
+/// A repeated `send` is met at an unknown moment between its last two attempts:
+///
+/// ```
+/// ROLE: slave      auth-ack     elected      state-ok elsewhere      ROLE: master
+/// ─────┼──────────────┼────────────┼─────────────────┼────────────────────┼─────►
+///      gap begins                  last event of the polled node          cursor
+/// ```
+///
+/// The gap is hidden, but an `expect` may [reopen][#reopenGap] it from the last event of the polled
+/// node, which is taken to have changed the reply.
 final class OccurrenceLog {
     private static final int MAX_TRACE_LENGTH = 300;
     private static final int MIN_COMPACTED_SIZE = 10_000;
@@ -38,12 +49,20 @@ final class OccurrenceLog {
         }
     }
 
+    /// The time from a node's last failed attempt until its matching reply.
+    private record Gap(int node, long fromNanos, long toNanos) {}
+
+    private final List<Gap> gaps = new ArrayList<>();
     private final Map<String, Boolean> routineByName = new TreeMap<>();
     private List<Entry> entries = new ArrayList<>();
     private int sizeLimit = MIN_COMPACTED_SIZE;
     private long count;
     private long firstVisible;
     private long cursorNanos;
+
+    // The values of firstVisible and cursorNanos without the repetitions of a send.
+    private long firstReopenable;
+    private long reopenableNanos;
 
     void add(Occurrence occurrence) {
         entries.add(new Entry(occurrence, count++));
@@ -77,13 +96,66 @@ final class OccurrenceLog {
 
     void hideBefore(long nanos) {
         cursorNanos = Math.max(cursorNanos, nanos);
+        reopenableNanos = Math.max(reopenableNanos, nanos);
     }
 
     /// Hides all that has occurred so far, because it cannot be a result of what is done now.
     void hideAll(long nowNanos) {
+        hideEarlierAttempts(nowNanos);
+        firstReopenable = firstVisible;
+        reopenableNanos = cursorNanos;
+        gaps.clear();
+    }
+
+    /// Hides all that has occurred so far, unless a gap is reopened.
+    void hideEarlierAttempts(long nowNanos) {
         firstVisible = count;
         // The logs of real processes round their times down.
-        hideBefore(nowNanos - TimeUnit.MILLISECONDS.toNanos(1));
+        cursorNanos = Math.max(cursorNanos, nowNanos - TimeUnit.MILLISECONDS.toNanos(1));
+    }
+
+    void addGap(int node, long fromNanos, long toNanos) {
+        gaps.add(new Gap(node, fromNanos, toNanos));
+    }
+
+    /// Returns the hidden occurrences between the last two attempts. Heartbeats are left out,
+    /// because a step can wait for the next.
+    List<Occurrence> inGap() {
+        if (gaps.isEmpty()) return List.of();
+        long fromNanos = gaps.stream().mapToLong(Gap::fromNanos).reduce(reopenableNanos, Math::max);
+        return entries.stream()
+                .filter(entry ->
+                        entry.number >= firstReopenable && entry.occurrence.nanos() >= fromNanos)
+                .filter(entry ->
+                        entry.number < firstVisible || entry.occurrence.nanos() < cursorNanos)
+                .map(entry -> entry.occurrence)
+                .filter(each -> !each.isMessage() || !isRoutine(each))
+                .toList();
+    }
+
+    /// Returns the time by which each polled node had changed its reply.
+    long changedNanos() {
+        return gaps.stream().mapToLong(this::lastEventNanos).reduce(reopenableNanos, Math::max);
+    }
+
+    /// A log line counts only if the node has no other event. Without either, nothing shows an
+    /// earlier change than the reply itself.
+    private long lastEventNanos(Gap gap) {
+        return entries.stream()
+                .map(entry -> entry.occurrence)
+                .filter(each -> each.node() == gap.node && !each.isMessage())
+                .filter(each -> each.nanos() >= gap.fromNanos && each.nanos() <= gap.toNanos)
+                .max(
+                        Comparator.comparing((Occurrence each) -> !isRoutine(each))
+                                .thenComparingLong(Occurrence::nanos))
+                .map(Occurrence::nanos)
+                .orElse(gap.toNanos);
+    }
+
+    void reopenGap() {
+        firstVisible = firstReopenable;
+        cursorNanos = changedNanos();
+        gaps.clear();
     }
 
     boolean isRoutine(Occurrence occurrence) {

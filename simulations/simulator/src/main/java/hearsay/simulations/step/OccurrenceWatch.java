@@ -7,11 +7,15 @@ import hearsay.simulations.step.StepReport.Status;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// Watches for a message or an event.
 final class OccurrenceWatch extends Watch {
     /// The logs of real processes are read with a delay.
     private static final long LOG_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private static final String GAP_ADVICE =
+            "between two attempts of the send before it, so their order is uncertain. To be sure, replace that send by an expect of an event or a view.";
 
     private List<Boolean> runningSamples = List.of();
     private long nextNumber;
@@ -33,10 +37,33 @@ final class OccurrenceWatch extends Watch {
                             step.line(),
                             "takes 'or' as a part of the text. Use any-order for alternatives.");
         }
-        context.testbed.at(
-                deadlineNanos + (context.testbed.runtime().isSimulated() ? 0 : LOG_DELAY_NANOS),
-                this::expire);
+        boolean isSimulated = context.testbed.runtime().isSimulated();
+        context.testbed.at(deadlineNanos + (isSimulated ? 0 : LOG_DELAY_NANOS), this::expire);
+        if (isSimulated) scanWithGap();
+        else {
+            context.after(LOG_DELAY_NANOS, this::scanWithGap);
+            scan();
+        }
+    }
+
+    /// Also looks between the last two attempts of a `send`. The order is uncertain there, so a
+    /// match does not fail a `never`.
+    private void scanWithGap() {
+        if (isOver()) return;
+        long changedNanos = context.log.changedNanos();
+        if (matchesInGap().anyMatch(each -> each.nanos() >= changedNanos)) {
+            context.warn(step.line(), "has a match " + GAP_ADVICE);
+            if (!isNever()) context.log.reopenGap();
+        }
+        if (!isNever()) nextNumber = 0;
         scan();
+    }
+
+    private Stream<Occurrence> matchesInGap() {
+        return context.log.inGap().stream()
+                .filter(this::isAbout)
+                .map(context::withPorts)
+                .filter(this::meetsConditions);
     }
 
     private boolean canOccur() {
@@ -72,6 +99,8 @@ final class OccurrenceWatch extends Watch {
     }
 
     private String listOthers() {
+        List<Occurrence> unordered = matchesInGap().toList();
+        if (!unordered.isEmpty()) return list("The step has a match " + GAP_ADVICE, unordered);
         List<Occurrence> similar = recent(this::isAbout);
         if (similar.isEmpty()) similar = recent(each -> each.name().equals(pattern.name()));
         String evidence = similar.isEmpty() ? listRecent() : list("These came instead:", similar);
