@@ -29,19 +29,31 @@ public final class ScenarioSection {
 
     private static final int NOT_STARTED = -1;
 
+    private final ConfigObject root;
     private final ConfigObject object;
     private final ScenarioErrors errors;
     private final TreeSet<String> knownKeys = new TreeSet<>();
     private int errorsBefore = NOT_STARTED;
 
     public ScenarioSection(ConfigObject object, ScenarioErrors errors) {
+        this(object, object, errors);
+    }
+
+    private ScenarioSection(ConfigObject root, ConfigObject object, ScenarioErrors errors) {
+        this.root = root;
         this.object = object;
         this.errors = errors;
     }
 
+    /// Returns the outermost section, for looking ahead. Its errors are discarded, because the
+    /// parser reports them when it gets there.
+    public ScenarioSection peekAtRoot() {
+        return new ScenarioSection(root, new ScenarioErrors());
+    }
+
     /// Returns this section with deprecated keywords replaced by their current names.
     public ScenarioSection withCurrentNames() {
-        return new ScenarioSection(KeywordAliases.resolve(object, errors), errors);
+        return new ScenarioSection(root, KeywordAliases.resolve(object, errors), errors);
     }
 
     public ConfigOrigin origin() {
@@ -173,9 +185,9 @@ public final class ScenarioSection {
     /// Returns the nested section under a key, or an empty section if it is absent.
     public ScenarioSection section(String key) {
         ConfigValue value = value(key);
-        if (value instanceof ConfigObject inner) return new ScenarioSection(inner, errors);
+        if (value instanceof ConfigObject inner) return new ScenarioSection(root, inner, errors);
         if (value != null) reportExpected(key, value, "an object in braces");
-        return new ScenarioSection(ConfigFactory.empty().root(), errors);
+        return new ScenarioSection(root, ConfigFactory.empty().root(), errors);
     }
 
     /// Returns the list of sections under a key. A single section counts as a list of one.
@@ -183,11 +195,11 @@ public final class ScenarioSection {
         ConfigValue value = value(key);
         List<ScenarioSection> sections = new ArrayList<>();
         if (value instanceof ConfigObject single) {
-            sections.add(new ScenarioSection(single, errors));
+            sections.add(new ScenarioSection(root, single, errors));
         } else if (value instanceof ConfigList list) {
             for (ConfigValue element : list) {
                 if (element instanceof ConfigObject inner)
-                    sections.add(new ScenarioSection(inner, errors));
+                    sections.add(new ScenarioSection(root, inner, errors));
                 else reportExpected(key, element, "an object in braces");
             }
         } else if (value != null) {

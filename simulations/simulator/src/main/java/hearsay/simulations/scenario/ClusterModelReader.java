@@ -61,7 +61,8 @@ final class ClusterModelReader {
                                         clusterReader.read(
                                                 resolveSibling(scenario, name),
                                                 locationsFile,
-                                                firstPort)));
+                                                firstPort,
+                                                ScenarioTargets.of(world.peekAtRoot(), scenario))));
         if (model.group().isPresent() || model.isOnlyData()) return model;
         for (String key : world.presentKeys(CONFLICTING_KEYS))
             world.errors()

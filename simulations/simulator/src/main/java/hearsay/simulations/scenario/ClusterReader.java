@@ -68,13 +68,13 @@ public interface ClusterReader {
     /// @param locationsFile the file that maps each address to a machine and a zone
     /// @throws IllegalArgumentException if the input is invalid, stating what was recognized and
     ///   what was expected
-    Model read(Path file, Optional<Path> locationsFile, int firstPort);
+    Model read(Path file, Optional<Path> locationsFile, int firstPort, ScenarioTargets targets);
 
     /// Returns the reader on the class path, or a fallback that reports that there is none.
     static ClusterReader load() {
         return ServiceLoader.load(ClusterReader.class, ClusterReader.class.getClassLoader())
                 .findFirst()
-                .orElse((file, locationsFile, firstPort) -> {
+                .orElse((file, locationsFile, firstPort, targets) -> {
                     throw new IllegalArgumentException(
                             "this program cannot read "
                                     + file

@@ -21,10 +21,12 @@ import java.util.stream.Stream;
 /// @param directives the settings that INFO shows, and that the world does not have yet
 record CopiedData(Optional<DataPlan> plan, Map<String, String> directives, List<String> notes) {
 
+    /// @param file the name of the scenario's file
     /// @param limitsMemory whether the world or one of its nodes has the key `memory`
     /// @param configured the names of the directives that the world has
     static CopiedData read(
             ScenarioSection world,
+            String file,
             ScenarioSection redisConf,
             ClusterReader.Model model,
             boolean limitsMemory,
@@ -37,12 +39,18 @@ record CopiedData(Optional<DataPlan> plan, Map<String, String> directives, List<
                     : stated(world);
         // A scenario that only copies a topology has timeouts and a length that assume empty nodes.
         boolean needsData = model.nodes().isEmpty() || limitsMemory || leavesSizeOpen(world);
-        if (!needsData && !replacesExample(world) && !setsEviction(redisConf))
+        // The file's data is only an example if the command line names the input for a built-in
+        // study, or for a scenario that asks for the input's data.
+        boolean replacesExample =
+                world.has("data")
+                        && WorldSettings.isSetting(world.originOf("like"))
+                        && (needsData || ScenarioTargets.isBuiltIn(world.peekAtRoot(), file));
+        if (!needsData && !replacesExample && !setsEviction(redisConf))
             return stated(
                     world,
                     "The copy ignores the data that INFO shows. To use it, set world.memory to a limit or to none.");
         try {
-            return copy(world, model.data().get().get(), configured);
+            return copy(world, model.data().get().get(), configured, replacesExample);
         } catch (IllegalArgumentException e) {
             if (!needsData)
                 return stated(
@@ -62,10 +70,6 @@ record CopiedData(Optional<DataPlan> plan, Map<String, String> directives, List<
                         redisConf.has(name) && WorldSettings.isSetting(redisConf.originOf(name)));
     }
 
-    private static boolean replacesExample(ScenarioSection world) {
-        return world.has("data") && WorldSettings.isSetting(world.originOf("like"));
-    }
-
     private static CopiedData stated(ScenarioSection world, String... notes) {
         return new CopiedData(DataReader.readData(world), Map.of(), List.of(notes));
     }
@@ -77,8 +81,11 @@ record CopiedData(Optional<DataPlan> plan, Map<String, String> directives, List<
     }
 
     private static CopiedData copy(
-            ScenarioSection world, ReportedData reported, Set<String> configured) {
-        Map<DataKey, Double> stated = readStated(world, reported);
+            ScenarioSection world,
+            ReportedData reported,
+            Set<String> configured,
+            boolean replacesExample) {
+        Map<DataKey, Double> stated = readStated(world, reported, replacesExample);
         var inputs = new DataInputs(reported, stated);
         if (!inputs.hasTraffic())
             throw new IllegalArgumentException(
@@ -103,10 +110,9 @@ record CopiedData(Optional<DataPlan> plan, Map<String, String> directives, List<
         return new CopiedData(Optional.of(inputs.plan()), directives, notes);
     }
 
-    /// A `like` on the command line replaces the data in the scenario's file, as any other setting
-    /// there would. Otherwise a study would answer for its example and not for the user's server.
-    private static Map<DataKey, Double> readStated(ScenarioSection world, ReportedData reported) {
-        boolean replacesFile = WorldSettings.isSetting(world.originOf("like"));
+    /// @param replacesExample true to drop the file's values that INFO can replace
+    private static Map<DataKey, Double> readStated(
+            ScenarioSection world, ReportedData reported, boolean replacesExample) {
         boolean isOnlySize = world.hasSingleValue("data");
         ScenarioSection section = isOnlySize ? world : world.section("data");
         Map<DataKey, Double> stated = new EnumMap<>(DataKey.class);
@@ -115,7 +121,7 @@ record CopiedData(Optional<DataPlan> plan, Map<String, String> directives, List<
             Optional<Double> value =
                     section.read(name, Optional.empty(), text -> Optional.of(parse(key, text)));
             boolean isReplaced =
-                    replacesFile
+                    replacesExample
                             && !WorldSettings.isSetting(section.originOf(name))
                             && (!key.isSpeed() || reported.readings().containsKey(key));
             if (value.isPresent() && !isReplaced) stated.put(key, value.get());

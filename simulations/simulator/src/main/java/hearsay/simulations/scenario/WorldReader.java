@@ -184,7 +184,9 @@ final class WorldReader {
                 world.has("memory")
                         || observedNodes.stream()
                                 .anyMatch(node -> node.overrides().memory().isPresent());
-        var data = CopiedData.read(world, redisConf, model, limitsMemory, directives.keySet());
+        var data =
+                CopiedData.read(
+                        world, scenario, redisConf, model, limitsMemory, directives.keySet());
         directives.putAll(data.directives());
         var platform =
                 PlatformReader.read(world, data.plan(), sentinelCount == 0 && !world.has("managed"))

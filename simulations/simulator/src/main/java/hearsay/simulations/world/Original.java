@@ -31,6 +31,16 @@ public record Original(
         return new Original(new TreeMap<>(), new TreeMap<>(), List.copyOf(notes));
     }
 
+    /// Returns the words of a target that [#resolve] may replace.
+    public static List<String> namesIn(String target) {
+        return NAME.matcher(target).results().map(name -> name.group()).toList();
+    }
+
+    /// Returns the names after `id-of:` and `host-of:`.
+    public static List<String> namesInCommand(String command) {
+        return PLACEHOLDER.matcher(command).results().map(name -> name.group(2)).toList();
+    }
+
     public boolean lacksTimeout() {
         return notes.stream().anyMatch(note -> note.startsWith(NO_TIMEOUT));
     }

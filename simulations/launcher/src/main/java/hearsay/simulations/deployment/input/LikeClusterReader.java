@@ -13,6 +13,7 @@ import hearsay.simulations.deployment.Setting;
 import hearsay.simulations.deployment.config.DirectiveRole;
 import hearsay.simulations.deployment.places.PlacesFile;
 import hearsay.simulations.scenario.ClusterReader;
+import hearsay.simulations.scenario.ScenarioTargets;
 import hearsay.simulations.text.InputException;
 import hearsay.simulations.world.Location;
 import hearsay.simulations.world.NodeOverrides;
@@ -34,13 +35,14 @@ import java.util.function.Supplier;
 /// Reads the file that a scenario names with `world { like = FILE }`.
 ///
 /// As in a review, members that have failed are left out, because nothing says that they will
-/// return.
+/// return. A failed member starts healthy only if the scenario cannot run without it, and a note
+/// says so.
 public final class LikeClusterReader implements ClusterReader {
 
     private static final int ID_LENGTH = 40;
 
     @Override
-    public Model read(Path file, Optional<Path> places, int firstPort) {
+    public Model read(Path file, Optional<Path> places, int firstPort, ScenarioTargets targets) {
         try {
             String source = InventoryReader.sourceName(file.toString());
             String text = InventoryReader.readText(file.toString());
@@ -52,6 +54,7 @@ public final class LikeClusterReader implements ClusterReader {
                     InventoryReader.onlyDeployment(inventory, file.toString()),
                     inventory,
                     firstPort,
+                    targets,
                     data);
         } catch (InputException e) {
             throw new IllegalArgumentException(
@@ -76,22 +79,15 @@ public final class LikeClusterReader implements ClusterReader {
             Deployment deployment,
             Inventory inventory,
             int firstPort,
+            ScenarioTargets targets,
             Optional<Supplier<ReportedData>> data) {
-        List<Member> failedMasters =
-                deployment.members(member -> member.hasSlots() && !member.isUp());
-        if (!failedMasters.isEmpty())
-            throw new IllegalArgumentException(
-                    "the slots of %s have no running master, so there is an outage before any fault; expected the text of a working deployment. Remove the flag fail to copy such a node as healthy"
-                            .formatted(Member.names(failedMasters)));
+        var names = new MemberNames(deployment, firstPort, targets.words());
         Predicate<Member> isCopied =
-                member ->
-                        member.isUp()
-                                && (!member.isReplica()
-                                        || deployment
-                                                .find(member.masterId())
-                                                .filter(Member::isUp)
-                                                .isPresent());
-        var ports = new CopyPorts(deployment, isCopied, firstPort);
+                membersToCopy(
+                                deployment,
+                                targets.isBuiltIn() ? List.of() : names.selectedByNumber())
+                        ::contains;
+        var ports = new CopyPorts(deployment, names, isCopied, firstPort);
         List<Member> servers = ports.servers();
         Optional<ServerVersion> version = deployment.version().map(ReportedVersion::nearest);
         var copied =
@@ -129,6 +125,22 @@ public final class LikeClusterReader implements ClusterReader {
                 data);
     }
 
+    /// @param selected the members that the scenario needs, even if they have failed
+    private static List<Member> membersToCopy(Deployment deployment, List<Member> selected) {
+        Predicate<Member> runs =
+                member ->
+                        member.isUp()
+                                || member.hasSlots()
+                                || selected.contains(member)
+                                || selected.stream()
+                                        .anyMatch(
+                                                replica -> replica.masterId().equals(member.id()));
+        return deployment.members(
+                runs.and(member ->
+                        !member.isReplica()
+                                || deployment.find(member.masterId()).filter(runs).isPresent()));
+    }
+
     /// The input's IDs may be shortened, and a scenario assigns its own anyway.
     private static NodeId idOf(Member server, List<Member> servers) {
         String number = Integer.toString(servers.indexOf(server) + 1);
@@ -155,7 +167,7 @@ public final class LikeClusterReader implements ClusterReader {
     private static SentinelGroup groupOf(
             Deployment group, MonitorSettings monitor, CopyPorts ports, CopiedDirectives copied) {
         int knownCount = group.sentinels().size();
-        int runningCount = group.members(member -> member.isSentinel() && member.isUp()).size();
+        int runningCount = ports.sentinels().size();
         int quorum =
                 runningCount == knownCount ? monitor.quorum() : monitor.sentinelsNeeded(knownCount);
         if (quorum > runningCount)
@@ -185,7 +197,13 @@ public final class LikeClusterReader implements ClusterReader {
             notes.add(
                     "Left out of the copy, because they are out of service: "
                             + Member.names(omitted)
-                            + ".");
+                            + ". To copy a failed node as healthy, remove its flag from the input.");
+        List<Member> revived = deployment.members(isCopied.and(member -> !member.isUp()));
+        if (!revived.isEmpty())
+            notes.add(
+                    "Warning: these nodes are out of service, but start healthy in the copy, because they have slots or the scenario names them: "
+                            + Member.names(revived)
+                            + ". The result applies only once they are back.");
         if (omitted.stream().anyMatch(Member::isSentinel))
             notes.add(
                     "The copy's quorum is at least a majority of all your Sentinels, because the failed ones still count.");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioFormatter;
 import hearsay.simulations.scenario.ScenarioRun;
@@ -261,16 +262,25 @@ class InfoDataReaderTest {
 
     @Test
     void listed_nodes_do_not_make_a_study_keep_its_example_data() throws IOException {
-        assertThat(dataOf(load(NODES + INFO, "data = ${data}", Map.of("like", "info.txt"))))
+        assertThat(
+                        dataOf(
+                                load(
+                                        NODES + INFO,
+                                        "memory = none, data = ${data}",
+                                        Map.of("like", "info.txt"))))
                 .isEqualTo(read(INFO));
     }
 
     @Test
     void study_keeps_its_data_if_the_info_after_the_nodes_is_unusable() throws IOException {
+        Path input =
+                Files.writeString(directory.resolve("info.txt"), NODES + "used_memory:1000000\n");
         Scenario scenario =
-                load(NODES + "used_memory:1000000\n", "data.size = 2g", Map.of("like", "info.txt"));
+                ScenarioCatalogue.scenario(
+                        "choose-upgrade", new TreeMap<>(Map.of("like", input.toString())));
 
-        assertThat(dataOf(scenario).size()).isEqualTo(2_000_000_000);
+        assertThat(dataOf(scenario))
+                .isEqualTo(dataOf(ScenarioCatalogue.scenario("choose-upgrade")));
         assertThat(notesOf(scenario)).contains("ignores the data", "does not show the writes");
     }
 

@@ -1,0 +1,54 @@
+package hearsay.simulations.scenario;
+
+import hearsay.simulations.protocol.FieldType;
+import hearsay.simulations.syntax.FaultKeywords;
+import hearsay.simulations.syntax.ScenarioSection;
+import hearsay.simulations.world.Original;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/// The words by which a scenario selects nodes. They are collected before its world is built,
+/// because they decide how a real deployment is copied.
+///
+/// @param isBuiltIn true if the scenario ships with Hearsay, and so says nothing about the user's
+///   deployment
+public record ScenarioTargets(SortedSet<String> words, boolean isBuiltIn) {
+
+    private static final Set<String> TARGET_KEYS = Set.of("node", "from", "to", "of", "replica-of");
+    private static final List<String> NESTING_KEYS = List.of("random", "any-order", "with");
+
+    static ScenarioTargets of(ScenarioSection document, String file) {
+        SortedSet<String> words = new TreeSet<>();
+        for (String key : List.of("faults", "steps"))
+            for (ScenarioSection entry : document.sections(key)) collect(entry, words);
+        ScenarioSection nodes = document.section("world").section("nodes");
+        words.addAll(nodes.keys());
+        for (String key : nodes.keys()) collect(nodes.section(key), words);
+        return new ScenarioTargets(words, isBuiltIn(document, file));
+    }
+
+    private static void collect(ScenarioSection entry, Set<String> words) {
+        ScenarioSection section = entry.withCurrentNames();
+        for (String key : section.keys())
+            if (TARGET_KEYS.contains(key)
+                    || FaultKeywords.PARSERS.containsKey(key)
+                    || FieldType.of(key) == FieldType.NODES)
+                words.addAll(Original.namesIn(section.text(key, "")));
+        words.addAll(Original.namesInCommand(section.text("command", "")));
+        for (String key : NESTING_KEYS)
+            for (ScenarioSection inner : section.sections(key)) collect(inner, words);
+    }
+
+    /// A user's file in the working directory may have the name of a built-in scenario, so the
+    /// description must match too.
+    static boolean isBuiltIn(ScenarioSection document, String file) {
+        String name = file.replaceFirst("\\.conf$", "");
+        return (ScenarioCatalogue.names().contains(name)
+                        || ScenarioCatalogue.knownBugNames().contains(name)
+                        || ScenarioCatalogue.protocolNames().contains(name))
+                && ScenarioCatalogue.readSource(name)
+                        .contains('"' + document.text("about", "") + '"');
+    }
+}
