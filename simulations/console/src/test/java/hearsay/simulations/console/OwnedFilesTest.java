@@ -39,4 +39,44 @@ class OwnedFilesTest {
                         List.of("7000.log"),
                         () -> Files.writeString(directory.resolve("7000.log"), text));
     }
+
+    @Test
+    void new_result_deletes_only_the_unchanged_files_of_the_previous_one() throws IOException {
+        writeEmpty(directory, "stale", "edited", "seed-1/", "seed-2/");
+        for (String folder : List.of("seed-1", "seed-2", "other-result"))
+            writeEmpty(directory.resolve(folder), "stale");
+        for (String name : List.of("edited", "notes", "seed-2/notes"))
+            Files.writeString(directory.resolve(name), "the user's");
+
+        write("next");
+
+        assertThat(directory.toFile().list())
+                .containsOnly(
+                        ".hearsay-files", "7000.log", "edited", "notes", "seed-2", "other-result");
+        assertThat(directory.resolve("seed-2").toFile().list()).containsOnly("notes");
+        assertThat(directory.resolve("other-result/stale")).exists();
+    }
+
+    @Test
+    void list_deletes_nothing_outside_its_directory() throws IOException {
+        writeEmpty(directory, "outside");
+        Path out = Files.createDirectory(directory.resolve("out"));
+        Files.createSymbolicLink(out.resolve("link"), directory);
+        Files.writeString(
+                out.resolve(".hearsay-files"), "- ../outside\n- ../\n- link/\n- link/outside\n");
+
+        writeEmpty(out, "next");
+
+        assertThat(directory.resolve("outside")).exists();
+    }
+
+    private static void writeEmpty(Path folder, String... names) throws IOException {
+        new OwnedFiles(folder, name -> false)
+                .write(
+                        List.of(names),
+                        () -> {
+                            for (String name : names)
+                                if (!name.endsWith("/")) Files.createFile(folder.resolve(name));
+                        });
+    }
 }

@@ -7,9 +7,9 @@ import static hearsay.simulations.run.option.NumberOption.SEEDS;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.console.IndentedJson;
 import hearsay.simulations.console.JsonReport;
-import hearsay.simulations.console.OwnedFiles;
 import hearsay.simulations.process.ParallelTasks;
 import hearsay.simulations.realtime.WorldKind;
+import hearsay.simulations.report.OutputDirectory;
 import hearsay.simulations.report.ResultJson;
 import hearsay.simulations.run.ElectionComparison.WorldLogs;
 import hearsay.simulations.run.option.ExperimentOptions;
@@ -21,7 +21,6 @@ import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.sim.CampaignRun;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -38,8 +37,6 @@ import java.util.concurrent.ConcurrentHashMap;
 /// `--out DIR` contains `comparison.json` and one directory per world, with the same files that the
 /// world writes when run alone.
 final class MultiWorldExperiment {
-
-    static final String COMPARISON_FILE = "comparison.json";
 
     private final Scenario scenario;
     private final Map<WorldKind, RealRuns> realRuns;
@@ -150,11 +147,8 @@ final class MultiWorldExperiment {
         JsonReport.put(out, "result", ResultJson.ofWorlds(verdict, byWorld));
         JsonReport.putAll(out, json);
         if (outputDir.isPresent()) {
-            Path file = Files.createDirectories(outputDir.get()).resolve(COMPARISON_FILE);
-            new OwnedFiles(outputDir.get(), name -> OwnedFiles.hasNearStart(file, "\"story\""))
-                    .write(
-                            List.of(COMPARISON_FILE),
-                            () -> Files.writeString(file, IndentedJson.of(json)));
+            new OutputDirectory(outputDir.get())
+                    .writeComparison(scenario, IndentedJson.of(json), byWorld.keySet());
             out.println("written to " + outputDir.get());
         }
         page.addComparison(comparison);

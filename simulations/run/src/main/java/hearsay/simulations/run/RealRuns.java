@@ -79,7 +79,8 @@ final class RealRuns {
                 results -> {
                     onResults.accept(results.first());
                     if (shared.isPresent())
-                        new OutputDirectory(shared.get()).writeSummary(results.first());
+                        new OutputDirectory(shared.get())
+                                .writeSummary(results.first(), foldersOf(results.first()));
                 };
         var journal = shared.map(path -> new RunJournal(path, plan.servers, plan.resumes));
         return TerminalRunner.local(journal, errors)
@@ -94,10 +95,18 @@ final class RealRuns {
     private SeedResult keep(RunResult run, Optional<Path> directory) throws IOException {
         recorded.put(run.seed(), run);
         if (directory.isPresent()) {
-            String folder = isSingle() ? "" : "run-" + (run.seed() - plan.seeds.from() + 1);
+            String folder = isSingle() ? "" : folderOf(run.seed());
             new OutputDirectory(directory.get().resolve(folder)).writeRealTime(run);
         }
         return SeedResult.of(run);
+    }
+
+    private List<String> foldersOf(VariantResults results) {
+        return results.runs().stream().map(run -> folderOf(run.seed())).toList();
+    }
+
+    private String folderOf(long seed) {
+        return "run-" + (seed - plan.seeds.from() + 1);
     }
 
     /// Returns the runs that were made now, without those from a journal.

@@ -5,6 +5,7 @@ import hearsay.node.fault.CommandLog;
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Operation;
+import hearsay.simulations.console.FileException;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.OwnedFiles;
 import hearsay.simulations.runner.VariantResults;
@@ -18,10 +19,13 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Writes the files of `--out DIR`.
 ///
@@ -39,10 +43,14 @@ import java.util.stream.IntStream;
 /// For many seeds: `story.conf`, `figures.json` with all seeds, `figures.txt` with the table, a
 /// plot of each metric, and a directory `seed-N` as above for the first seed that violated an
 /// invariant.
+///
+/// A directory holds one result, so each `write` deletes the rest of the previous one.
 public final class OutputDirectory {
 
     public static final String SCENARIO_FILE = "story.conf";
     public static final String METRICS_FILE = "figures.json";
+
+    static final String COMPARISON_FILE = "comparison.json";
 
     private static final List<String> RUN_FILES =
             List.of(
@@ -57,6 +65,9 @@ public final class OutputDirectory {
             List.of(SCENARIO_FILE, METRICS_FILE, "figures.txt", RunsCsv.FILE);
 
     private static final List<String> SUMMARY_FILES = List.of(METRICS_FILE, RunsCsv.FILE);
+
+    /// The subdirectories that `--shrink` and `--at` add to a result.
+    private static final List<String> DERIVED_FOLDERS = List.of("smallest", "as-it-is");
 
     private final Path directory;
 
@@ -76,19 +87,45 @@ public final class OutputDirectory {
     }
 
     private static OwnedFiles filesOf(Path directory) {
+        return filesOf(directory, file -> false);
+    }
+
+    private static OwnedFiles filesOf(Path directory, Predicate<Path> isInput) {
         return new OwnedFiles(
                 directory,
                 name ->
                         !name.equals(RunsCsv.FILE)
                                 && OwnedFiles.hasNearStart(
-                                        directory.resolve(METRICS_FILE),
-                                        name.matches("[0-9]+\\.log")
-                                                ? "\"servers\""
-                                                : "\"story\""));
+                                        directory.resolve(
+                                                name.equals(COMPARISON_FILE) ? name : METRICS_FILE),
+                                        name.matches("[0-9]+\\.log") ? "\"servers\"" : "\"story\""),
+                isInput);
     }
 
     public OutputDirectory forSeed(long seed) throws IOException {
-        return new OutputDirectory(directory.resolve("seed-" + seed));
+        String name = "seed-" + seed;
+        filesOf(directory).addFolder(name);
+        return new OutputDirectory(directory.resolve(name));
+    }
+
+    /// Writes each run to the subdirectory of its name.
+    public void writeEach(Map<String, RunResult> runs) throws IOException {
+        replace(
+                runs.values().iterator().next().scenario(),
+                withFolders(List.of(), runs.keySet()),
+                () -> {
+                    for (var run : runs.entrySet())
+                        new OutputDirectory(directory.resolve(run.getKey())).write(run.getValue());
+                });
+    }
+
+    /// Writes a file that compares the results in some subdirectories.
+    public void writeComparison(Scenario scenario, String json, Collection<String> folders)
+            throws IOException {
+        replace(
+                scenario,
+                withFolders(List.of(COMPARISON_FILE), folders),
+                () -> Files.writeString(directory.resolve(COMPARISON_FILE), json));
     }
 
     public void write(RunResult result) throws IOException {
@@ -104,7 +141,7 @@ public final class OutputDirectory {
         List<String> names = new ArrayList<>(RUN_FILES);
         result.eventLog().serverLogs().keySet().forEach(node -> names.add(node + ".log"));
         if (result.history().commands().isPresent()) names.add("commands.txt");
-        filesOf(directory).write(names, () -> writeRun(result, json));
+        replace(result.scenario(), names, () -> writeRun(result, json));
     }
 
     private void writeRun(RunResult result, JsonObject json) throws IOException {
@@ -133,21 +170,21 @@ public final class OutputDirectory {
         Map<MetricId, Distribution> plotted = hasPlots ? table.varyingMetrics() : Map.of();
         List<String> names = new ArrayList<>(CAMPAIGN_FILES);
         for (MetricId metric : plotted.keySet()) names.add(DistributionPlot.fileNameOf(metric));
-        filesOf(directory)
-                .write(
-                        names,
-                        () -> {
-                            for (var metric : plotted.entrySet())
-                                DistributionPlot.write(
-                                        metric.getKey(),
-                                        metric.getValue().sample(),
-                                        results.scenario().name(),
-                                        directory);
-                            write(results.scenario());
-                            Files.writeString(directory.resolve("figures.txt"), table.format(true));
-                            RunsCsv.write(List.of(results), directory);
-                            ResultJson.of(results).writeTo(directory.resolve(METRICS_FILE));
-                        });
+        replace(
+                results.scenario(),
+                names,
+                () -> {
+                    for (var metric : plotted.entrySet())
+                        DistributionPlot.write(
+                                metric.getKey(),
+                                metric.getValue().sample(),
+                                results.scenario().name(),
+                                directory);
+                    write(results.scenario());
+                    Files.writeString(directory.resolve("figures.txt"), table.format(true));
+                    RunsCsv.write(List.of(results), directory);
+                    ResultJson.of(results).writeTo(directory.resolve(METRICS_FILE));
+                });
     }
 
     public void write(SweepReport sweep) throws IOException {
@@ -156,17 +193,40 @@ public final class OutputDirectory {
 
     /// Writes only the verdict and the metrics.
     public void writeSummary(VariantResults results) throws IOException {
-        writeSummary(List.of(results), ResultJson.of(results));
+        writeSummary(results, List.of());
+    }
+
+    /// @param folders the subdirectories that have the runs
+    public void writeSummary(VariantResults results, List<String> folders) throws IOException {
+        writeSummary(List.of(results), ResultJson.of(results), folders);
     }
 
     public void writeSummary(List<VariantResults> variants, JsonObject json) throws IOException {
-        filesOf(directory)
-                .write(
-                        SUMMARY_FILES,
-                        () -> {
-                            RunsCsv.write(variants, directory);
-                            json.writeTo(directory.resolve(METRICS_FILE));
-                        });
+        writeSummary(variants, json, List.of());
+    }
+
+    private void writeSummary(List<VariantResults> variants, JsonObject json, List<String> folders)
+            throws IOException {
+        replace(
+                variants.getFirst().scenario(),
+                withFolders(SUMMARY_FILES, folders),
+                () -> {
+                    RunsCsv.write(variants, directory);
+                    json.writeTo(directory.resolve(METRICS_FILE));
+                });
+    }
+
+    private void replace(Scenario scenario, List<String> names, FileException.Writing action)
+            throws IOException {
+        // The input may be here, as in `sim out/smallest/story.conf --out out`.
+        OwnedFiles files = filesOf(directory, file -> file.endsWith(scenario.name() + ".conf"));
+        for (String name : DERIVED_FOLDERS)
+            if (Files.isDirectory(directory.resolve(name))) files.addFolder(name);
+        files.write(names, action);
+    }
+
+    private static List<String> withFolders(List<String> files, Collection<String> folders) {
+        return Stream.concat(files.stream(), folders.stream().map(name -> name + "/")).toList();
     }
 
     /// Returns the sorted times of failed operations: the completion time, or the invocation time

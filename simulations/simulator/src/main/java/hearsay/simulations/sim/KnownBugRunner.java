@@ -30,8 +30,10 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// `hearsay sim museum/NAME`: runs the scenario of a known Redis bug twice, with the old protocol
@@ -94,8 +96,14 @@ final class KnownBugRunner {
                     "%nSeed %s does not reproduce the bug as described; --seeds 20 lists seeds that do.%n",
                     seed);
         if (directory != null) {
-            new OutputDirectory(directory.resolve("old")).write(comparison.before());
-            new OutputDirectory(directory.resolve("mended")).write(comparison.now());
+            new OutputDirectory(directory)
+                    .writeEach(
+                            new TreeMap<>(
+                                    Map.of(
+                                            "old",
+                                            comparison.before(),
+                                            "mended",
+                                            comparison.now())));
             out.printf("%nwritten to %s%n", directory);
         }
         JsonReport.put(out, "reproduced", comparison.reproducesBug());
