@@ -1,5 +1,8 @@
 package hearsay.simulations.console;
 
+import java.io.IOException;
+import java.nio.file.Path;
+
 /// Thrown when a command fails, with a message for the user and an exit code.
 public final class CommandFailedException extends RuntimeException {
 
@@ -12,7 +15,7 @@ public final class CommandFailedException extends RuntimeException {
     /// There is no cluster here.
     public static final int NO_CLUSTER = 3;
 
-    /// An internal error: EX_SOFTWARE from sysexits.h.
+    /// An internal error, or a file that cannot be written: EX_SOFTWARE from sysexits.h.
     public static final int INTERNAL_ERROR = 70;
 
     private static final long serialVersionUID = 1L;
@@ -26,6 +29,20 @@ public final class CommandFailedException extends RuntimeException {
     public CommandFailedException(int exitCode, String message) {
         super(message, null, false, false);
         this.exitCode = exitCode;
+    }
+
+    /// Returns the failure for an I/O error, or for an exception that wraps one.
+    public static CommandFailedException ofIo(Exception cause) {
+        return FileException.findIn(cause)
+                .map(error ->
+                        new CommandFailedException(
+                                INTERNAL_ERROR, String.valueOf(error.getMessage())))
+                .orElseGet(() ->
+                        new CommandFailedException("Cannot read or write: " + cause.getMessage()));
+    }
+
+    public static CommandFailedException cannotWrite(Path path, IOException cause) {
+        return ofIo(FileException.ofWrite(path, cause));
     }
 
     public static CommandFailedException usage(String message) {

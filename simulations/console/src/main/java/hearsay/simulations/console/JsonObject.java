@@ -52,6 +52,8 @@ public final class JsonObject {
     public void writeTo(Path file) throws IOException {
         try (JsonGenerator json = FACTORY.createGenerator(Files.newBufferedWriter(file))) {
             write(this, json.useDefaultPrettyPrinter());
+        } catch (IOException e) {
+            throw FileException.ofWrite(file, e);
         }
     }
 

@@ -47,7 +47,7 @@ final class MetricsPage {
             var page = Files.exists(file) ? Files.readString(file) : "# Benchmarks\n";
             Files.writeString(file, replaceSection(page, name, section));
         } catch (IOException e) {
-            throw new CommandFailedException("Cannot write " + file + ": " + e.getMessage());
+            throw CommandFailedException.cannotWrite(file, e);
         }
     }
 

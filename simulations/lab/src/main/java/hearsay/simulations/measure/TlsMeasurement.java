@@ -162,7 +162,7 @@ final class TlsMeasurement implements InterleavedMeasurement {
             files.write("node", authority.issue("node", List.of("127.0.0.1"), validity));
             return directory;
         } catch (IOException e) {
-            throw new CommandFailedException("Cannot write certificates: " + e.getMessage());
+            throw CommandFailedException.ofIo(e);
         }
     }
 

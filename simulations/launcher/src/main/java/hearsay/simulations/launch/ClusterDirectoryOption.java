@@ -83,6 +83,7 @@ class ClusterDirectoryOption {
                     StandardOpenOption.WRITE);
         } catch (FileSystemException e) {
             throw new CommandFailedException(
+                    CommandFailedException.INTERNAL_ERROR,
                     "Cannot write the cluster's files to %s. Change to a writable directory, or give one with --dir."
                             .formatted(directory()));
         }

@@ -163,6 +163,7 @@ final class ClusterLaunch {
                             cluster.directory().resolve(ClusterCertificates.AKKA_AUTHORITY));
         } catch (IOException e) {
             throw new CommandFailedException(
+                    CommandFailedException.INTERNAL_ERROR,
                     "Cannot create the certificates of the Akka cluster: " + e);
         }
     }

@@ -3,11 +3,13 @@ package hearsay.simulations.launch;
 import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.CommandOptions;
+import hearsay.simulations.console.FileException;
 import hearsay.simulations.console.InterruptHook;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.ProgramName;
+import hearsay.simulations.console.StandardOutput;
 import hearsay.simulations.console.ValueConverter;
 import hearsay.simulations.runtime.SimulationBlockedException;
 import hearsay.simulations.story.BadStory;
@@ -82,11 +84,11 @@ public final class CommandLines {
 
     /// @param commandLine a command line whose subcommands have all been added
     public static CommandLine configure(CommandLine commandLine) {
-        commandLine.setOut(new PrintWriter(System.out, true, StandardCharsets.UTF_8));
+        commandLine.setOut(new StandardOutput());
         commandLine.setErr(new PrintWriter(System.err, true, StandardCharsets.UTF_8));
         commandLine.setUsageHelpWidth(HELP_WIDTH);
         addCommonOptions(commandLine);
-        commandLine.setExecutionStrategy(CommandLines::execute);
+        commandLine.setExecutionStrategy(CommandLines::executeAndCheckOutput);
         commandLine.setExecutionExceptionHandler(CommandLines::handleExecutionError);
         commandLine.setParameterExceptionHandler(CommandLines::handleUsageError);
         return commandLine;
@@ -103,6 +105,18 @@ public final class CommandLines {
         if (command.parent() != null && version != null && version.versionHelp())
             command.remove(version).addOption(version.toBuilder().hidden(true).build());
         commandLine.getSubcommands().values().forEach(CommandLines::addCommonOptions);
+    }
+
+    /// A `PrintWriter` throws nothing, so a lost report would otherwise go unnoticed.
+    private static int executeAndCheckOutput(ParseResult parsed) {
+        CommandLine command = parsed.asCommandLineList().getLast();
+        PrintWriter out = command.getOut();
+        int exitCode = execute(parsed);
+        if (!out.checkError()) return exitCode;
+        command.getErr()
+                .println(
+                        "Cannot write to standard output. Check the free space, or redirect it to another place.");
+        return CommandFailedException.INTERNAL_ERROR;
     }
 
     /// Runs the selected command; with `--json`, its output is a [JsonReport].
@@ -185,8 +199,8 @@ public final class CommandLines {
             return Optional.of(new CommandFailedException(BadStory.EXIT_CODE, invalid.text()));
         if (e instanceof SimulationBlockedException || e instanceof ServerException)
             return Optional.of(new CommandFailedException(BadStory.EXIT_CODE, message));
-        if (e instanceof IOException)
-            return Optional.of(new CommandFailedException("Cannot read or write: " + message));
+        if (e instanceof IOException || FileException.findIn(e).isPresent())
+            return Optional.of(CommandFailedException.ofIo(e));
         return Optional.empty();
     }
 

@@ -60,8 +60,7 @@ record LocalNodeAdder(Path directory, StateFile state, LaunchedMember template)
                     new ProcessDirectory(template.directory(directory)), port);
             return host;
         } catch (IOException e) {
-            throw new CommandFailedException(
-                    "Cannot write to " + nodeDirectory.path() + ": " + e.getMessage());
+            throw CommandFailedException.cannotWrite(nodeDirectory.path(), e);
         }
     }
 

@@ -134,8 +134,7 @@ record RemoteNodeAdder(
                     .ifPresent(certificates -> certificates.addHost(machine.ip(), Instant.now()));
             return staging.read();
         } catch (IOException e) {
-            throw new CommandFailedException(
-                    "Cannot write the new node's files: " + e.getMessage());
+            throw CommandFailedException.ofIo(e);
         }
     }
 

@@ -43,7 +43,7 @@ record RollbackJournal(List<SlotMove> held, List<String> pinned) {
         try {
             Files.createDirectories(directory());
         } catch (IOException e) {
-            throw new CommandFailedException("Cannot create " + directory());
+            throw CommandFailedException.cannotWrite(directory(), e);
         }
         LocalSystem.replaceAtomically(file(), lines);
     }

@@ -70,8 +70,9 @@ public final class TemporaryCluster implements AutoCloseable {
         } catch (InterruptedException e) {
             throw CommandFailedException.interrupted();
         } catch (IOException e) {
-            throw new CommandFailedException("Cannot read or write: " + e.getMessage());
+            throw CommandFailedException.ofIo(e);
         } catch (CommandFailedException e) {
+            if (e.exitCode() == CommandFailedException.INTERNAL_ERROR) throw e;
             throw new CommandFailedException(CommandFailedException.FAILED, e.text());
         } finally {
             if (LAUNCH_LOCK.isHeldByCurrentThread()) LAUNCH_LOCK.unlock();

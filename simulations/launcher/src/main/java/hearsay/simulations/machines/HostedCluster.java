@@ -235,7 +235,7 @@ public final class HostedCluster implements LaunchedClusterView {
     }
 
     private CommandFailedException writeFailure(IOException e) {
-        return new CommandFailedException("Cannot write to " + directory + ": " + e.getMessage());
+        return CommandFailedException.cannotWrite(directory, e);
     }
 
     /// Writes files to every reachable machine that hosts nodes.

@@ -75,8 +75,7 @@ public final class SubnetClaims {
         } catch (FileAlreadyExistsException taken) {
             return owner(subnet).equals(clusterDirectory);
         } catch (IOException e) {
-            throw new CommandFailedException(
-                    "Cannot write to %s: %s".formatted(DIRECTORY, e.getMessage()));
+            throw CommandFailedException.cannotWrite(DIRECTORY, e);
         }
     }
 

@@ -41,8 +41,7 @@ public final class AccessFile {
         try {
             SecretFile.write(clusterDirectory.resolve(FILE_NAME), text.getBytes(UTF_8));
         } catch (IOException e) {
-            throw new CommandFailedException(
-                    "Cannot write " + clusterDirectory.resolve(FILE_NAME) + ": " + e.getMessage());
+            throw CommandFailedException.cannotWrite(clusterDirectory.resolve(FILE_NAME), e);
         }
     }
 

@@ -5,6 +5,7 @@ import hearsay.node.certificate.CertificateDirectory;
 import hearsay.node.certificate.Identity;
 import hearsay.node.certificate.Validity;
 import hearsay.simulations.console.CommandFailedException;
+import hearsay.simulations.console.FileException;
 import hearsay.simulations.program.TlsFiles;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -179,6 +180,7 @@ public final class ClusterCertificates {
     }
 
     private CommandFailedException certificateFailure(Exception e) {
+        if (FileException.findIn(e).isPresent()) return CommandFailedException.ofIo(e);
         return new CommandFailedException(
                 "Cannot use the certificates in %s: %s".formatted(files.path(), e.getMessage()));
     }

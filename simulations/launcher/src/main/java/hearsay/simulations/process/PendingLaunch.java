@@ -3,6 +3,7 @@ package hearsay.simulations.process;
 import hearsay.simulations.binary.BusProtection;
 import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.console.CommandFailedException;
+import hearsay.simulations.console.FileException;
 import hearsay.simulations.preload.PreloadedProgram;
 import hearsay.simulations.program.NodeKind;
 import java.io.IOException;
@@ -102,6 +103,7 @@ public final class PendingLaunch {
             LaunchedMember first = LaunchedMember.of(host, ports.getFirst(), kind, process);
             return ports.stream().map(first::withPort).toList();
         } catch (IOException e) {
+            if (FileException.findIn(e).isPresent()) throw CommandFailedException.ofIo(e);
             throw new CommandFailedException(
                     "Cannot start the node on port " + ports.getFirst() + ": " + e.getMessage());
         }

@@ -68,7 +68,7 @@ public final class LocalSystem {
             Files.write(tempFile, lines);
             Files.move(tempFile, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            throw new CommandFailedException("Cannot write " + file + ": " + e.getMessage());
+            throw CommandFailedException.cannotWrite(file, e);
         }
     }
 

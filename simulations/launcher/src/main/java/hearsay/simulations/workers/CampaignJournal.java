@@ -139,6 +139,7 @@ public record CampaignJournal(Path path) {
         Throwable root = cause;
         while (root.getCause() != null) root = root.getCause();
         return new CommandFailedException(
+                CommandFailedException.INTERNAL_ERROR,
                 """
                 The campaign's journal %s is damaged or cannot be written: %s
                 If the disk is full, free some space and repeat the command with --resume. Otherwise repeat it without --resume, which starts from the first seed.\

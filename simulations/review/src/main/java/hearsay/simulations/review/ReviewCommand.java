@@ -161,8 +161,7 @@ public final class ReviewCommand implements Callable<Integer> {
                     : error;
         } catch (IOException e) {
             throw new CommandFailedException(
-                    CommandFailedException.INTERNAL_ERROR,
-                    "Cannot read or write: " + e.getMessage());
+                    CommandFailedException.INTERNAL_ERROR, CommandFailedException.ofIo(e).text());
         } finally {
             spec.commandLine().getOut().flush();
         }

@@ -1,6 +1,7 @@
 package hearsay.simulations.review;
 
 import hearsay.simulations.console.CommandFailedException;
+import hearsay.simulations.console.FileException;
 import hearsay.simulations.console.OutputPath;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.console.ShellQuoting;
@@ -64,9 +65,12 @@ final class ReviewDirectory {
     }
 
     private void write(String name, String text) throws IOException {
-        Files.writeString(
-                Files.createDirectories(directory).resolve(name),
-                text,
-                StandardOpenOption.CREATE_NEW);
+        FileException.naming(
+                directory.resolve(name),
+                () ->
+                        Files.writeString(
+                                Files.createDirectories(directory).resolve(name),
+                                text,
+                                StandardOpenOption.CREATE_NEW));
     }
 }

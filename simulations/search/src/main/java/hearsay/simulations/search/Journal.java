@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import hearsay.simulations.console.CommandFailedException;
+import hearsay.simulations.console.FileException;
 import hearsay.simulations.console.JsonObject;
 import java.io.Closeable;
 import java.io.IOException;
@@ -99,7 +100,9 @@ final class Journal {
                             .formatted(file));
         // A search that has not run anything does not claim the directory.
         if (texts.isEmpty() || (texts.size() == 1 && text.startsWith("{\"subject\""))) {
-            Files.writeString(file, new JsonObject().put("subject", subject) + "\n");
+            FileException.naming(
+                    file,
+                    () -> Files.writeString(file, new JsonObject().put("subject", subject) + "\n"));
             return List.of();
         }
         var lines = new ArrayList<Line>();
@@ -129,7 +132,8 @@ final class Journal {
                 .ifPresent(symptom ->
                         json.put("invariant", symptom.invariant()).put("symptom", symptom.text()));
         try {
-            Files.writeString(file, json + "\n", StandardOpenOption.APPEND);
+            FileException.naming(
+                    file, () -> Files.writeString(file, json + "\n", StandardOpenOption.APPEND));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /// Runs findings once more on real processes in real time, beside the search. That shows whether a
@@ -38,6 +39,7 @@ final class RealTimeCheck implements AutoCloseable {
     private final ScenarioLauncher launcher;
     private final Consumer<String> progress;
     private final PortRangeAllocator ports = new PortRangeAllocator(FIRST_PORT);
+    private final AtomicReference<CommandFailedException> writeFailure = new AtomicReference<>();
     private final AtomicInteger pendingCount = new AtomicInteger();
     private final ExecutorService executor =
             Executors.newFixedThreadPool(
@@ -65,7 +67,7 @@ final class RealTimeCheck implements AutoCloseable {
                         "In real time: %s%n  %s"
                                 .formatted(outcome.lines().findFirst().orElse(""), folder));
             } catch (IOException e) {
-                progress.accept("Cannot write %s in %s: %s".formatted(FILE_NAME, folder, e));
+                writeFailure.set(CommandFailedException.cannotWrite(folder.resolve(FILE_NAME), e));
             }
             pendingCount.decrementAndGet();
         });
@@ -114,5 +116,7 @@ final class RealTimeCheck implements AutoCloseable {
                     "Waiting for %s runs in real time, of about 2 minutes each."
                             .formatted(pendingCount));
         executor.close();
+        CommandFailedException failure = writeFailure.get();
+        if (failure != null) throw failure;
     }
 }

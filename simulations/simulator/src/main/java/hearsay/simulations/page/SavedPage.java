@@ -1,5 +1,6 @@
 package hearsay.simulations.page;
 
+import hearsay.simulations.console.FileException;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -29,9 +30,17 @@ public final class SavedPage {
         Path directory = file.toAbsolutePath().getParent();
         if (directory != null) Files.createDirectories(directory);
         Path tempFile = file.resolveSibling(file.getFileName() + ".part");
-        try (Writer out = Files.newBufferedWriter(tempFile)) {
-            html.writeTo(out);
+        try {
+            FileException.naming(
+                    file,
+                    () -> {
+                        try (Writer out = Files.newBufferedWriter(tempFile)) {
+                            html.writeTo(out);
+                        }
+                        Files.move(tempFile, file, StandardCopyOption.REPLACE_EXISTING);
+                    });
+        } finally {
+            if (Files.isRegularFile(tempFile)) Files.delete(tempFile);
         }
-        Files.move(tempFile, file, StandardCopyOption.REPLACE_EXISTING);
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.binary.ServerProgram;
+import hearsay.simulations.console.FileException;
 import hearsay.simulations.scenario.ScenarioFormatter;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -176,7 +177,14 @@ public final class RunJournal {
         byte[] line =
                 ("\n" + Fingerprint.ofText(rest) + "\t" + rest).getBytes(StandardCharsets.UTF_8);
         try {
-            Files.write(file(), line, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            FileException.naming(
+                    file(),
+                    () ->
+                            Files.write(
+                                    file(),
+                                    line,
+                                    StandardOpenOption.CREATE,
+                                    StandardOpenOption.APPEND));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

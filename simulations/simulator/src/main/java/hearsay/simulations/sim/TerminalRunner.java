@@ -1,5 +1,6 @@
 package hearsay.simulations.sim;
 
+import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.InterruptHook;
 import hearsay.simulations.runner.Experiment;
 import hearsay.simulations.runner.Results;
@@ -86,7 +87,7 @@ public record TerminalRunner(
         try {
             report.accept(results);
         } catch (IOException e) {
-            bar.printMessage("Cannot write the results: " + e.getMessage());
+            bar.printMessage(CommandFailedException.ofIo(e).text());
         }
         if (remote.isPresent() || journal.isPresent())
             bar.printMessage("\nTo run the remaining seeds, repeat the command with --resume.");

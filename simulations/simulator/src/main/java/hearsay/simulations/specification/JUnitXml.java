@@ -1,5 +1,6 @@
 package hearsay.simulations.specification;
 
+import hearsay.simulations.console.FileException;
 import hearsay.simulations.specification.RuleResult.Status;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +26,9 @@ final class JUnitXml {
             xml.writeEndDocument();
             xml.close();
         } catch (XMLStreamException e) {
-            throw new IOException("cannot write " + file, e);
+            throw FileException.ofWrite(file, new IOException(e));
+        } catch (IOException e) {
+            throw FileException.ofWrite(file, e);
         }
     }
 

@@ -13,6 +13,7 @@ import hearsay.simulations.clients.run.Client;
 import hearsay.simulations.clients.situation.Situation;
 import hearsay.simulations.clients.verdict.Finding;
 import hearsay.simulations.clients.verdict.Judgement;
+import hearsay.simulations.console.FileException;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.fault.Topology;
 import hearsay.simulations.page.Page;
@@ -229,7 +230,9 @@ public final class ReportDirectory {
 
     /// A driver's output may contain unpaired surrogates, which [Files#writeString] would reject.
     private void write(String name, String text) throws IOException {
-        Files.write(directory.resolve(name), text.getBytes(UTF_8));
+        FileException.naming(
+                directory.resolve(name),
+                () -> Files.write(directory.resolve(name), text.getBytes(UTF_8)));
     }
 
     private static String prose(String text) {

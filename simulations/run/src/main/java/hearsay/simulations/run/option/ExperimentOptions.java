@@ -1,5 +1,6 @@
 package hearsay.simulations.run.option;
 
+import hearsay.simulations.console.FileException;
 import hearsay.simulations.console.IndentedJson;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.JsonReport;
@@ -194,7 +195,8 @@ public final class ExperimentOptions {
         if (value instanceof Map<?, ?> members) JsonReport.putAll(out, members);
         else JsonReport.put(out, "results", value);
         Path file = option(OUT).getValue();
-        if (file != null) Files.writeString(file, IndentedJson.of(value));
+        if (file != null)
+            FileException.naming(file, () -> Files.writeString(file, IndentedJson.of(value)));
     }
 
     /// Returns an error that exits with the command's code for invalid input.

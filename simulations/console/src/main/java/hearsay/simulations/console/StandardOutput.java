@@ -1,0 +1,35 @@
+package hearsay.simulations.console;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/// Standard output in UTF-8. A closed pipe is no error, because a reader such as `head` may leave
+/// when it has seen enough.
+public final class StandardOutput extends PrintWriter {
+
+    // The file types of stat(2).
+    private static final int S_IFMT = 0xF000;
+    private static final int S_IFIFO = 0x1000;
+    private static final int S_IFSOCK = 0xC000;
+
+    public StandardOutput() {
+        super(System.out, true, StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public boolean checkError() {
+        return super.checkError() && !isPipe();
+    }
+
+    private static boolean isPipe() {
+        try {
+            int type = (int) Files.getAttribute(Path.of("/dev/stdout"), "unix:mode") & S_IFMT;
+            return type == S_IFIFO || type == S_IFSOCK;
+        } catch (IOException | UnsupportedOperationException e) {
+            return false;
+        }
+    }
+}
