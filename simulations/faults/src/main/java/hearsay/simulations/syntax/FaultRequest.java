@@ -1,7 +1,6 @@
 package hearsay.simulations.syntax;
 
 import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
 import hearsay.node.proxy.OldConnections;
 import hearsay.simulations.fault.ClientFaultSyntax;
 import hearsay.simulations.fault.Fault;
@@ -45,7 +44,7 @@ public record FaultRequest(
     public static FaultRequest parse(String line) {
         var values = new TreeMap<String, String>();
         try {
-            ConfigFactory.parseString(KeywordAliases.quoteColonTargets(line))
+            HoconReader.parseInline(KeywordAliases.quoteColonTargets(line), "fault")
                     .root()
                     .forEach((key, value) -> values.put(key, String.valueOf(value.unwrapped())));
         } catch (ConfigException e) {

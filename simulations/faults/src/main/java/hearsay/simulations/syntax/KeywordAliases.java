@@ -59,7 +59,7 @@ public final class KeywordAliases {
 
     /// Returns the class loader for `include`. It also finds the built-in scenarios under the old
     /// name of their directory, as in `include classpath("stories/lock.conf")`.
-    public static ClassLoader includeLoader() {
+    static ClassLoader includeLoader() {
         return new ClassLoader(Thread.currentThread().getContextClassLoader()) {
             @Override
             public Enumeration<URL> getResources(String name) {

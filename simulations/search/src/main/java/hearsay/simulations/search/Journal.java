@@ -2,9 +2,9 @@ package hearsay.simulations.search;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.syntax.HoconReader;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -104,13 +104,14 @@ final class Journal {
         }
         var lines = new ArrayList<Line>();
         try {
-            String earlier = ConfigFactory.parseString(texts.getFirst()).getString("subject");
+            String earlier =
+                    HoconReader.parseInline(texts.getFirst(), file.toString()).getString("subject");
             if (!earlier.equals(subject))
                 throw CommandFailedException.usage(
                         "%s belongs to a search of %s. Choose another directory with --out."
                                 .formatted(file, earlier));
             for (String line : texts.subList(1, texts.size()))
-                lines.add(parse(ConfigFactory.parseString(line)));
+                lines.add(parse(HoconReader.parseInline(line, file.toString())));
         } catch (ConfigException | IllegalArgumentException e) {
             throw CommandFailedException.usage(
                     "%s is damaged near line %s. Delete the lines from there on, or choose another directory with --out."
@@ -186,7 +187,9 @@ final class Journal {
                         json.getInt("timeout"),
                         json.getBoolean("pods"),
                         json.getBoolean("clients"),
-                        json.getStringList("directives")),
+                        json.getStringList("directives").stream()
+                                .map(text -> requireForm(text, "[a-z-]+ = \\w+"))
+                                .toList()),
                 json.getConfigList("steps").stream().map(Journal::parseStep).toList(),
                 json.getLong("seed"));
     }
@@ -195,10 +198,16 @@ final class Journal {
         return new Step(
                 StepKind.valueOf(json.getString("kind")),
                 json.getInt("at"),
-                json.getString("on"),
+                requireForm(json.getString("on"), "[a-z-]*"),
                 json.getInt("node"),
                 json.getInt("other"),
                 json.getInt("millis"),
                 json.getInt("variant"));
+    }
+
+    /// These texts become part of a scenario, in which anything more could name a program.
+    private static String requireForm(String text, String regex) {
+        if (!text.matches(regex)) throw new IllegalArgumentException("no search writes " + text);
+        return text;
     }
 }

@@ -419,6 +419,20 @@ class ModelSearchIT {
         assertThat(file).hasContent(text);
     }
 
+    @Test
+    void a_journal_cannot_add_text_to_a_scenario() throws IOException {
+        Files.writeString(
+                directory.resolve(Journal.FILE_NAME),
+                """
+                {"subject":"the model"}
+                {"runs":1,"millis":1,"trial":{"masters":1,"replicas":1,"spare":false,"timeout":1000,"pods":false,"clients":false,\
+                "seed":1,"steps":[],"directives":["}, nodes.7000 { server = program"]}}
+                """);
+
+        assertThatThrownBy(() -> new Journal(directory).open("the model"))
+                .hasMessageContaining("is damaged near line 2");
+    }
+
     /// The model may keep the disagreements of Redis 7.2, but must have no other kind of defect.
     @Test
     @Soak

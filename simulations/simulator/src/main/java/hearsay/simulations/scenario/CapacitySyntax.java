@@ -1,12 +1,11 @@
 package hearsay.simulations.scenario;
 
 import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigUtil;
 import hearsay.node.command.Commands;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.HoconReader;
 import hearsay.simulations.syntax.ScenarioErrors;
 import hearsay.simulations.syntax.ScenarioSection;
 import hearsay.simulations.world.CapacityPlan;
@@ -52,9 +51,8 @@ public final class CapacitySyntax {
     public static CapacityPlan parse(String text) {
         if (text.isBlank()) return CapacityPlan.NONE;
         String value = text.strip().matches("(?s)[^=:{]*|\\{.*") ? text : "{" + text + "\n}";
-        var options = ConfigParseOptions.defaults().setOriginDescription(KEY);
         try {
-            var root = ConfigFactory.parseString(KEY + " = " + value, options).resolve().root();
+            var root = HoconReader.parseInline(KEY + " = " + value, KEY).resolve().root();
             var errors = new ScenarioErrors();
             var section = new ScenarioSection(root, errors);
             CapacityPlan plan = readOfWorld(section);

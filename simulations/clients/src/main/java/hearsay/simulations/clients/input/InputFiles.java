@@ -1,10 +1,9 @@
 package hearsay.simulations.clients.input;
 
 import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigResolveOptions;
 import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.HoconReader;
 import hearsay.simulations.syntax.ScenarioErrors;
 import hearsay.simulations.syntax.ScenarioSection;
 import hearsay.simulations.text.InputException;
@@ -22,10 +21,9 @@ public final class InputFiles {
     public static <T> T read(String text, String source, Function<ScenarioSection, T> reader) {
         var errors = new ScenarioErrors();
         try {
-            var options = ConfigParseOptions.defaults().setOriginDescription(source);
-            var config =
-                    ConfigFactory.parseString(text, options)
-                            .resolve(ConfigResolveOptions.noSystem());
+            var hocon = new HoconReader();
+            var config = hocon.parse(text, source).resolve(ConfigResolveOptions.noSystem());
+            hocon.warnings().forEach(System.err::println);
             T result = readAll(new ScenarioSection(config.root(), errors), reader);
             errors.throwIfAny();
             return result;

@@ -1,0 +1,269 @@
+package hearsay.simulations.syntax;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigIncludeContext;
+import com.typesafe.config.ConfigIncluder;
+import com.typesafe.config.ConfigIncluderClasspath;
+import com.typesafe.config.ConfigIncluderFile;
+import com.typesafe.config.ConfigIncluderURL;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigOriginFactory;
+import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigValue;
+import hearsay.simulations.story.BadStory;
+import hearsay.simulations.text.InputException;
+import hearsay.simulations.text.TextFileReader;
+import java.io.File;
+import java.net.URI;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Parses the HOCON of users. The library by itself would fetch an included URL, and would drop a
+/// missing file without a word.
+///
+/// | statement | looks |
+/// |---|---|
+/// | `include "a.conf"` | beside the including file, then on the class path |
+/// | `include file("a.conf")` | in the working directory, then beside the including file |
+/// | `include classpath("a.conf")` | on the class path |
+/// | `include url("…")` | like `file` if the URL is that of a local file; otherwise nowhere |
+public final class HoconReader {
+
+    private static final Pattern URL_SCHEME = Pattern.compile("(?i)(file|jar):|[a-z]+://");
+    private static final List<String> EXTENSIONS = List.of(".conf", ".json", ".properties");
+    private static final int MAX_DEPTH = 20;
+
+    private final Consumer<Path> fileCheck;
+    private final BiConsumer<String, String> lint;
+    private final List<String> warnings = new ArrayList<>();
+
+    /// @param fileCheck is called before an included file is read, and throws
+    ///   [IllegalArgumentException] to refuse it
+    /// @param lint is given the text and the name of each file that is included by its plain name
+    public HoconReader(Consumer<Path> fileCheck, BiConsumer<String, String> lint) {
+        this.fileCheck = fileCheck;
+        this.lint = lint;
+    }
+
+    public HoconReader() {
+        this(file -> {}, (text, name) -> {});
+    }
+
+    /// Parses a value from a command line or a request, which can include nothing.
+    ///
+    /// @throws ConfigException if it is invalid
+    public static Config parseInline(String text, String source) {
+        return ConfigFactory.parseString(
+                text, new HoconReader().new Includer(Kind.INLINE, source, text, 0).options());
+    }
+
+    /// Parses the text of a file, without resolving its substitutions.
+    ///
+    /// @throws ConfigException for a syntax error
+    /// @throws BadStory if something cannot be included
+    public Config parse(String text, String file) {
+        return ConfigFactory.parseString(text, new Includer(Kind.FILE, file, text, 0).options());
+    }
+
+    /// Returns a sentence for each optional file that was missing.
+    public List<String> warnings() {
+        return warnings.stream().distinct().toList();
+    }
+
+    private enum Kind {
+        INLINE,
+        FILE,
+        /// Reached through `file(…)`. Released files of this kind may use all of HOCON, such as a
+        /// repeated key, so they get no lint.
+        UNLINTED_FILE,
+        RESOURCE
+    }
+
+    /// Resolves the includes of one text. The library uses its own code for each of these
+    /// interfaces that an includer lacks.
+    private final class Includer
+            implements ConfigIncluder,
+                    ConfigIncluderFile,
+                    ConfigIncluderURL,
+                    ConfigIncluderClasspath {
+        private final Kind kind;
+        private final String source;
+        private final String text;
+        private final int depth;
+
+        Includer(Kind kind, String source, String text, int depth) {
+            this.kind = kind;
+            this.source = source;
+            this.text = text;
+            this.depth = depth;
+        }
+
+        ConfigParseOptions options() {
+            var options = ConfigParseOptions.defaults().setIncluder(this).setAllowMissing(false);
+            return kind == Kind.RESOURCE
+                    ? options.setClassLoader(KeywordAliases.includeLoader())
+                    : options.setOriginDescription(source);
+        }
+
+        @Override
+        public ConfigIncluder withFallback(ConfigIncluder fallback) {
+            return this;
+        }
+
+        @Override
+        public ConfigObject include(ConfigIncludeContext context, String name) {
+            return attempt(
+                    name,
+                    () ->
+                            URL_SCHEME.matcher(name).lookingAt()
+                                    ? readUrl(context, name)
+                                    : readSibling(name));
+        }
+
+        @Override
+        public ConfigObject includeFile(ConfigIncludeContext context, File file) {
+            return attempt(file.toString(), () -> readOptional(context, file.toPath()));
+        }
+
+        @Override
+        public ConfigObject includeURL(ConfigIncludeContext context, URL url) {
+            return attempt(url.toString(), () -> readUrl(context, url.toString()));
+        }
+
+        @Override
+        public ConfigObject includeResources(ConfigIncludeContext context, String name) {
+            return attempt(name, () -> readResource(name, "it is not on the class path"));
+        }
+
+        private ConfigObject attempt(String name, Supplier<ConfigObject> reader) {
+            if (kind == Kind.INLINE)
+                throw new ConfigException.Parse(
+                        ConfigOriginFactory.newSimple(source), "include works only in a file");
+            if (depth == MAX_DEPTH)
+                throw error(name, "the files include each other; remove one include");
+            try {
+                return reader.get();
+            } catch (InputException | IllegalArgumentException e) {
+                throw error(name, String.valueOf(e.getMessage()));
+            }
+        }
+
+        private ConfigObject readSibling(String name) {
+            Path sibling = Path.of(source).resolveSibling(name);
+            if (kind == Kind.RESOURCE)
+                return readResource(sibling.toString(), "it is not on the class path");
+            List<Path> files = find(sibling);
+            return files.isEmpty()
+                    ? readResource(name, "there is no file " + sibling)
+                    : readAll(files, kind);
+        }
+
+        /// Java fetches a `file:` URL with a host by FTP.
+        private ConfigObject readUrl(ConfigIncludeContext context, String url) {
+            String path =
+                    URI.create(url.replace(" ", "%20"))
+                            .getSchemeSpecificPart()
+                            .replaceFirst("^//(localhost)?/", "/");
+            if (!url.startsWith("file:") || path.startsWith("//"))
+                throw new IllegalArgumentException(
+                        "Hearsay fetches no URL; save the file beside this one, and include it by its name");
+            return readOptional(context, Path.of(path));
+        }
+
+        private ConfigObject readOptional(ConfigIncludeContext context, Path path) {
+            List<Path> files = find(path);
+            if (files.isEmpty() && kind != Kind.RESOURCE)
+                files = find(Path.of(source).resolveSibling(path));
+            if (files.isEmpty()) {
+                if (!context.parseOptions().getAllowMissing())
+                    throw missing("there is no such file");
+                warnings.add(
+                        "Warning: %s includes the file %s, which is missing, so none of its settings apply."
+                                .formatted(source, path));
+            }
+            return readAll(files, Kind.UNLINTED_FILE);
+        }
+
+        private ConfigObject readResource(String name, String reasonIfMissing) {
+            String resource = name.replaceFirst("^/", "");
+            try {
+                return ConfigFactory.parseResourcesAnySyntax(
+                                resource,
+                                new Includer(Kind.RESOURCE, resource, "", depth + 1).options())
+                        .root();
+            } catch (ConfigException.IO e) {
+                throw missing(reasonIfMissing);
+            }
+        }
+
+        private ConfigObject readAll(List<Path> files, Kind fileKind) {
+            ConfigObject merged = ConfigFactory.empty().root();
+            for (Path file : files.reversed()) merged = read(file, fileKind).withFallback(merged);
+            return merged;
+        }
+
+        private ConfigObject read(Path file, Kind fileKind) {
+            fileCheck.accept(file);
+            String name = file.toString();
+            // These formats have no includes.
+            if (name.endsWith(".json") || name.endsWith(".properties"))
+                return ConfigFactory.parseFile(
+                                file.toFile(), ConfigParseOptions.defaults().setAllowMissing(false))
+                        .root();
+            String content = KeywordAliases.quoteColonTargets(TextFileReader.readHocon(file));
+            if (fileKind == Kind.FILE) lint.accept(content, name);
+            var options = new Includer(fileKind, name, content, depth + 1).options();
+            return withFileOrigins(ConfigFactory.parseString(content, options).root(), name);
+        }
+
+        /// The library does not pass on the line of an include, so this searches for the name.
+        private BadStory error(String name, String reason) {
+            int line = (int) text.substring(0, text.indexOf('"' + name + '"') + 1).lines().count();
+            return new BadStory(
+                    List.of(
+                            new BadStory.Mistake(
+                                    source,
+                                    line,
+                                    "cannot include '%s': %s".formatted(name, reason))));
+        }
+    }
+
+    private static IllegalArgumentException missing(String reason) {
+        return new IllegalArgumentException(reason + "; correct the name, or remove the include");
+    }
+
+    /// As in the library, a name without an extension stands for the files of all formats.
+    private static List<Path> find(Path path) {
+        List<Path> files =
+                EXTENSIONS.stream()
+                        .map(extension -> Path.of(path + extension))
+                        .filter(Files::isRegularFile)
+                        .toList();
+        boolean isExact =
+                files.isEmpty() || EXTENSIONS.stream().anyMatch(path.toString()::endsWith);
+        return isExact ? Stream.of(path).filter(Files::isRegularFile).toList() : files;
+    }
+
+    /// [KeywordAliases] recognizes an included value by the URL of its origin.
+    private static ConfigObject withFileOrigins(ConfigObject object, String file) {
+        ConfigObject result = object;
+        for (var entry : object.entrySet()) {
+            ConfigValue value = entry.getValue();
+            if (value.origin().url() != null) continue;
+            var origin =
+                    ConfigOriginFactory.newFile(file).withLineNumber(value.origin().lineNumber());
+            result = result.withValue(entry.getKey(), value.withOrigin(origin));
+        }
+        return result;
+    }
+}
