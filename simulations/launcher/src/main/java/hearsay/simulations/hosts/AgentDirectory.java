@@ -10,8 +10,8 @@ import hearsay.node.certificate.MutualTls;
 import hearsay.node.disk.SecretFile;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.ProgramName;
+import hearsay.simulations.console.StateDirectory;
 import hearsay.simulations.machines.AgentOperations;
-import hearsay.simulations.program.LocalSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -80,7 +80,7 @@ record AgentDirectory(Path path) {
     }
 
     private static Path parent() {
-        return LocalSystem.stateDirectory().resolve("hosts");
+        return StateDirectory.path().resolve("hosts");
     }
 
     boolean exists() {

@@ -2,11 +2,11 @@ package hearsay.simulations.hosts;
 
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.ConfigFactory;
+import hearsay.simulations.console.StateDirectory;
 import hearsay.simulations.machines.AgentRequest;
 import hearsay.simulations.machines.Agents;
 import hearsay.simulations.machines.JsonSerializable;
 import hearsay.simulations.machines.Machine;
-import hearsay.simulations.program.LocalSystem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -63,6 +63,6 @@ public final class HostAgents implements Agents {
 
     @Override
     public Path directory() {
-        return LocalSystem.stateDirectory().resolve("cluster");
+        return StateDirectory.path().resolve("cluster");
     }
 }

@@ -1,7 +1,7 @@
 package hearsay.simulations.hosts;
 
 import com.typesafe.config.ConfigFactory;
-import hearsay.simulations.program.LocalSystem;
+import hearsay.simulations.console.StateDirectory;
 import hearsay.simulations.runner.SeedRunner;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.sim.Machines;
@@ -21,7 +21,7 @@ public final class HostMachines implements Machines {
             throws IOException {
         return new DistributedSeedRunner(
                 AgentDirectory.requireRunning(),
-                LocalSystem.stateDirectory().resolve("campaigns"),
+                StateDirectory.path().resolve("campaigns"),
                 ConfigFactory.empty(),
                 CampaignSpec.of(scenario, threads),
                 resume,

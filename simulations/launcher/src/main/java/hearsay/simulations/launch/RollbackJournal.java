@@ -2,6 +2,7 @@ package hearsay.simulations.launch;
 
 import hearsay.gossip.model.Slot;
 import hearsay.simulations.console.CommandFailedException;
+import hearsay.simulations.console.StateDirectory;
 import hearsay.simulations.program.LocalSystem;
 import hearsay.simulations.reshard.MergedTopology;
 import hearsay.simulations.reshard.SlotMove;
@@ -83,6 +84,6 @@ record RollbackJournal(List<SlotMove> held, List<String> pinned) {
     }
 
     private static Path directory() {
-        return LocalSystem.stateDirectory().resolve("rollbacks");
+        return StateDirectory.path().resolve("rollbacks");
     }
 }

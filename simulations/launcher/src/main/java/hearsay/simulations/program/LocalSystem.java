@@ -51,16 +51,6 @@ public final class LocalSystem {
         }
     }
 
-    /// Returns the directory for Hearsay's persistent state, excluding caches.
-    public static Path stateDirectory() {
-        String xdgStateHome = System.getenv().getOrDefault("XDG_STATE_HOME", "");
-        Path base =
-                xdgStateHome.startsWith("/")
-                        ? Path.of(xdgStateHome)
-                        : Path.of(System.getProperty("user.home"), ".local", "state");
-        return base.resolve("hearsay");
-    }
-
     /// Replaces a file atomically, so that another command never reads half of it.
     public static void replaceAtomically(Path file, List<String> lines) {
         Path tempFile = file.resolveSibling(file.getFileName() + ".new");
