@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 ///   see [ClaimOutcome#substituteMetrics]
 /// @param published results that others have published, for comparison
 /// @param fault a suggested extra fault in the syntax of `./hearsay sim --fault`, or empty
+/// @param file the name of the claim's file
 /// @param sourceText the text of the claim's file
 public record Claim(
         String id,
@@ -45,6 +46,7 @@ public record Claim(
         String answer,
         List<PublishedResult> published,
         String fault,
+        String file,
         String sourceText) {
 
     /// Matches `{failover}` and `{with WAIT: failover}`; the groups are the trial and the metric.

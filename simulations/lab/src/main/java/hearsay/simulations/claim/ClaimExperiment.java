@@ -105,8 +105,8 @@ final class ClaimExperiment {
     static Scenario buildScenario(Claim claim, Trial.Simulated simulated, List<String> faults) {
         Scenario scenario =
                 simulated.name().isEmpty()
-                        ? ScenarioFile.read(
-                                claim.sourceText(), claim.id() + ".conf", simulated.settings())
+                        ? ScenarioFile.readPartOf(
+                                claim.file(), claim.sourceText(), simulated.settings())
                         : ScenarioCatalogue.scenario(simulated.name(), simulated.settings());
         Duration middle = scenario.duration().dividedBy(2);
         return scenario.withExtraFaults(
@@ -117,7 +117,8 @@ final class ClaimExperiment {
 
     private List<RunMetrics> runOnServers(Scenario scenario, String label)
             throws InterruptedException {
-        if (servers.isEmpty()) return runSeeds(scenario, label);
+        RealServers.announcementsOf(scenario).forEach(System.err::println);
+        if (servers.isEmpty()) return runSeeds(RealServers.probeNamed(scenario), label);
         try {
             return runSeeds(RealServers.apply(scenario, servers), label);
         } catch (BadStory e) {

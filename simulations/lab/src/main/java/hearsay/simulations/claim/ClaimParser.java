@@ -2,13 +2,12 @@ package hearsay.simulations.claim;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigValue;
 import hearsay.simulations.claim.metric.MetricCollector;
 import hearsay.simulations.limit.Bound;
 import hearsay.simulations.measure.Measurements;
 import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.HoconReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -76,8 +75,9 @@ final class ClaimParser {
             throw error(
                     0, "a claim file must be named after its chapter and a number, as in R10.conf");
         try {
-            var options = ConfigParseOptions.defaults().setOriginDescription(fileName);
-            Config root = ConfigFactory.parseString(text, options);
+            var hocon = new HoconReader();
+            Config root = hocon.parse(text, fileName);
+            hocon.warnings().forEach(System.err::println);
             Config claim = replaceAliases(root.getConfig("claim"));
             Set<String> knownKeys = new TreeSet<>(CLAIM_KEYS);
             knownKeys.addAll(TRIAL_KEYS);
@@ -96,6 +96,7 @@ final class ClaimParser {
                             requiredText(claim, "answer"),
                             parsePublished(claim),
                             optionalText(claim, "fault"),
+                            fileName,
                             text);
             parsed.placeholders().forEach(parsed::trialOf); // Rejects unknown trials.
             return parsed;

@@ -29,9 +29,11 @@ import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.runner.Sweep;
 import hearsay.simulations.runner.Variant;
 import hearsay.simulations.runner.VariantResults;
+import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.sim.CriteriaOptions;
+import hearsay.simulations.sim.ScenarioGuard;
 import hearsay.simulations.sim.ServerOption;
 import hearsay.simulations.sim.SimCommand;
 import hearsay.simulations.sim.SweepOptions;
@@ -261,7 +263,10 @@ public class RunCommand implements Callable<Integer> {
         boolean isForRealServers =
                 !versions.isPresent()
                         && options.worlds().stream().allMatch(this::hasOnlyRealServers);
-        return criteria.applyTo(ScenarioCatalogue.find(name, parameters, isForRealServers));
+        var guard =
+                new ScenarioGuard(ScenarioGuard.Mode.RUN, List.of(), spec.commandLine().getErr());
+        return criteria.applyTo(
+                RealServers.probeNamed(guard.read(name, parameters, isForRealServers)));
     }
 
     private int runReal(Scenario loaded, WorldKind world) throws Exception {

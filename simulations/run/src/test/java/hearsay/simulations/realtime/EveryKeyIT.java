@@ -126,7 +126,8 @@ class EveryKeyIT {
                         .forEach(entry -> keys.add("workload." + entry.getKey()));
         }
         keys.removeIf(key ->
-                key.matches("about|seed|workloads|(invariants|world.redis-conf|world.nodes)\\..*"));
+                key.matches(
+                        "format|about|seed|workloads|(invariants|world.redis-conf|world.nodes)\\..*"));
 
         assertThat(keys).isSubsetOf(changes().stream().map(Change::key).toList());
     }

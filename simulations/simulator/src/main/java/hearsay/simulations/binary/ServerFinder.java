@@ -6,7 +6,9 @@ import java.util.ServiceLoader;
 /// scenarios must not depend on the code that starts processes.
 public interface ServerFinder {
 
-    /// @throws ServerException if the name is not that of a server that can be simulated
+    /// Locates a program without executing it.
+    ///
+    /// @throws ServerException if there is no such program
     ServerProgram find(String name);
 
     static ServerFinder load() {

@@ -8,8 +8,6 @@ public final class LocalServerFinder implements ServerFinder {
 
     @Override
     public ServerProgram find(String name) {
-        ServerProgram program = PreloadedProgram.find(name);
-        var unused = program.release();
-        return program;
+        return PreloadedProgram.find(name);
     }
 }

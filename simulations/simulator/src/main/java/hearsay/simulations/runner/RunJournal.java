@@ -100,7 +100,8 @@ public final class RunJournal {
                 contentByPaths.put(paths, Fingerprint.ofFiles(paths));
             List<Boolean> areReal = servers.initial().stream().map(Optional::isPresent).toList();
             String scenario =
-                    ScenarioFormatter.of(variant.scenario().withoutCriteria()) + variant.runtime();
+                    ScenarioFormatter.contentOf(variant.scenario().withoutCriteria())
+                            + variant.runtime();
             keys.add(
                     new Key(
                             Fingerprint.ofText(scenario),

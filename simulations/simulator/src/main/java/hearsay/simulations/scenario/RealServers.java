@@ -39,6 +39,7 @@ public final class RealServers {
     /// @param programs an empty one stands for the model
     /// @throws BadStory listing everything in the scenario that real servers cannot do
     public static Scenario apply(Scenario scenario, List<Optional<ServerProgram>> programs) {
+        var unused = probeNamed(scenario);
         List<ServerVersion> targets = upgradeTargets(scenario);
         ServerPlan servers =
                 (programs.isEmpty() ? ServerPlan.MODEL : assign(programs, targets))
@@ -47,6 +48,7 @@ public final class RealServers {
         WorldPlan world = scenario.world().withServers(servers);
         world.requireApplicableRules();
         List<String> problems = findProblems(scenario, servers);
+        findReleaseProblem(scenario, servers).ifPresent(problems::add);
         scenario.allFaults()
                 .forEach(each -> checkRestart(each.fault(), each.target(), world, problems));
         if (programs.stream().anyMatch(Optional::isPresent)
@@ -60,7 +62,36 @@ public final class RealServers {
         return scenario.withWorld(world);
     }
 
-    /// Returns the scenario with the programs that its nodes and restarts name with `server`.
+    /// Returns a sentence for each program that a scenario names, to be printed before it runs.
+    public static List<String> announcementsOf(Scenario scenario) {
+        return scenario.world().servers().named().values().stream()
+                .map(program ->
+                        "The scenario %s runs the program %s."
+                                .formatted(scenario.name(), program.path()))
+                .toList();
+    }
+
+    /// Executes the programs that a scenario names, to check that they suit it.
+    ///
+    /// @return the same scenario
+    /// @throws BadStory if one does not
+    public static Scenario probeNamed(Scenario scenario) {
+        var servers = ServerPlan.MODEL.withNamed(scenario.world().servers().named());
+        var problems = new ArrayList<String>();
+        for (ServerProgram program : servers.programs()) {
+            try {
+                var unused = program.release();
+            } catch (ServerException e) {
+                problems.add("server: " + e.getMessage());
+            }
+        }
+        if (problems.isEmpty()) findReleaseProblem(scenario, servers).ifPresent(problems::add);
+        throwIfAny(scenario.name(), problems);
+        return scenario;
+    }
+
+    /// Returns the scenario with the programs that its nodes and restarts name with `server`. They
+    /// are not executed.
     ///
     /// @throws BadStory if one is missing, or if the scenario cannot run on real servers
     static Scenario findNamed(Scenario scenario, String file) {
@@ -127,13 +158,17 @@ public final class RealServers {
             problems.add(
                     scenario.name()
                             + " raises the loglevel, which would hide events from its 'never'; expected a message or a view there");
-        if (scenario.expectations().mentions(EventNames.SUSPECTS)
-                && servers.programs().stream().anyMatch(program -> program.release().isValkey()))
-            problems.add(
-                    "Valkey's masters do not report the event suspects; expected a view with { flags = pfail } in its place");
         for (var scheduled : scenario.allFaults().toList())
             RuntimeKind.SIMULATED_BINARIES.refusal(scheduled.fault()).ifPresent(problems::add);
         return problems;
+    }
+
+    private static Optional<String> findReleaseProblem(Scenario scenario, ServerPlan servers) {
+        if (scenario.expectations().mentions(EventNames.SUSPECTS)
+                && servers.programs().stream().anyMatch(program -> program.release().isValkey()))
+            return Optional.of(
+                    "Valkey's masters do not report the event suspects; expected a view with { flags = pfail } in its place");
+        return Optional.empty();
     }
 
     private static void throwIfAny(String source, List<String> problems) {

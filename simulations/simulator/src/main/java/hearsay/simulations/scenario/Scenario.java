@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// A scenario: a world, its client workloads, its faults, and the invariants that must hold.
@@ -289,9 +288,13 @@ public record Scenario(
         return withExpectations(new Expectations(expectations.steps(), criteria));
     }
 
-    public Scenario mapSteps(UnaryOperator<Step> change) {
-        return withExpectations(
-                new Expectations(expectations.steps().stream().map(change).toList(), criteria()));
+    Scenario withSteps(List<Step> steps) {
+        return withExpectations(new Expectations(steps, criteria()));
+    }
+
+    /// Adds sentences about how the file was read, which each answer repeats.
+    Scenario withNotes(List<String> notes) {
+        return notes.isEmpty() ? this : withWorld(world.withNotes(notes));
     }
 
     private Scenario withExpectations(Expectations newExpectations) {

@@ -114,8 +114,9 @@ public final class ScenarioCatalogue {
                                         + suggestion)));
     }
 
-    /// Loads a built-in scenario or a file. The argument denotes a file if it contains a dot or a
-    /// slash, or if it is not a built-in name and such a file exists.
+    /// Loads a built-in scenario or a file in order to run it, and executes the servers that it
+    /// names. The argument denotes a file if it contains a dot or a slash, or if it is not a
+    /// built-in name and such a file exists.
     ///
     /// @throws BadStory if the scenario is missing or invalid
     public static Scenario find(String nameOrFile, SortedMap<String, String> settings) {
@@ -125,23 +126,27 @@ public final class ScenarioCatalogue {
     /// @param isForRealServers true if no node is modelled, so that a file may set any directive
     public static Scenario find(
             String nameOrFile, SortedMap<String, String> settings, boolean isForRealServers) {
-        if (isKnownBugName(nameOrFile) || isProtocolName(nameOrFile))
-            return scenario(nameOrFile, settings);
-        boolean isFile =
-                nameOrFile.indexOf('/') >= 0
-                        || nameOrFile.indexOf('.') >= 0
-                        || (Files.isRegularFile(Path.of(nameOrFile))
-                                && !names().contains(nameOrFile));
-        if (!isFile) return scenario(nameOrFile, settings);
+        return RealServers.probeNamed(read(nameOrFile, settings, ReadOptions.of(isForRealServers)));
+    }
+
+    /// Returns whether the argument denotes a user's file rather than a built-in scenario.
+    public static boolean isFile(String nameOrFile) {
+        if (isKnownBugName(nameOrFile) || isProtocolName(nameOrFile)) return false;
+        return nameOrFile.indexOf('/') >= 0
+                || nameOrFile.indexOf('.') >= 0
+                || (Files.isRegularFile(Path.of(nameOrFile)) && !names().contains(nameOrFile));
+    }
+
+    /// Like [#find(String, SortedMap)], but executes nothing.
+    public static Scenario read(
+            String nameOrFile, SortedMap<String, String> settings, ReadOptions options) {
+        if (!isFile(nameOrFile)) return scenario(nameOrFile, settings);
         if (!Files.exists(Path.of(nameOrFile)) || Files.isDirectory(Path.of(nameOrFile)))
             throw new BadStory(
                     List.of(new BadStory.Mistake(nameOrFile, 0, unreadableReason(nameOrFile))));
         try {
             return ScenarioFile.read(
-                    TextFileReader.readHocon(Path.of(nameOrFile)),
-                    nameOrFile,
-                    settings,
-                    isForRealServers);
+                    TextFileReader.readHocon(Path.of(nameOrFile)), nameOrFile, settings, options);
         } catch (InputException e) {
             throw new BadStory(List.of(new BadStory.Mistake(nameOrFile, e.line(), e.reason())));
         }

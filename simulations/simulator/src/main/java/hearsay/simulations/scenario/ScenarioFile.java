@@ -6,9 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigOriginFactory;
-import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigResolveOptions;
-import com.typesafe.config.ConfigSyntax;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
@@ -19,6 +17,7 @@ import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.limit.Limit;
 import hearsay.simulations.step.Step;
 import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.HoconReader;
 import hearsay.simulations.syntax.KeywordAliases;
 import hearsay.simulations.syntax.ScenarioErrors;
 import hearsay.simulations.syntax.ScenarioSection;
@@ -26,6 +25,7 @@ import hearsay.simulations.workload.ConnectionOptions;
 import hearsay.simulations.workload.Program;
 import hearsay.simulations.workload.Workload;
 import hearsay.simulations.world.WorldPlan;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +34,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,7 @@ import org.jspecify.annotations.Nullable;
 /// Parses a [Scenario] from HOCON.
 ///
 /// ```
+/// format = 1                                             see ScenarioFormat
 /// about = "A master is killed; its replica takes over."
 /// parameters { timeout = 2s }
 /// world { node-timeout = ${timeout} }                    see WorldReader
@@ -55,6 +57,9 @@ import org.jspecify.annotations.Nullable;
 /// seed = 7                                               the default seed
 /// ```
 ///
+/// Parsing executes nothing: it only locates the servers that a scenario names. See
+/// [RealServers#probeNamed].
+///
 /// All errors are reported together in one [BadStory], unless one hides another.
 public final class ScenarioFile {
 
@@ -67,15 +72,21 @@ public final class ScenarioFile {
     private static final Duration SENTINEL_SETTLE_TIME = Duration.ofSeconds(30);
 
     private final String file;
-    private final ClusterReader clusterReader;
+
+    /// The file against which `like` and `places` are resolved.
+    private final String worldFile;
+
+    private final ReadOptions options;
     private final ScenarioErrors errors = new ScenarioErrors();
 
     /// Whether this reads the scenario of a second run, which has no fix of its own.
     private boolean isFixed;
 
-    private ScenarioFile(String file, ClusterReader clusterReader) {
+    private ScenarioFile(String file, String worldFile, ReadOptions options) {
         this.file = file;
-        this.clusterReader = clusterReader;
+        this.worldFile = worldFile;
+        this.options = options;
+        if (options.isForRealServers()) errors.assumeRealServers();
     }
 
     /// Parses a complete scenario.
@@ -84,7 +95,7 @@ public final class ScenarioFile {
     /// @param settings parameters from the command line, by name
     /// @throws BadStory with all errors found
     public static Scenario read(String text, String file, SortedMap<String, String> settings) {
-        return read(text, file, settings, ClusterReader.load());
+        return read(text, file, settings, false);
     }
 
     /// @param isForRealServers true if no node is modelled, so that any directive may be set
@@ -93,22 +104,24 @@ public final class ScenarioFile {
             String file,
             SortedMap<String, String> settings,
             boolean isForRealServers) {
-        var reader = new ScenarioFile(file, ClusterReader.load());
-        if (isForRealServers) reader.errors.assumeRealServers();
-        return reader.read(text, settings);
+        return read(text, file, settings, ReadOptions.of(isForRealServers));
     }
 
-    /// @param clusterReader reads the real clusters that `like` refers to
     static Scenario read(
-            String text,
-            String file,
-            SortedMap<String, String> settings,
-            ClusterReader clusterReader) {
-        return new ScenarioFile(file, clusterReader).read(text, settings);
+            String text, String file, SortedMap<String, String> settings, ReadOptions options) {
+        return new ScenarioFile(file, file, options).read(text, settings);
+    }
+
+    /// Parses the scenario in a claim file, whose `like` is relative to the working directory.
+    public static Scenario readPartOf(
+            String file, String text, SortedMap<String, String> settings) {
+        return new ScenarioFile(file, nameOf(file), ReadOptions.of(false)).read(text, settings);
     }
 
     private Scenario read(String text, SortedMap<String, String> settings) {
-        Config parsed = parse(text);
+        var hocon = new HoconReader(options.fileCheck(), this::lint);
+        Config parsed = parse(text, hocon::parse);
+        ScenarioFormat.requireKnown(parsed, errors);
         Config parameters = readParameters(parsed.root().get("parameters"), settings);
         var root =
                 new ScenarioSection(
@@ -118,12 +131,13 @@ public final class ScenarioFile {
                                         .root(),
                                 errors),
                         errors);
+        boolean hasFormat = root.has(ScenarioFormat.KEY);
         root.has("parameters");
         root.has("exhibit"); // Read by the museum.
         root.has("claim"); // Read by the claims command.
         String description = root.required("about", "", String::strip);
 
-        WorldPlan world = WorldReader.read(root.section("world"), file, clusterReader);
+        WorldPlan world = WorldReader.read(root.section("world"), worldFile, this::readCluster);
         var each = new EachTarget(world, root.text(Schedule.EACH, "").strip());
         List<Step> steps = StepReader.read(root, world, each);
         Duration stepsTime =
@@ -182,7 +196,10 @@ public final class ScenarioFile {
                                 new Expectations(steps, criteria),
                                 schedule));
         errors.throwIfAny();
-        Scenario complete = RealServers.findNamed(scenario.orElseThrow(), file);
+        Scenario written = scenario.orElseThrow().withNotes(hocon.warnings());
+        Scenario complete =
+                RealServers.findNamed(
+                        hasFormat ? written : OldQuantifiers.convert(written, text, file), file);
         if (isFixed || values.entrySet().containsAll(fixSettings.entrySet())) return complete;
 
         SortedMap<String, String> combined = new TreeMap<>(settings);
@@ -190,6 +207,12 @@ public final class ScenarioFile {
         isFixed = true;
         Scenario fixed = read(text, combined);
         return complete.withFix(new Fix(fixDescription, fixSettings, fixed));
+    }
+
+    private ClusterReader.Model readCluster(Path nodes, Optional<Path> places, int firstPort) {
+        options.fileCheck().accept(nodes);
+        places.ifPresent(options.fileCheck());
+        return ClusterReader.load().read(nodes, places, firstPort);
     }
 
     private Criteria readCriteria(ScenarioSection root) {
@@ -256,7 +279,7 @@ public final class ScenarioFile {
         if (error.isPresent())
             throw new BadStory(List.of(new BadStory.Mistake(sourceName, 0, error.get())));
         try {
-            return new ScenarioFile(sourceName, ClusterReader.load())
+            return new ScenarioFile(sourceName, sourceName, ReadOptions.of(false))
                     .parseFault(text, scenario, offset);
         } catch (BadStory e) {
             throw e.withoutLines();
@@ -264,7 +287,7 @@ public final class ScenarioFile {
     }
 
     private ScheduledFault parseFault(String text, Scenario scenario, Duration offset) {
-        Config config = parse(text);
+        Config config = parse(text, HoconReader::parseInline);
         boolean isTimed = FaultReader.TIME_KEYS.stream().anyMatch(config.root()::containsKey);
         if (!isTimed) config = config.withValue("at", ConfigValueFactory.fromAnyRef("0s"));
         var section = new ScenarioSection(resolve(config, ConfigFactory.empty()).root(), errors);
@@ -293,20 +316,19 @@ public final class ScenarioFile {
         return dot > 0 ? baseName.substring(0, dot) : baseName;
     }
 
-    private Config parse(String source) {
+    private Config parse(String source, BiFunction<String, String, Config> parser) {
         String text = KeywordAliases.quoteColonTargets(source);
-        SyntaxLint.report(text, file, errors);
-        errors.throwIfAny();
-        var options =
-                ConfigParseOptions.defaults()
-                        .setSyntax(ConfigSyntax.CONF)
-                        .setClassLoader(KeywordAliases.includeLoader())
-                        .setOriginDescription(file);
+        lint(text, file);
         try {
-            return ConfigFactory.parseString(text, options);
+            return parser.apply(text, file);
         } catch (ConfigException e) {
             throw syntaxError(e);
         }
+    }
+
+    private void lint(String text, String name) {
+        SyntaxLint.report(text, name, errors);
+        errors.throwIfAny();
     }
 
     private Config readParameters(

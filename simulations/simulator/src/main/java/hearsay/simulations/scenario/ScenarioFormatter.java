@@ -27,6 +27,11 @@ public final class ScenarioFormatter {
     private ScenarioFormatter() {}
 
     public static String of(Scenario scenario) {
+        return ScenarioFormat.KEY + " = " + ScenarioFormat.CURRENT + "\n" + contentOf(scenario);
+    }
+
+    /// Returns the text without its format number, by which stored results identify their scenario.
+    public static String contentOf(Scenario scenario) {
         var text = new ScenarioFormatter();
         text.appendLine("about = " + quote(scenario.description()));
         text.appendLine("lasts = " + Quantities.of(scenario.duration()));

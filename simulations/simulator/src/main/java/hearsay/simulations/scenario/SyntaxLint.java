@@ -132,7 +132,7 @@ final class SyntaxLint {
         int startLine = line;
         int start = position;
         String token = readKey();
-        boolean isInclude = token.matches("include\\s+[\"a-z].*");
+        boolean isInclude = text.substring(start, position).matches("include(\\s*\"|\\s+[a-z]).*");
         if (isInclude) return;
         boolean isAppend = consume("+=");
         boolean hasSeparator = isAppend || consumeSeparator();

@@ -4,8 +4,10 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.typesafe.config.ConfigFactory;
+import hearsay.simulations.answer.LimitResult;
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Verdict;
+import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.ProgramName;
@@ -23,7 +25,6 @@ import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioRun;
-import hearsay.simulations.step.Step;
 import hearsay.simulations.trace.JsonLinesWriter;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -59,6 +60,7 @@ import picocli.CommandLine.Spec;
             "DIR is a directory that sim --out wrote: the run must have the hash that is recorded there.",
             "FILE is a scenario that names its seed, as sim --save writes it.",
             "With a SEED and a SCENARIO, the scenario is run twice, and both runs must have the same hash.",
+            "A program that the scenario names runs only if you have named it with --server, or run it with sim.",
             ""
         },
         exitCodeListHeading = "%nExit codes:%n",
@@ -81,7 +83,6 @@ import picocli.CommandLine.Spec;
 public final class ReplayCommand implements Callable<Integer> {
 
     private static final int LINES_AROUND = 20;
-    private static final String FORMATS_WITHOUT_QUANTIFIERS = "[23]";
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -148,8 +149,11 @@ public final class ReplayCommand implements Callable<Integer> {
         String error = report.validationError();
         if (!error.isEmpty()) throw usageError(error);
         Path directory = Path.of(seedOrPath);
-        if (scenarioName.isEmpty() && Files.isRegularFile(directory)) return replayFile(seedOrPath);
-        boolean isDirectory = scenarioName.isEmpty();
+        boolean isDirectory = scenarioName.isEmpty() && !Files.isRegularFile(directory);
+        options.guard(
+                isDirectory ? ScenarioGuard.Mode.REPLAY_FOLDER : ScenarioGuard.Mode.REPLAY,
+                spec.commandLine().getErr());
+        if (scenarioName.isEmpty() && !isDirectory) return replayFile(seedOrPath);
         if (isDirectory && !Files.isDirectory(directory))
             throw usageError(
                     "'" + seedOrPath + "' is not a directory; with a seed, name a scenario too.");
@@ -157,6 +161,7 @@ public final class ReplayCommand implements Callable<Integer> {
                 isDirectory
                         ? directory.resolve(OutputDirectory.SCENARIO_FILE).toString()
                         : scenarioName;
+        if (isDirectory) requireOwnFiles(directory);
         long seed = isDirectory ? recordedSeed(directory) : parseSeed(seedOrPath);
         if (isDirectory) requireRecordedServers(directory);
         if (isDirectory
@@ -173,10 +178,6 @@ public final class ReplayCommand implements Callable<Integer> {
                                     .unwrapped());
         }
         Scenario scenario = options.loadScenario(file);
-        if (isDirectory
-                && String.valueOf(readRecordedField(directory, ResultJson.HASH_FORMAT))
-                        .matches(FORMATS_WITHOUT_QUANTIFIERS))
-            scenario = scenario.mapSteps(Step::withAnyForAll);
         return replay(
                 scenario, file, seed, isDirectory && hash == null ? recordedHash(directory) : hash);
     }
@@ -192,14 +193,26 @@ public final class ReplayCommand implements Callable<Integer> {
     private int replay(Scenario scenario, String file, long seed, @Nullable String recordedHash)
             throws IOException, InterruptedException {
         RunResult result = Experiment.record(List.of(scenario), seed).getFirst();
-        Verdict verdict = Verdict.of(result);
-        print(result);
+        Verdict whole = Verdict.of(result);
+        List<LimitResult> unjudged =
+                whole.limits().stream().filter(limit -> onlyLacksSeeds(limit, scenario)).toList();
+        Verdict verdict = without(whole, unjudged);
+        print(result, verdict);
         writer().print(
                         ViolationFormatter.formatAll(
                                 result, options.commandLineBuilder(file).replayCommand(seed)));
         List<String> reasons = verdict.addLimitsTo(verdict.gaps());
+        scenario.world()
+                .platform()
+                .original()
+                .notes()
+                .forEach(note -> writer().printf("%n%s%n", note));
         if (!reasons.isEmpty())
             writer().printf("%n%s%n%s.%n", String.join("\n", reasons), verdict.conclusion());
+        for (LimitResult limit : unjudged)
+            writer().printf(
+                            "%nLimit not judged: %s (it is about many seeds, and this run does not count against it).%n",
+                            limit.limit());
         boolean isOutdated = earlierMetrics.isPresent() && !result.hashText().equals(recordedHash);
         boolean isSame = verifyHash(scenario, seed, result, isOutdated ? null : recordedHash);
         earlierMetrics.ifPresent(metrics -> compareMetrics(metrics, result, isOutdated));
@@ -209,7 +222,34 @@ public final class ReplayCommand implements Callable<Integer> {
         return isSame ? verdict.exitCode() : Outcome.VIOLATED.exitCode();
     }
 
-    private void print(RunResult result) {
+    /// Returns whether a limit is on a percentile, and this run is not beyond its bound.
+    private static boolean onlyLacksSeeds(LimitResult result, Scenario scenario) {
+        boolean isPercentile =
+                scenario.criteria().limits().stream()
+                        .anyMatch(limit ->
+                                limit.text().equals(result.limit())
+                                        && limit.allowedShare().isPresent());
+        boolean isWithinBound =
+                result.evidence().filter(shown -> shown.beyond().count() == 0).isPresent();
+        return isPercentile
+                && (result.isVacuous() || (isWithinBound && result.seedsNeeded().isPresent()));
+    }
+
+    private static Verdict without(Verdict verdict, List<LimitResult> limits) {
+        return new Verdict(
+                verdict.failures(),
+                verdict.held(),
+                verdict.notExercised(),
+                verdict.notObservable(),
+                verdict.faults(),
+                verdict.gaps(),
+                verdict.hasAllowedFailure(),
+                verdict.endsInOutage(),
+                verdict.operations(),
+                verdict.limits().stream().filter(limit -> !limits.contains(limit)).toList());
+    }
+
+    private void print(RunResult result, Verdict verdict) {
         var transcript = new EventLogFormatter(result.eventLog().names());
         List<EventLogEntry> entries = result.eventLog().entries();
         List<EventLogEntry> shown;
@@ -234,6 +274,7 @@ public final class ReplayCommand implements Callable<Integer> {
         if (!JsonReport.isRequested(writer())) return;
         var lines = new JsonLinesWriter(result.eventLog().names());
         JsonReport.putAll(writer(), ResultJson.of(result).members());
+        JsonReport.put(writer(), "result", verdict.toJson());
         JsonReport.put(writer(), "events", shown.stream().map(lines::toJson).toList());
     }
 
@@ -290,7 +331,16 @@ public final class ReplayCommand implements Callable<Integer> {
         JsonReport.put(writer(), "differentMetrics", different);
     }
 
-    /// The scenario file does not name real servers, because their paths belong to one machine.
+    private void requireOwnFiles(Path directory) {
+        for (String name : List.of(OutputDirectory.SCENARIO_FILE, OutputDirectory.METRICS_FILE))
+            if (ScenarioGuard.isOutside(directory.resolve(name), directory))
+                throw usageError(
+                        directory.resolve(name)
+                                + " is a link to a file outside its folder. Copy the file into the folder.");
+    }
+
+    /// The scenario file lacks the programs of `--server`, because their paths belong to one
+    /// machine.
     private void requireRecordedServers(Path directory) throws IOException {
         if (readRecordedField(directory, ResultJson.REAL_TIME) != null)
             throw usageError(
@@ -298,7 +348,9 @@ public final class ReplayCommand implements Callable<Integer> {
                             + directory.resolve("diary.txt")
                             + ".");
         String servers = readRecordedField(directory, ResultJson.SERVERS);
-        if (servers != null && !options.hasServers())
+        if (servers != null
+                && !ServerPlan.MODEL.describe().contains(servers)
+                && !options.hasServers())
             throw usageError(
                     "This run used " + servers + ". Name the same programs with --server.");
     }

@@ -5,16 +5,18 @@ import hearsay.simulations.console.ShellQuoting;
 import hearsay.simulations.report.CommandLineBuilder;
 import hearsay.simulations.scenario.Fix;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.story.BadStory;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -41,6 +43,13 @@ final class ScenarioOptions {
 
     @Mixin private ServerOption servers = new ServerOption();
 
+    private @Nullable ScenarioGuard guard;
+
+    /// Must be called before a scenario is loaded.
+    void guard(ScenarioGuard.Mode mode, PrintWriter messages) {
+        guard = servers.newGuard(mode, messages);
+    }
+
     /// @throws BadStory listing all errors in the scenario
     Scenario loadScenario(String nameOrFile) {
         return loadScenario(nameOrFile, settings());
@@ -49,7 +58,8 @@ final class ScenarioOptions {
     /// Loads the scenario with other values in place of those of `--set`.
     Scenario loadScenario(String nameOrFile, SortedMap<String, String> values) {
         classPath.install();
-        Scenario scenario = ScenarioCatalogue.find(nameOrFile, values, servers.areAllReal());
+        Scenario scenario =
+                Objects.requireNonNull(guard).read(nameOrFile, values, servers.areAllReal());
         Scenario adjusted = applyOverrides(scenario);
         return scenario.fix()
                 .map(fix ->
@@ -99,6 +109,7 @@ final class ScenarioOptions {
         copy.classPath = classPath;
         copy.heartbeats = heartbeats;
         copy.servers = servers;
+        copy.guard = guard;
         copy.criteria = criteria;
         return copy;
     }

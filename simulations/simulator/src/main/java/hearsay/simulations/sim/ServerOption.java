@@ -6,6 +6,7 @@ import hearsay.simulations.preload.LocalServerFinder;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.story.BadStory;
+import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +46,12 @@ public final class ServerOption {
         return programs;
     }
 
+    /// Returns the guard for the scenarios of a command with this option.
+    public ScenarioGuard newGuard(ScenarioGuard.Mode mode, PrintWriter messages) {
+        return new ScenarioGuard(
+                mode, programs().stream().flatMap(Optional::stream).toList(), messages);
+    }
+
     /// Returns the scenario on the requested servers, or unchanged if the option was not given.
     ///
     /// @throws BadStory if a program or the scenario is unsuitable
@@ -63,7 +70,10 @@ public final class ServerOption {
     public static Optional<ServerProgram> find(String name) {
         if (name.equals(MODEL)) return Optional.empty();
         try {
-            return Optional.of(new LocalServerFinder().find(name));
+            ServerProgram program = new LocalServerFinder().find(name);
+            var unused = program.release();
+            Approvals.ofUser().add(Approvals.keyOfProgram(program.path()));
+            return Optional.of(program);
         } catch (ServerException e) {
             throw new BadStory(
                     List.of(new BadStory.Mistake("--server", 0, String.valueOf(e.getMessage()))));

@@ -210,6 +210,7 @@ public final class SimCommand implements Callable<Integer> {
         if (!error.isEmpty()) throw usageError(error);
         if (scenarioName.equals(KNOWN_BUGS_ARGUMENT) && !Files.exists(Path.of(scenarioName)))
             return listKnownBugs();
+        options.guard(ScenarioGuard.Mode.RUN, errors());
         if (sweep.isSweep()) return runSweep();
         if (isKnownBugComparison())
             return runKnownBug(new KnownBugRunner(scenarioName, options, writer()));

@@ -14,6 +14,7 @@ import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.sim.ClassPathOption;
 import hearsay.simulations.sim.CriteriaOptions;
+import hearsay.simulations.sim.ScenarioGuard;
 import hearsay.simulations.sim.SeedsOption;
 import hearsay.simulations.specification.RuleResult.Status;
 import hearsay.simulations.story.BadStory;
@@ -142,13 +143,17 @@ public final class ProtocolCommand implements Callable<Integer> {
                     ServerColumn.parseAll(
                             Optional.ofNullable(baseline),
                             serverNames.isEmpty() ? List.of("model") : serverNames);
+            var programs =
+                    servers.stream().flatMap(column -> column.server().program().stream()).toList();
+            boolean areAllReal = programs.size() == servers.size();
+            var values = new TreeMap<>(settings);
+            if (isListing) return list(ProtocolTest.load(names, values, areAllReal), out);
+            var guard =
+                    new ScenarioGuard(
+                            ScenarioGuard.Mode.RUN, programs, spec.commandLine().getErr());
             List<ProtocolTest> tests =
-                    ProtocolTest.load(
-                            names,
-                            new TreeMap<>(settings),
-                            servers.stream()
-                                    .allMatch(column -> column.server().program().isPresent()));
-            return isListing ? list(tests, out) : finish(runAll(tests, servers, out), out);
+                    ProtocolTest.load(names, name -> guard.read(name, values, areAllReal));
+            return finish(runAll(tests, servers, out), out);
         } catch (BadStory e) {
             spec.commandLine().getErr().println(e.text());
             return BadStory.EXIT_CODE;

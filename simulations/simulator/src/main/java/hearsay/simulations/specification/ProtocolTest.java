@@ -1,5 +1,6 @@
 package hearsay.simulations.specification;
 
+import hearsay.simulations.scenario.ReadOptions;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.step.Step;
@@ -14,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// A scenario whose steps state a rule.
@@ -33,11 +35,20 @@ public record ProtocolTest(String name, Scenario scenario) {
                 .anyMatch(node -> node.overrides().choosesServer());
     }
 
+    /// Reads tests, and executes nothing.
+    ///
     /// @param arguments files, directories, and sections or tests of the specification; none for
     ///   all of that
     /// @throws BadStory with the errors of all tests
     public static List<ProtocolTest> load(
             List<String> arguments, SortedMap<String, String> settings, boolean isForRealServers)
+            throws IOException {
+        return load(
+                arguments,
+                name -> ScenarioCatalogue.read(name, settings, ReadOptions.of(isForRealServers)));
+    }
+
+    static List<ProtocolTest> load(List<String> arguments, Function<String, Scenario> reader)
             throws IOException {
         Set<String> names =
                 new LinkedHashSet<>(
@@ -47,7 +58,7 @@ public record ProtocolTest(String name, Scenario scenario) {
         List<BadStory.Mistake> errors = new ArrayList<>();
         for (String name : names) {
             try {
-                Scenario scenario = ScenarioCatalogue.find(name, settings, isForRealServers);
+                Scenario scenario = reader.apply(name);
                 scenario.requireObservableMessages();
                 if (scenario.expectations().steps().stream()
                         .flatMap(Step::flatten)

@@ -59,7 +59,10 @@ final class Matches {
                         : partnersOf(first)
                                 .filter(partner -> !pairs.contains(new Pair(first, partner)));
         return missing.ports().stream()
-                .map(String::valueOf)
-                .collect(Collectors.joining(", ", " It is missing for ", "."));
+                        .map(String::valueOf)
+                        .collect(Collectors.joining(", ", " It is missing for ", "."))
+                + (missing.quorum() == NodeSelection.EACH
+                        ? " Each node must match; if one is enough, write 'any', as in 'any replica'."
+                        : "");
     }
 }

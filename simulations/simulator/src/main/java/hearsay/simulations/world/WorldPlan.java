@@ -30,6 +30,7 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The initial state of a world: a formed cluster with all nodes up.
 ///
@@ -472,6 +473,12 @@ public record WorldPlan(
 
     public WorldPlan withRules(Optional<RulesPlan> rules) {
         return withPlatform(platform.withRules(rules));
+    }
+
+    public WorldPlan withNotes(List<String> moreNotes) {
+        Original old = platform.original();
+        List<String> notes = Stream.concat(old.notes().stream(), moreNotes.stream()).toList();
+        return withPlatform(platform.copying(new Original(old.targets(), old.refusals(), notes)));
     }
 
     private WorldPlan withPlatform(Platform newPlatform) {

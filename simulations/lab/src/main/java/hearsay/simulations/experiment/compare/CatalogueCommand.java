@@ -182,7 +182,7 @@ final class CatalogueCommand implements Callable<Integer> {
     private ComparisonRow loadOrCompare(Scenario scenario, List<ServerProgram> programs)
             throws IOException, InterruptedException {
         if (directory == null) return compare(scenario, programs);
-        String text = ScenarioFormatter.of(scenario);
+        String text = ScenarioFormatter.contentOf(scenario);
         String subject =
                 "%s, %s seeds from %s, %s runs, scenario %08x"
                         .formatted(

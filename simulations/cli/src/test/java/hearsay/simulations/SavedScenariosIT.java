@@ -1,0 +1,92 @@
+package hearsay.simulations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.tiers.ComputeOnly;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Runs scenarios that earlier releases have saved, or have passed.
+@ComputeOnly
+class SavedScenariosIT {
+
+    private static final Path OLDER = Path.of("src/test/resources/released/6e5424234/saved");
+    private static final Path NEWER = Path.of("src/test/resources/released/8fc7ff73a/saved");
+
+    private final Path directory;
+
+    SavedScenariosIT(@TempDir Path directory) {
+        this.directory = directory;
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "any-replica",
+                "any-master",
+                "any-sentinel",
+                "replicas-of-slot",
+                "replicas-of-slot-source"
+            })
+    void one_node_is_enough_where_each_cannot_be_meant(String name) {
+        assertThat(CliResult.run("sim", OLDER.resolve(name + ".conf").toString()).assertSuccess())
+                .contains("is met by any one of its nodes");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"all-replicas", "all-follow.conf"})
+    void each_node_is_needed_in_a_newer_folder_and_where_nothing_tells(String name) {
+        assertNeedsEach(NEWER.resolve(name));
+    }
+
+    @Test
+    void each_node_is_needed_with_a_format_number_or_with_a_second_failover() throws IOException {
+        String saved = Files.readString(OLDER.resolve("any-replica.conf"));
+
+        assertNeedsEach(write("a.conf", "format = 1\n" + saved));
+        assertNeedsEach(
+                write(
+                        "b.conf",
+                        saved.replace(
+                                "{ crash = 7000 }", "{ failover = 7003 }, { failover = 7004 }")));
+    }
+
+    @Test
+    void saved_scenario_has_a_format_and_a_later_one_is_refused() throws IOException {
+        Path saved = directory.resolve("saved.conf");
+        CliResult.run("sim", OLDER.resolve("any-replica.conf").toString(), "--save=" + saved)
+                .assertSuccess();
+        assertThat(saved).content().startsWith("format = 1\n").contains("node = \"any replica\"");
+
+        var later = CliResult.run("sim", write("later.conf", "format = 2\nnew-key = 1").toString());
+
+        assertThat(later.exitCode()).isEqualTo(64);
+        assertThat(later.output()).contains("use a newer Hearsay").doesNotContain("new-key");
+    }
+
+    @Test
+    void replay_leaves_a_percentile_open_only_for_a_seed_within_its_bound() {
+        String file = OLDER.resolve("p90.conf").toString();
+
+        assertThat(CliResult.run("replay", file).assertSuccess()).contains("Limit not judged: p90");
+        assertThat(CliResult.run("replay", file, "--limit", "p90 outage < 1s").exitCode())
+                .isEqualTo(2);
+    }
+
+    private static void assertNeedsEach(Path path) {
+        var result = CliResult.run("replay", path.toString());
+        assertThat(result.exitCode()).as(result.output()).isEqualTo(1);
+        assertThat(result.output()).contains("if one is enough, write 'any'");
+    }
+
+    private Path write(String name, String text) throws IOException {
+        Path file = directory.resolve(name);
+        Files.createDirectories(file.resolveSibling(""));
+        return Files.writeString(file, text);
+    }
+}

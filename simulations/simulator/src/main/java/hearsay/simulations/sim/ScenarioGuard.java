@@ -1,0 +1,141 @@
+package hearsay.simulations.sim;
+
+import hearsay.simulations.binary.ServerProgram;
+import hearsay.simulations.console.ProgramName;
+import hearsay.simulations.console.ShellQuoting;
+import hearsay.simulations.scenario.ReadOptions;
+import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.ScenarioCatalogue;
+import hearsay.simulations.story.BadStory;
+import hearsay.simulations.world.WorldPlan;
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+
+/// Reads the scenario of a command, and decides what it may use on this machine: programs, files
+/// outside its folder, and [HostAccess] through a real server.
+public final class ScenarioGuard {
+
+    public enum Mode {
+        /// The user asked to run the scenario. Each use is announced first, and is remembered.
+        RUN,
+        /// Only what the user has named or run before is allowed.
+        REPLAY,
+        /// Like [#REPLAY], and no outside file is read, because a result folder never needs one.
+        REPLAY_FOLDER
+    }
+
+    private final Mode mode;
+    private final List<ServerProgram> namedByUser;
+    private final PrintWriter messages;
+    private final Approvals approvals = Approvals.ofUser();
+    private final Set<String> announced = new HashSet<>(); // never iterated
+
+    /// @param namedByUser the real servers of the command line
+    public ScenarioGuard(Mode mode, List<ServerProgram> namedByUser, PrintWriter messages) {
+        this.mode = mode;
+        this.namedByUser = namedByUser;
+        this.messages = messages;
+    }
+
+    /// Returns a scenario that may be run. Nothing that it names has been executed yet.
+    ///
+    /// @throws BadStory if it is invalid, or uses something that the mode forbids
+    public Scenario read(
+            String nameOrFile, SortedMap<String, String> settings, boolean isForRealServers) {
+        var options = new ReadOptions(isForRealServers, path -> checkFile(nameOrFile, path));
+        Scenario scenario = ScenarioCatalogue.read(nameOrFile, settings, options);
+        if (!ScenarioCatalogue.isFile(nameOrFile)) return scenario;
+        try {
+            checkServers(nameOrFile, scenario);
+            scenario.fix().ifPresent(fix -> checkServers(nameOrFile, fix.scenario()));
+        } catch (IllegalArgumentException e) {
+            throw new BadStory(
+                    List.of(new BadStory.Mistake(nameOrFile, 0, String.valueOf(e.getMessage()))));
+        }
+        return scenario;
+    }
+
+    /// Returns whether a file lies outside a folder, once symbolic links are followed.
+    static boolean isOutside(Path file, Path folder) {
+        return Files.exists(file) && !realPath(file).startsWith(realPath(folder));
+    }
+
+    private void checkFile(String scenario, Path file) {
+        if (!isOutside(file, Path.of(scenario).resolveSibling(""))) return;
+        String action = "reads %s, which is outside its folder".formatted(realPath(file));
+        if (mode == Mode.REPLAY_FOLDER)
+            throw new IllegalArgumentException(
+                    "the scenario "
+                            + printable(action)
+                            + "; copy the file into the folder if you want replay to read it");
+        check(scenario, action, keyOfScenario(scenario) + action);
+    }
+
+    private void checkServers(String file, Scenario scenario) {
+        for (ServerProgram program : scenario.world().servers().named().values())
+            if (namedByUser.stream()
+                    .noneMatch(named -> realPath(named.path()).equals(realPath(program.path()))))
+                check(
+                        file,
+                        "runs the program " + program.path(),
+                        Approvals.keyOfProgram(program.path()));
+        if (namedByUser.isEmpty() && !scenario.world().servers().hasRealServers()) return;
+        for (String line : HostAccess.linesOf(scenario))
+            check(file, "passes '%s' to a real server".formatted(line), keyOfLine(file, line));
+    }
+
+    /// The line of a module is approved with the module's content, so that the folder of its run
+    /// can be replayed. Any other line is approved for one scenario.
+    private static String keyOfLine(String scenario, String line) {
+        List<String> words = WorldPlan.wordsOf(line);
+        var module =
+                new File(
+                        words.size() > 1 && words.getFirst().equals("loadmodule")
+                                ? words.get(1)
+                                : "");
+        return (module.isAbsolute() && module.isFile()
+                        ? Approvals.keyOfProgram(module.toPath())
+                        : keyOfScenario(scenario))
+                + line;
+    }
+
+    private static String keyOfScenario(String scenario) {
+        return realPath(Path.of(scenario)) + "\n";
+    }
+
+    private void check(String file, String action, String key) {
+        if (mode != Mode.RUN && !approvals.contains(key))
+            throw new IllegalArgumentException(
+                    "the scenario %s. replay allows only what you have named or run before, as recorded in %s. If you trust it, run it once: %s"
+                            .formatted(printable(action), approvals.directory(), simCommand(file)));
+        if (mode == Mode.RUN) approvals.add(key);
+        if (announced.add(action)) messages.printf("%s %s.%n", file, printable(action)).flush();
+    }
+
+    private String simCommand(String file) {
+        var command = new StringBuilder(ProgramName.NAME + " sim " + ShellQuoting.quote(file));
+        for (ServerProgram program : namedByUser)
+            command.append(" --server ").append(ShellQuoting.quote(program.path()));
+        return command.toString();
+    }
+
+    /// Control characters could erase the message from a terminal.
+    private static String printable(String text) {
+        return text.replaceAll("\\p{Cc}", "?");
+    }
+
+    private static Path realPath(Path path) {
+        try {
+            return path.toRealPath();
+        } catch (IOException pipeOrMissing) {
+            return path.toAbsolutePath().normalize();
+        }
+    }
+}
