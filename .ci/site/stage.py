@@ -69,7 +69,7 @@ def navigation() -> list[dict[str, object]]:
     for topic, links in re.findall(r"(?m)^\| (.*?) \| (\[.*) \|$", INDEX.read_text()):
         sections.append({topic: [f"docs/{link}" for link in LINK_TARGET.findall(links)]})
     sections.append({"Example reports": [{page.stem: str(page)} for page in sorted(EXAMPLES.glob("*.html"))]})
-    sections.append({"Project": ["CONTRIBUTING.md", "CHANGELOG.md", "THIRD-PARTY.md"]})
+    sections.append({"Project": ["CONTRIBUTING.md", "CHANGELOG.md", "SECURITY.md", "THIRD-PARTY.md"]})
     return sections
 
 

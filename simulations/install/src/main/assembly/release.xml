@@ -32,6 +32,7 @@
       <outputDirectory>.</outputDirectory>
       <includes>
         <include>CONTRIBUTING.md</include>
+        <include>SECURITY.md</include>
         <include>pom.xml</include>
         <include>*/**/README.md</include>
         <include>client/src/main/java/hearsay/client/pattern/**</include>

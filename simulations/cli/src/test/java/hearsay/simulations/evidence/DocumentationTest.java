@@ -120,8 +120,13 @@ class DocumentationTest {
 
     static List<Path> pages() throws IOException {
         var pages = new ArrayList<Path>();
-        for (var name : List.of("README.md", "CONTRIBUTING.md", "CHANGELOG.md", "THIRD-PARTY.md"))
-            pages.add(Checkout.ROOT.resolve(name));
+        for (var name :
+                List.of(
+                        "README.md",
+                        "CONTRIBUTING.md",
+                        "CHANGELOG.md",
+                        "SECURITY.md",
+                        "THIRD-PARTY.md")) pages.add(Checkout.ROOT.resolve(name));
         for (var directory : Stream.concat(Stream.of("docs"), MODULES.stream()).toList()) {
             try (var files = Files.walk(Checkout.ROOT.resolve(directory), 3)) {
                 files.filter(file -> file.toString().endsWith(".md"))
