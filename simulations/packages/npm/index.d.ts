@@ -33,6 +33,8 @@ export interface Doubt {
   readonly about: "group" | "command" | "fault";
   readonly fault: number | null;
   readonly text: string;
+  /** In a caveat about a fault: whether no node has received a command since the fault began. */
+  readonly followsLastCommand?: boolean;
 }
 
 /** A number with a unit: `"500ms"`, `"2s"`, `"1h"`. */
@@ -150,7 +152,7 @@ export interface Group extends Address {
   call(command: (string | number)[], target?: Target, options?: { database?: number }): Promise<Reply>;
   /** Returns why a test may pass without having tested its application. The fixtures report them. */
   doubts(): Promise<Doubt[]>;
-  /** Returns the doubts that a correct test may have too. The fixtures report them as warnings. */
+  /** Returns the doubts that a correct test may have too. They fail it only with HEARSAY_STRICT=all. */
   caveats(): Promise<Doubt[]>;
   /** Lets the current test pass despite this group's doubts of one name, such as `"unseen-attempt"`. */
   acceptDoubt(name: string): void;

@@ -1,6 +1,6 @@
 // Reports that a test has passed, but may not have tested its application. Each doubt is reported once.
 const { DoubtfulPassError, listDoubts } = require("./errors.js");
-const { isStrict, isStrictRequested } = require("./strictness.js");
+const { isStrict, requestedLevel } = require("./strictness.js");
 
 /** @import { Doubt, Group } from "../index.js" */
 
@@ -14,31 +14,28 @@ const excused = new WeakSet();
 const accepted = new Map();
 
 /**
- * Warns, or throws a DoubtfulPassError if HEARSAY_STRICT is set. A program that is not a test has no doubts.
+ * Throws a DoubtfulPassError for what the strict level rejects, and warns about the rest. A program that is not a test
+ * has no doubts.
  *
  * @param {Group} group
  * @param {Doubt[]} doubts
- * @param {(text: string) => void} [warn]
- */
-function reportDoubts(group, doubts, warn = console.warn) {
-  const unaccepted = takeUnaccepted(group, doubts);
-  if (unaccepted.length === 0) return;
-  const error = new DoubtfulPassError(unaccepted);
-  if (isStrictRequested()) throw error;
-  warn(`Hearsay warning: ${error.message}\nTo make this an error, set HEARSAY_STRICT=true.`);
-}
-
-/**
- * Warns, even if HEARSAY_STRICT is set.
- *
- * @param {Group} group
  * @param {Doubt[]} caveats
  * @param {(text: string) => void} [warn]
  */
-function reportCaveats(group, caveats, warn = console.warn) {
-  const unaccepted = takeUnaccepted(group, caveats);
-  if (unaccepted.length === 0) return;
-  warn(`Hearsay cannot tell whether a fault reached the application:${listDoubts(unaccepted)}`);
+function reportDoubts(group, doubts, caveats, warn = console.warn) {
+  const level = requestedLevel();
+  const reasons = takeUnaccepted(group, doubts);
+  const warnings = takeUnaccepted(group, caveats);
+  if (level === "all") {
+    reasons.push(...warnings);
+  } else if (warnings.length > 0) {
+    warn(`Hearsay cannot tell whether a fault reached the application, or a check is complete:${listDoubts(warnings)}\n`
+      + "To make this warning an error, set HEARSAY_STRICT=all.");
+  }
+  if (reasons.length === 0) return;
+  const error = new DoubtfulPassError(reasons);
+  if (level !== "off") throw error;
+  warn(`Hearsay warning: ${error.message}\nTo make this an error, set HEARSAY_STRICT=true.`);
 }
 
 /**
@@ -49,10 +46,15 @@ function reportCaveats(group, caveats, warn = console.warn) {
  */
 function takeUnaccepted(group, doubts) {
   const known = reported.get(group) ?? new Set();
-  const fresh = doubts.filter((doubt) => !known.has(JSON.stringify(doubt)));
+  const fresh = doubts.filter((doubt) => !known.has(keyOf(doubt)));
   if (fresh.length === 0 || excused.has(group) || !isStrict()) return [];
-  reported.set(group, new Set([...known, ...fresh.map((doubt) => JSON.stringify(doubt))]));
+  reported.set(group, new Set([...known, ...fresh.map(keyOf)]));
   return fresh.filter((doubt) => !isAccepted(group, doubt));
+}
+
+/** @param {Doubt} doubt */
+function keyOf({ fault, name, text }) {
+  return JSON.stringify([fault, name, text]);
 }
 
 /** @param {Group} group one whose test is over */
@@ -81,9 +83,9 @@ async function endAcceptances() {
   for (const group of [...accepted.keys()]) {
     // A group that is gone has no doubts left.
     const doubts = [...await group.doubts().catch(() => []), ...await group.caveats().catch(() => [])];
-    reportDoubts(group, doubts.filter((doubt) => isAccepted(group, doubt)));
+    takeUnaccepted(group, doubts.filter((doubt) => isAccepted(group, doubt)));
     accepted.delete(group);
   }
 }
 
-module.exports = { acceptDoubt, endAcceptances, excuseDoubts, reportCaveats, reportDoubts };
+module.exports = { acceptDoubt, endAcceptances, excuseDoubts, reportDoubts };

@@ -1,4 +1,4 @@
-const { acceptDoubt, reportCaveats, reportDoubts } = require("./doubts.js");
+const { acceptDoubt, reportDoubts } = require("./doubts.js");
 const { HearsayError } = require("./errors.js");
 const { readEvents, readText } = require("./http.js");
 const tracker = require("./tracker.js");
@@ -145,8 +145,7 @@ class Group {
   async remove() {
     const { unmatchedFaults, doubts = [], caveats = [] } = await this.#send("DELETE", "");
     tracker.settleRemoved(this, unmatchedFaults);
-    reportCaveats(this, caveats);
-    reportDoubts(this, doubts);
+    reportDoubts(this, doubts, caveats);
   }
 
   /**

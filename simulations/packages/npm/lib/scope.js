@@ -1,4 +1,4 @@
-const { excuseDoubts, reportCaveats, reportDoubts } = require("./doubts.js");
+const { excuseDoubts, reportDoubts } = require("./doubts.js");
 const { HearsayError, UnmatchedFaultError } = require("./errors.js");
 const { Group, groupFactory } = require("./group.js");
 const { Http } = require("./http.js");
@@ -59,8 +59,7 @@ class Scope {
     const faults = await forEachLiveGroup(groups, (group) => group.faults());
     const unmatched = faults.flat().filter((fault) => fault.unmatched);
     if (unmatched.length > 0) throw new UnmatchedFaultError(unmatched);
-    await forEachLiveGroup(groups, async (group) => reportDoubts(group, await group.doubts(), warn));
-    await forEachLiveGroup(groups, async (group) => reportCaveats(group, await group.caveats(), warn));
+    await forEachLiveGroup(groups, async (group) => reportDoubts(group, await group.doubts(), await group.caveats(), warn));
     await tracker.endTest(this, true);
   }
 

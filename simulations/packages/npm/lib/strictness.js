@@ -4,13 +4,27 @@
 /** Matches the main script of a test runner or of its worker process. */
 const RUNNER_SCRIPT = /\/node_modules\/(\.bin\/)?(ava|_?mocha|jasmine|tape|uvu|@?playwright|@cucumber|cucumber-js)(\/|$)/;
 
+let hasReportedTypo = false;
+
 function isStrict() {
-  return isStrictRequested() || isTestProcess();
+  return requestedLevel() !== "off" || isTestProcess();
 }
 
-function isStrictRequested() {
-  // An unknown value enables the option, so that a typo cannot switch a check off.
-  return !/^(|0|false|no|off)$/i.test((process.env.HEARSAY_STRICT ?? "").trim());
+/**
+ * Returns which warnings fail a test: none, its doubts, or also its caveats. An unknown value means strict, so that a
+ * typo cannot switch the checks off.
+ *
+ * @returns {"off" | "strict" | "all"}
+ */
+function requestedLevel() {
+  const word = (process.env.HEARSAY_STRICT ?? "").trim().toLowerCase();
+  if (/^(|0|false|no|off)$/.test(word)) return "off";
+  if (word === "all") return "all";
+  if (!/^(1|true|yes|on)$/.test(word) && !hasReportedTypo) {
+    hasReportedTypo = true;
+    console.warn(`Hearsay: the strict level '${word}' is unknown, and counts as true. Use false, true or all.`);
+  }
+  return "strict";
 }
 
 function isTestProcess() {
@@ -24,4 +38,4 @@ function isTestProcess() {
     || RUNNER_SCRIPT.test(process.argv[1] ?? "");
 }
 
-module.exports = { isStrict, isStrictRequested };
+module.exports = { isStrict, requestedLevel };

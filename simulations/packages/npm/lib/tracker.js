@@ -1,11 +1,11 @@
 // Remembers every injected fault until it has been checked, so that an unmatched one is reported once, however its
 // group was obtained. A fault that a test injects is checked when the test ends. Any other is checked when its group is
 // removed, its server stops, or the test file ends.
-const { endAcceptances, reportCaveats, reportDoubts } = require("./doubts.js");
+const { endAcceptances, reportDoubts } = require("./doubts.js");
 const { HearsayError, UnmatchedFaultError, listFaults } = require("./errors.js");
 const { isStrict } = require("./strictness.js");
 
-/** @import { FaultStatus, Group } from "../index.js" */
+/** @import { Doubt, FaultStatus, Group } from "../index.js" */
 
 /** @typedef {{ group: Group, serverUrl: string, id: number, isFromTest: boolean }} PendingFault */
 
@@ -82,10 +82,10 @@ async function check(isSelected) {
   for (const group of new Set(faults.map((fault) => fault.group))) {
     // statusesOf has warned about a group that is gone.
     const doubts = await group.doubts().catch(() => []);
-    const isOwn = (/** @type {number} */ id) => faults.some((fault) => fault.group === group && fault.id === id);
     const caveats = await group.caveats().catch(() => []);
-    reportCaveats(group, caveats.filter(({ fault }) => fault === null || isOwn(fault)));
-    reportDoubts(group, doubts.filter(({ fault }) => fault === null || isOwn(fault)));
+    const isOwn = (/** @type {Doubt} */ doubt) =>
+      doubt.fault === null || faults.some((fault) => fault.group === group && fault.id === doubt.fault);
+    reportDoubts(group, doubts.filter(isOwn), caveats.filter(isOwn));
   }
 }
 
@@ -141,7 +141,9 @@ async function statusesOf(group) {
   } catch (error) {
     if (error instanceof HearsayError && error.status !== 404) throw error;
     // The group was removed over HTTP, or its owner has stopped the server.
-    console.warn(`Cannot tell whether the faults of ${group.url} matched: ${error}`);
+    const text = `Cannot tell whether the faults of ${group.url} matched: ${error}`;
+    if (isStrict()) reportDoubts(group, [], [{ name: "lost-group", about: "group", fault: null, text }]);
+    else console.warn(text);
     return [];
   }
 }

@@ -12,6 +12,26 @@ const RUNNERS = {
   },
 };
 
+// Each defines `connect`, `beforeAll`, `afterAll`, `test`, and `helped`, which is a test with the runner's helper.
+export const PRELUDES = {
+  "node:test": `
+    import { after as afterAll, before as beforeAll, test } from "node:test";
+    import { connect } from "hearsay";
+    import { withHearsay } from "hearsay/node-test";
+    const helped = (title, body) => test(title, withHearsay(body));`,
+  "Jest": `
+    const { connect } = require("hearsay");
+    const { withHearsay } = require("hearsay/jest");
+    jest.setTimeout(60000);
+    const helped = (title, body) => test(title, withHearsay(body));`,
+  "Vitest": `
+    import { afterAll, beforeAll, test, vi } from "vitest";
+    import { connect } from "hearsay";
+    import { fixtures } from "hearsay/vitest";
+    vi.setConfig({ testTimeout: 60000, hookTimeout: 60000 });
+    const helped = (title, body) => test.extend(fixtures)(title, ({ hearsay }) => body(hearsay));`,
+};
+
 /** Returns the exit code, the output, and the titles of the tests that passed and failed. */
 export async function runTests(runner, source, server, variables = {}) {
   const directory = mkdtempSync("project-");

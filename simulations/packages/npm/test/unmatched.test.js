@@ -3,33 +3,13 @@ import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { after, before, test } from "node:test";
 import { start } from "hearsay";
-import { runTests } from "./runners.js";
+import { PRELUDES, runTests } from "./runners.js";
 
 let server;
 before(async () => {
   server = await start();
 });
 after(() => server.stop());
-
-// Each defines `connect`, `beforeAll`, `afterAll`, `test`, and `helped`, which is a test with the runner's helper.
-const PRELUDES = {
-  "node:test": `
-    import { after as afterAll, before as beforeAll, test } from "node:test";
-    import { connect } from "hearsay";
-    import { withHearsay } from "hearsay/node-test";
-    const helped = (title, body) => test(title, withHearsay(body));`,
-  "Jest": `
-    const { connect } = require("hearsay");
-    const { withHearsay } = require("hearsay/jest");
-    jest.setTimeout(60000);
-    const helped = (title, body) => test(title, withHearsay(body));`,
-  "Vitest": `
-    import { afterAll, beforeAll, test, vi } from "vitest";
-    import { connect } from "hearsay";
-    import { fixtures } from "hearsay/vitest";
-    vi.setConfig({ testTimeout: 60000, hookTimeout: 60000 });
-    const helped = (title, body) => test.extend(fixtures)(title, ({ hearsay }) => body(hearsay));`,
-};
 
 const COMMON = `
   const server = connect(process.env.HEARSAY_URL, process.env.HEARSAY_TOKEN);

@@ -99,7 +99,7 @@ class Group:
         return [from_json(Doubt, doubt) for doubt in self._send("GET", "/doubts")["doubts"]]
 
     def caveats(self) -> list[Doubt]:
-        """Returns the doubts that a correct test may have too. The pytest plugin reports them as warnings."""
+        """Returns the doubts that a correct test may have too. They fail it only at the strict level `all`."""
         return [from_json(Doubt, doubt) for doubt in self._send("GET", "/doubts").get("caveats", [])]
 
     def accept_doubt(self, name: str) -> None:

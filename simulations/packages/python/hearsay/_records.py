@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Sequence
-from dataclasses import MISSING, dataclass, fields
+from dataclasses import MISSING, dataclass, field, fields
 from typing import Any, Literal, TypeVar
 
 
@@ -82,6 +82,8 @@ class Doubt:
     text: str
     name: str = ""
     """The name that `Group.accept_doubt` takes."""
+    follows_last_command: bool = field(default=False, compare=False)
+    """In a caveat about a fault: whether no node has received a command since the fault began."""
 
 
 @dataclass(frozen=True)
@@ -101,7 +103,7 @@ def from_json(record: type[_Record], json: dict[str, Any]) -> _Record:
     """Builds a record from a JSON object, ignoring members that a newer server has added."""
     if "commands" in json:
         json = {**json, "commands": [from_json(LoggedCommand, command) for command in json["commands"]]}
-    names = [field.name for field in fields(record) if field.default is MISSING or camel_case(field.name) in json]
+    names = [each.name for each in fields(record) if each.default is MISSING or camel_case(each.name) in json]
     return record(**{name: json[camel_case(name)] for name in names})
 
 

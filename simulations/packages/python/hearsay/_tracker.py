@@ -77,8 +77,9 @@ class Ledger:
         return list(filter(self._needs_report, doubts)), list(filter(self._needs_report, caveats))
 
     def is_confirmed(self, caveat: Doubt) -> bool:
-        """Returns whether this process shows that the application has missed the caveat's outage."""
-        if caveat.name != "unseen-attempt" or caveat.fault is None or not self.is_open:
+        """Returns whether this process shows that the application has missed an outage after its last command."""
+        is_late_outage = caveat.name == "unseen-attempt" and caveat.follows_last_command
+        if not is_late_outage or caveat.fault is None or not self.is_open:
             return False
         try:
             connections = {(command.node, command.address) for command in self.group.commands()}
@@ -98,7 +99,9 @@ class Ledger:
                 raise
             # The group was removed over HTTP, or its owner has stopped the server.
             if self.injected - self.settled:
-                warnings.warn(f"Cannot tell whether the faults of {self.group.url} matched: {error}", stacklevel=1)
+                text = f"Cannot tell whether the faults of {self.group.url} matched: {error}"
+                warnings.warn(text, stacklevel=1)
+                self.caveats_at_close = [Doubt("group", None, text, "lost-group")]
             self.close([])
             return []
 

@@ -17,7 +17,7 @@ from ._async import AsyncHearsay
 from ._errors import DoubtfulPassWarning, HearsayError, UnmatchedFaultError
 from ._group import Group
 from ._server import Hearsay, start
-from ._strictness import is_requested
+from ._strictness import Level, describe_unknown_level, requested_level
 
 _LOG_LINES = 40
 _PERIOD = pytest.StashKey[_tracker.Period]()
@@ -49,6 +49,21 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption(
         "--hearsay-strict", action="store_true", help="Fails a test that may not have tested its application."
     )
+    # An optional value would consume the path in `--hearsay-strict PATH`, so each level is part of an option's name.
+    parser.addoption(
+        "--hearsay-strict=true", action="store_true", dest="hearsay_strict", help="The same as --hearsay-strict."
+    )
+    parser.addoption(
+        "--hearsay-strict=all",
+        action="store_true",
+        dest="hearsay_strict_all",
+        help="Fails a test for every warning that it does not accept by name.",
+    )
+
+
+def pytest_terminal_summary(terminalreporter: "pytest.TerminalReporter") -> None:
+    if text := describe_unknown_level():
+        terminalreporter.write_line(text, yellow=True)
 
 
 @pytest.fixture(scope="session")
@@ -137,14 +152,24 @@ def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") 
 def _check(period: _tracker.Period, config: pytest.Config) -> None:
     _fail_if_unmatched(period)
     doubts, caveats = period.take_doubts()
-    if caveats:
-        _warn("\n  ".join(["Hearsay cannot tell whether a fault reached the application:", *caveats]))
+    level = _level(config)
+    if level == Level.ALL:
+        doubts += caveats
+    elif caveats:
+        heading = "Hearsay cannot tell whether a fault reached the application, or a check is complete:"
+        _warn("\n  ".join([heading, *caveats]) + "\nTo make this warning an error, add --hearsay-strict=all.")
     if not doubts:
         return
     text = "\n  ".join(["The test passed, but may not have tested the application:", *doubts])
-    if config.getoption("hearsay_strict") or is_requested():
+    if level != Level.OFF:
         pytest.fail(text, pytrace=False)
     _warn(f"{text}\nTo make this an error, add --hearsay-strict.")
+
+
+def _level(config: pytest.Config) -> Level:
+    if config.getoption("hearsay_strict_all"):
+        return Level.ALL
+    return max(requested_level(), Level.STRICT if config.getoption("hearsay_strict") else Level.OFF)
 
 
 def _warn(text: str) -> None:

@@ -56,6 +56,6 @@ def test_attempts_during_an_outage_decide_the_verdict(pytester, hearsay_server, 
 
     result = pytester.runpytest_subprocess("--hearsay-strict")
 
-    result.assert_outcomes(passed=4, failed=3, warnings=2)
-    result.stdout.fnmatch_lines(["*warnings summary*", "*gives_up_its_connection", "*child_process_tries"])
-    result.stdout.fnmatch_lines(["FAILED*never_tries*", "FAILED*too_early*", "FAILED*too_late*"])
+    result.assert_outcomes(passed=5, failed=2, warnings=3)
+    result.stdout.fnmatch_lines(["*warnings summary*", "*gives_up*", "*child_process_tries", "*too_early"])
+    result.stdout.fnmatch_lines(["FAILED*never_tries*", "FAILED*too_late*"])

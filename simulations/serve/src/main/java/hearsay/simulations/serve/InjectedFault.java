@@ -48,4 +48,8 @@ record InjectedFault(int id, GroupNemesis.Injected fault, boolean isOptional) {
                 ? Optional.empty()
                 : fault.watch().caveat();
     }
+
+    boolean followsLastCommand() {
+        return fault.watch().followsLastCommand();
+    }
 }

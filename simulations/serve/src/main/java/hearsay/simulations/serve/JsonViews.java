@@ -141,7 +141,7 @@ final class JsonViews {
     static List<JsonObject> doubts(ServedGroup group) {
         List<JsonObject> doubts = new ArrayList<>();
         for (var doubt : ((FaultWatch.Source) group.nodes()).doubts())
-            doubts.add(doubt(doubt.isFinal() ? "command" : "group", null, doubt));
+            doubts.add(groupDoubt(doubt));
         if (group.spec().ignoresModule())
             doubts.add(
                     doubt(
@@ -156,12 +156,23 @@ final class JsonViews {
         return doubts;
     }
 
-    /// Returns the doubts that should not fail a test.
+    /// Returns the warnings that fail a test only at the strict level `all`.
     static List<JsonObject> caveats(ServedGroup group) {
         List<JsonObject> caveats = new ArrayList<>();
+        for (var caveat : ((FaultWatch.Source) group.nodes()).caveats())
+            caveats.add(groupDoubt(caveat));
         for (InjectedFault fault : group.nemesis().faults())
-            fault.caveat().ifPresent(caveat -> caveats.add(doubt("fault", fault.id(), caveat)));
+            fault.caveat().ifPresent(caveat -> caveats.add(faultCaveat(fault, caveat)));
         return caveats;
+    }
+
+    private static JsonObject faultCaveat(InjectedFault fault, FaultWatch.Doubt caveat) {
+        return doubt("fault", fault.id(), caveat)
+                .put("followsLastCommand", fault.followsLastCommand());
+    }
+
+    private static JsonObject groupDoubt(FaultWatch.Doubt doubt) {
+        return doubt(doubt.isFinal() ? "command" : "group", null, doubt);
     }
 
     private static JsonObject doubt(String about, @Nullable Integer fault, FaultWatch.Doubt doubt) {

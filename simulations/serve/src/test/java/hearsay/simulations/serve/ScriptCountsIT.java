@@ -76,6 +76,7 @@ final class ScriptCountsIT {
                         .as(query)
                         .isOne();
             assertThat(group.get("/doubts").getJSONArray("doubts")).isEmpty();
+            assertThat(group.get("/doubts").has("caveats")).isFalse();
         }
     }
 }

@@ -386,7 +386,7 @@ abstract class StrictModeContract {
         app.set("b", "1");
         group.inject("fault: pause, target: 'master of key a'");
         assertThat(app.get("b")).isEqualTo("1");
-        assertThat(complaints()).isNotEmpty();
+        assertOnlyCaveat("other-shard");
     }
 
     @Test
@@ -395,7 +395,7 @@ abstract class StrictModeContract {
         app.set("b", "1");
         group.inject("fault: crash, target: 'master of key a'");
         assertThat(app.get("b")).isEqualTo("1");
-        assertThat(complaints()).isNotEmpty();
+        assertOnlyCaveat("other-shard");
     }
 
     @Test
@@ -404,7 +404,7 @@ abstract class StrictModeContract {
         app.set("b", "1");
         group.inject("fault: failover, target: 'master of key a'");
         assertThat(app.get("b")).isEqualTo("1");
-        assertThat(complaints()).isNotEmpty();
+        assertOnlyCaveat("other-shard");
     }
 
     @Test
@@ -413,7 +413,7 @@ abstract class StrictModeContract {
         group.end(group.inject("fault: pause"));
         app.set("b", "1");
         assertThat(app.get("b")).isEqualTo("1");
-        assertThat(complaints()).isNotEmpty();
+        assertOnlyCaveat("missed-fault");
     }
 
     @Test
@@ -422,7 +422,7 @@ abstract class StrictModeContract {
         group.inject("fault: restart");
         app.set("b", "1");
         assertThat(app.get("b")).isEqualTo("1");
-        assertThat(complaints()).isNotEmpty();
+        assertOnlyCaveat("missed-fault");
     }
 
     @Test
@@ -431,7 +431,7 @@ abstract class StrictModeContract {
         app.set("b", "1");
         group.end(group.inject("fault: pause"));
         assertThat(app.get("b")).isEqualTo("1");
-        assertThat(complaints()).isNotEmpty();
+        assertOnlyCaveat("missed-fault");
     }
 
     @Test

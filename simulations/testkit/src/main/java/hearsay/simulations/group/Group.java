@@ -527,6 +527,11 @@ public abstract class Group
     }
 
     @Override
+    public List<FaultWatch.Doubt> caveats() {
+        return doubts.caveats();
+    }
+
+    @Override
     public void heal() {
         log("net", "--- healed");
         var injector = nemesis;

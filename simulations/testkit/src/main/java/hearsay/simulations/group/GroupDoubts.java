@@ -20,7 +20,7 @@ final class GroupDoubts {
 
     private final CommandLog log;
     private final NodeFaultWatches watches;
-    private final Map<CommandFilter, String> zeroCounts = new LinkedHashMap<>();
+    private final Map<CommandFilter, FaultWatch.Doubt> zeroCounts = new LinkedHashMap<>();
     private final Map<CommandFilter, String> scriptCounts = new LinkedHashMap<>();
 
     GroupDoubts(CommandLog log, NodeFaultWatches watches) {
@@ -41,7 +41,7 @@ final class GroupDoubts {
         if (scriptCounts.size() < MAX_COUNTS && !scriptCounts.containsKey(filter))
             log.findHidingScript(filter, Commands::allVersions)
                     .ifPresent(call -> scriptCounts.put(filter, describeScript(filter, call)));
-        if (scriptCounts.containsKey(filter)) return;
+        String script = scriptCounts.get(filter);
         if (count > 0
                 || zeroCounts.size() == MAX_COUNTS
                 || filter.commands().stream().allMatch(name -> name.startsWith("@"))) return;
@@ -56,7 +56,7 @@ final class GroupDoubts {
                         .stream()
                         .map(LoggedCommand::command)
                         .distinct()
-                        .filter(name -> mayStandFor(name, filter))
+                        .filter(name -> script != null || mayStandFor(name, filter))
                         .filter(name ->
                                 !filter.key().isEmpty()
                                         || filter.commands().stream().anyMatch(name::contains))
@@ -64,11 +64,17 @@ final class GroupDoubts {
         if (others.isEmpty()) return;
         zeroCounts.put(
                 filter,
-                "The count of %s%s was 0, but the application sent %s. Count the command that the library sends, or a category such as @write."
-                        .formatted(
-                                names(filter.commands()),
-                                filter.key().isEmpty() ? "" : " on " + filter.key(),
-                                names(others)));
+                script == null
+                        ? finalDoubt("zero-count", describeZero(filter, others))
+                        : finalDoubt("script-count", script + " The count was 0."));
+    }
+
+    private static String describeZero(CommandFilter filter, List<String> sent) {
+        return "The count of %s%s was 0, but the application sent %s. Count the command that the library sends, or a category such as @write."
+                .formatted(
+                        names(filter.commands()),
+                        filter.key().isEmpty() ? "" : " on " + filter.key(),
+                        names(sent));
     }
 
     private static String describeScript(CommandFilter filter, LoggedCommand call) {
@@ -99,9 +105,15 @@ final class GroupDoubts {
                                 "unknown-command",
                                 "The application sent %s, which these nodes do not have. Choose a version or a real server that has it."
                                         .formatted(names(List.of(name)))));
-        zeroCounts.values().forEach(text -> doubts.add(finalDoubt("zero-count", text)));
-        scriptCounts.values().forEach(text -> doubts.add(finalDoubt("script-count", text)));
+        doubts.addAll(zeroCounts.values());
         return doubts;
+    }
+
+    synchronized List<FaultWatch.Doubt> caveats() {
+        return scriptCounts.entrySet().stream()
+                .filter(count -> !zeroCounts.containsKey(count.getKey()))
+                .map(count -> finalDoubt("script-count", count.getValue()))
+                .toList();
     }
 
     private FaultWatch.Doubt noApplication() {

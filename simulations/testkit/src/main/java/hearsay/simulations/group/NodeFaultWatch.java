@@ -175,7 +175,29 @@ final class NodeFaultWatch implements FaultWatch {
     }
 
     @Override
+    public boolean followsLastCommand() {
+        return window.commandCount() == 0;
+    }
+
+    @Override
     public Optional<Doubt> doubt() {
+        return findMiss().filter(miss -> isMissStrict());
+    }
+
+    @Override
+    public Optional<Doubt> caveat() {
+        Optional<Doubt> miss = findMiss();
+        if (miss.isEmpty()) return findWeakEvidence();
+        return isMissStrict() ? Optional.empty() : miss;
+    }
+
+    /// A test that uses the application after a fault on nodes may intend to show that the fault
+    /// does no harm, so strict mode lets it pass.
+    private boolean isMissStrict() {
+        return followsLastCommand() || isBetweenNodes();
+    }
+
+    private Optional<Doubt> findMiss() {
         var log = backend.clientFaults().log();
         // A group that no application has used has a doubt of its own.
         if (!log.isRecording() || !log.traffic().wasUsed() || hasReachedApplication())
@@ -192,13 +214,10 @@ final class NodeFaultWatch implements FaultWatch {
         return Optional.of(explain(isOnOtherShard));
     }
 
-    @Override
-    public Optional<Doubt> caveat() {
+    private Optional<Doubt> findWeakEvidence() {
         var log = backend.clientFaults().log();
-        if (!log.isRecording()
-                || !log.traffic().wasUsed()
-                || window.isFull()
-                || doubt().isPresent()) return Optional.empty();
+        if (!log.isRecording() || !log.traffic().wasUsed() || window.isFull())
+            return Optional.empty();
         if (!hasReachedApplication())
             return hasMovedToOtherShards()
                     ? Optional.of(
@@ -207,7 +226,7 @@ final class NodeFaultWatch implements FaultWatch {
                                     "The application used only the other shards during '%s'."))
                     : Optional.empty();
         if (isDataChecked() || hasSubscriber()) return Optional.empty();
-        if (hidesAttempts && window.commandCount() == 0)
+        if (hidesAttempts && followsLastCommand())
             return Optional.of(
                     doubt(
                             "unseen-attempt",
@@ -325,11 +344,11 @@ final class NodeFaultWatch implements FaultWatch {
             return doubt(
                     "unseen-attempt",
                     "No node received a command from the application during or after '%s', and its attempts to connect meanwhile cannot be seen. Use the application once the nodes are back.");
-        if (scope == Scope.DISCONNECTION && window.commandCount() == 0 && !connections().isEmpty())
+        if (scope == Scope.DISCONNECTION && followsLastCommand() && !connections().isEmpty())
             return doubt(
                     "unseen-attempt",
                     "No node received a command from the application during or after '%s', and its use of a broken connection cannot be seen. Use the application until it has reconnected.");
-        if (window.commandCount() == 0)
+        if (followsLastCommand())
             return doubt(
                     "missed-fault",
                     "No node received a command from the application during or after '%s'. Inject the fault before you use the application.");

@@ -23,7 +23,8 @@ public interface Experiments {
         CONCLUSIVE,
         SERVER,
         PARALLEL,
-        OUT
+        OUT,
+        ACCEPT
     }
 
     /// @param values for a setting, its name comes first

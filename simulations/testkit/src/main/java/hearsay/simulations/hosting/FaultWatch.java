@@ -4,6 +4,9 @@ import java.util.List;
 import java.util.Optional;
 
 /// The effect of one fault on the application under test.
+///
+/// Strict mode fails a test for its doubts, so their conditions must never widen. A new warning is
+/// a caveat, which fails only the level `all`.
 public interface FaultWatch {
     /// Every group implements this.
     interface Source {
@@ -16,6 +19,11 @@ public interface FaultWatch {
 
         /// Returns why a test that has passed may have shown nothing, apart from its faults.
         List<Doubt> doubts();
+
+        /// Returns the further warnings, apart from those about faults.
+        default List<Doubt> caveats() {
+            return List.of();
+        }
     }
 
     /// Every fault that a group returns implements this.
@@ -51,8 +59,12 @@ public interface FaultWatch {
     /// Explains why the fault may not have tested the application; empty if it has.
     Optional<Doubt> doubt();
 
-    /// Returns a doubt that must not fail the test, because a correct test leaves the same
-    /// evidence.
+    /// Returns whether no node has received a command from the application since the fault began.
+    default boolean followsLastCommand() {
+        return false;
+    }
+
+    /// Returns a warning that strict mode lets pass; empty if there is a [#doubt].
     default Optional<Doubt> caveat() {
         return Optional.empty();
     }

@@ -33,7 +33,7 @@ public final class CommandLog {
 
     /// Returns how many commands of this view have been executed. Redirected and refused ones do
     /// not count, and neither do those inside scripts or from replication. If a script may have run
-    /// one, the test gets the doubt `script-count`.
+    /// one, the test gets the warning `script-count`.
     ///
     /// @throws IllegalStateException if one of them is pending, or its outcome is unknown
     public int executions() {

@@ -33,6 +33,7 @@ public final class Experiment {
     private Experiment(String scenario, boolean isProtocolTest) {
         this.scenario = Objects.requireNonNull(scenario);
         this.isProtocolTest = isProtocolTest;
+        if (StrictLevel.isAllRequested()) add(Option.STRICT, "all");
     }
 
     /// Creates an experiment with the seeds 1 to 30.
@@ -94,7 +95,18 @@ public final class Experiment {
 
     /// Makes a limit with a warning undecided, as `HEARSAY_STRICT=true` does.
     public Experiment strict() {
-        return add(Option.STRICT, "true");
+        return strict("true");
+    }
+
+    /// Raises the strict level to `true` or `all`. With `all`, every warning that is not accepted
+    /// makes the experiment undecided.
+    public Experiment strict(String level) {
+        return add(Option.STRICT, level);
+    }
+
+    /// Lets the experiment pass despite the warnings of one name, such as `no-effect`.
+    public Experiment acceptDoubt(String name) {
+        return add(Option.ACCEPT, name);
     }
 
     /// Accepts inconclusive runs if some other run is conclusive, as `hearsay sim` does by default.

@@ -108,6 +108,7 @@ public final class HearsayExtension
         Throwable earlier = context.getExecutionException().orElse(null);
         AssertionError failure = null;
         var doubts = new ArrayList<String>();
+        var caveats = new ArrayList<String>();
         for (var kind : Kind.values()) {
             var fixture = Fixture.of(context, kind);
             if (fixture == null) continue;
@@ -115,7 +116,8 @@ public final class HearsayExtension
                     && context.getTestMethod().isPresent()
                     && fixture.isUsedBy(context)) {
                 doubts.addAll(doubtsOf(fixture));
-                DoubtfulPass.reportCaveats(context, fixture.nodes().caveats());
+                caveats.addAll(fixture.nodes().caveats());
+                caveats.addAll(fixture.nodes().warnings());
             }
             var unapplied =
                     fixture.isUsedBy(context) ? fixture.nodes().takeUnappliedFaults() : null;
@@ -127,7 +129,7 @@ public final class HearsayExtension
             if (earlier == null) earlier = failure = unapplied;
             else earlier.addSuppressed(unapplied);
         }
-        if (earlier == null) failure = DoubtfulPass.report(context, doubts);
+        if (earlier == null) failure = DoubtfulPass.report(context, doubts, caveats);
         if (failure != null) throw failure;
     }
 

@@ -13,7 +13,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,7 @@ abstract class Nodes implements AutoCloseable {
 
     private final ExpectedFaults expectedFaults = new ExpectedFaults();
     private final List<String> acceptedDoubts = new CopyOnWriteArrayList<>();
+    private final Set<FaultWatch.Doubt> warnings = new CopyOnWriteArraySet<>();
 
     private @Nullable Tls tls;
 
@@ -146,18 +149,38 @@ abstract class Nodes implements AutoCloseable {
         return describeUnaccepted(doubts);
     }
 
-    /// Like [#doubts], for those that never fail a test.
+    /// Like [#doubts], for those that fail a test only at [StrictLevel#ALL].
     List<String> caveats() {
-        return describeUnaccepted(expectedFaults.caveats());
+        var caveats = new ArrayList<>(((FaultWatch.Source) group()).caveats());
+        caveats.addAll(expectedFaults.caveats());
+        return describeUnaccepted(caveats);
+    }
+
+    /// Adds a caveat about the test's use of the kit. It is also printed at once, because it may
+    /// explain a failure.
+    void warn(String name, String text) {
+        if (!accepts(name) && warnings.add(new FaultWatch.Doubt(name, text, true)))
+            System.err.println("Hearsay warning: " + text);
+    }
+
+    /// Returns the caveats from [#warn].
+    List<String> warnings() {
+        return describeUnaccepted(List.copyOf(warnings));
+    }
+
+    boolean accepts(String name) {
+        return acceptedDoubts.contains(name);
     }
 
     private List<String> describeUnaccepted(List<FaultWatch.Doubt> doubts) {
         return doubts.stream()
-                .filter(doubt -> !acceptedDoubts.contains(doubt.name()))
-                .map(doubt ->
-                        "%s If that is intended, call acceptDoubt(\"%s\")."
-                                .formatted(doubt.text(), doubt.name()))
+                .filter(doubt -> !accepts(doubt.name()))
+                .map(doubt -> describeDoubt(doubt.name(), doubt.text()))
                 .toList();
+    }
+
+    static String describeDoubt(String name, String text) {
+        return "%s If that is intended, call acceptDoubt(\"%s\").".formatted(text, name);
     }
 
     void killAll(int... ports) {
@@ -197,6 +220,7 @@ abstract class Nodes implements AutoCloseable {
     /// there are none. Each is reported only once.
     @Nullable AssertionError takeUnappliedFaults() {
         acceptedDoubts.clear();
+        warnings.clear();
         return expectedFaults.takeFailure();
     }
 
@@ -247,9 +271,13 @@ abstract class Nodes implements AutoCloseable {
     @Override
     public void close() {
         var unapplied = expectedFaults.takeFailureOrWarn();
+        List<String> unaccepted = warnings();
+        warnings.clear();
         group().close();
         if (hasTls()) tls().deleteFiles();
         if (unapplied != null) throw unapplied;
+        if (!unaccepted.isEmpty() && StrictLevel.isAllRequested())
+            throw new AssertionError(String.join("\n", unaccepted));
     }
 
     Reply call(int port, String... args) {

@@ -70,9 +70,10 @@ public final class ProtocolSelection {
 
     private int replace(int oldPort, int newPort) {
         if (oldPort != ANY && oldPort != newPort)
-            System.err.printf(
-                    "Hearsay warning: %s replaces %s in the %s; to select both, use where()%n",
-                    newPort, oldPort, this);
+            recorder.nodes.warn(
+                    "replaced-node",
+                    "%s replaces %s in the %s; to select both, use where()."
+                            .formatted(newPort, oldPort, this));
         return newPort;
     }
 
@@ -180,7 +181,8 @@ public final class ProtocolSelection {
                 "the %s %s occurred before the first call of protocol(); call protocol() earlier, or protocol().clear() to ignore the past"
                         .formatted(this, hasOccurred ? "has" : "may have");
         if (hasOccurred && isLate) throw new AssertionError(problem);
-        if (hasOccurred || (isMessage && isLate)) System.err.println("Hearsay warning: " + problem);
+        if (hasOccurred || (isMessage && isLate))
+            recorder.nodes.warn("late-recording", problem + ".");
     }
 
     @Override

@@ -3,6 +3,7 @@ package hearsay.simulations.junit;
 import hearsay.simulations.hosting.Simulator;
 import java.lang.annotation.Annotation;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 final class SeedCampaign {
 
     private static final String SEED_PROPERTY = "hearsay.seed";
+    private static final String UNFINISHED_THREAD = "unfinished-thread";
 
     /// @param thrown a copy of the test's exception, or null
     /// @param isSkipped whether the exception is a failed assumption
@@ -45,6 +47,9 @@ final class SeedCampaign {
     private volatile boolean hasUndoubtedSeed;
     private volatile List<String> caveats = List.of();
     private volatile boolean hasConclusiveSeed;
+    private volatile List<String> warnings = List.of();
+    private volatile boolean acceptsUnfinishedThreads;
+    private String unfinishedThreads = "";
 
     /// @param fixture the annotation that requests the nodes
     SeedCampaign(Simulated settings, Annotation fixture, TestLifecycle test) {
@@ -68,12 +73,19 @@ final class SeedCampaign {
         return hasUndoubtedSeed ? List.of() : doubts;
     }
 
-    /// Returns the caveats of a seed, unless one has had neither doubts nor caveats.
+    /// Returns the caveats of a seed, unless one has had neither doubts nor caveats. Those about
+    /// the code of the test count in any seed.
     List<String> caveats() {
-        return hasConclusiveSeed ? List.of() : caveats;
+        var all = new ArrayList<>(warnings);
+        if (!unfinishedThreads.isEmpty())
+            all.add(Nodes.describeDoubt(UNFINISHED_THREAD, unfinishedThreads));
+        if (!hasConclusiveSeed) all.addAll(caveats);
+        return all;
     }
 
     private void recordDoubts(Nodes nodes) {
+        if (warnings.isEmpty()) warnings = nodes.warnings();
+        acceptsUnfinishedThreads = nodes.accepts(UNFINISHED_THREAD);
         List<String> seedDoubts = nodes.doubts();
         doubts = seedDoubts;
         if (!seedDoubts.isEmpty()) return;
@@ -99,7 +111,6 @@ final class SeedCampaign {
         Duration elapsed = Duration.ZERO;
         String skipReason = "";
         String lastHash = "";
-        String unfinished = "";
         var idleFaults = new LinkedHashMap<String, String>();
         for (int i = 0; i < count; i++) {
             if (Thread.currentThread().isInterrupted())
@@ -113,9 +124,11 @@ final class SeedCampaign {
             if (passedCount++ == 0) idleFaults.putAll(run.outcome().idleFaults());
             idleFaults.keySet().retainAll(run.outcome().idleFaults().keySet());
             lastHash = "seed %s has hash %016x".formatted(firstSeed + i, run.outcome().hash());
-            if (unfinished.isEmpty() && !run.outcome().unfinishedThreads().isEmpty())
-                unfinished =
-                        "with seed %s, the threads %s"
+            if (unfinishedThreads.isEmpty()
+                    && !acceptsUnfinishedThreads
+                    && !run.outcome().unfinishedThreads().isEmpty())
+                unfinishedThreads =
+                        "With seed %s, the threads %s outlived the test and never finished, so their remaining assertions did not run. Join or stop them."
                                 .formatted(firstSeed + i, run.outcome().unfinishedThreads());
             faultCount += run.outcome().faultCount();
             elapsed = elapsed.plus(run.outcome().elapsed());
@@ -133,10 +146,6 @@ final class SeedCampaign {
         System.out.printf(
                 "%s: %s of %s seeds passed, with %s scheduled faults in %s of virtual time; %s%n",
                 shortName(), passedCount, count, faultCount, format(elapsed), lastHash);
-        if (!unfinished.isEmpty())
-            System.out.printf(
-                    "%s: WARNING: %s outlived the test and never finished, so their remaining assertions did not run. Join or stop them.%n",
-                    shortName(), unfinished);
     }
 
     private static long parseSeed(String text) {

@@ -173,8 +173,7 @@ public final class SimulatedExtension
                                         "use @Simulated instead of registering its extension"));
         var campaign = new SeedCampaign(settings, fixtureOf(context), test);
         campaign.run();
-        DoubtfulPass.reportCaveats(context, campaign.caveats());
-        var failure = DoubtfulPass.report(context, campaign.doubts());
+        var failure = DoubtfulPass.report(context, campaign.doubts(), campaign.caveats());
         if (failure != null) throw failure;
     }
 

@@ -7,9 +7,6 @@ import java.util.List;
 /// falsely. Any other program must ask for that.
 final class Strictness {
 
-    static final String PROPERTY = "hearsay.strict";
-    private static final String VARIABLE = "HEARSAY_STRICT";
-
     /// Prefixes of the classes that run tests. Assertion libraries are not among them, because
     /// other programs use those too.
     private static final List<String> TEST_RUNNERS =
@@ -30,18 +27,7 @@ final class Strictness {
     private Strictness() {}
 
     static boolean isStrict() {
-        return isRequested() || isTestRunning();
-    }
-
-    /// Returns whether the user has switched the option on, which also makes a doubtful pass fail.
-    static boolean isRequested() {
-        return isEnabled(System.getProperty(PROPERTY, "false"))
-                || isEnabled(System.getenv().getOrDefault(VARIABLE, "false"));
-    }
-
-    /// An unknown value enables the option, so that a typo cannot switch a check off.
-    static boolean isEnabled(String value) {
-        return !value.strip().matches("(?i)|0|false|no|off");
+        return StrictLevel.requested() != StrictLevel.OFF || isTestRunning();
     }
 
     /// Looks at all threads, because a test may use its nodes on a thread of its own.

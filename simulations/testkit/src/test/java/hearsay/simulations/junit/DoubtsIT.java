@@ -43,12 +43,13 @@ final class DoubtsIT {
             redis.pause();
             redis.resume();
             jedis.get("a");
-            assertThat(redis.doubts()).singleElement().asString().contains("missed-fault");
+            assertThat(redis.caveats()).singleElement().asString().contains("missed-fault");
             assertThat(redis.takeUnappliedFaults()).isNull();
 
             redis.pause();
             jedis.getConnection().setSoTimeout(50);
             assertThatThrownBy(() -> jedis.get("a")).hasMessageContaining("timed out");
+            assertThat(redis.caveats()).isEmpty();
             assertThat(redis.doubts()).isEmpty();
             assertThat(redis.group().isPaused(redis.port())).isTrue();
         }
@@ -64,6 +65,23 @@ final class DoubtsIT {
             assertThat(redis.caveats()).hasSize(1);
             redis.acceptDoubt("unseen-attempt");
             assertThat(redis.caveats()).isEmpty();
+        }
+    }
+
+    @Test
+    void a_count_of_zero_beside_a_script_is_a_doubt_until_the_command_is_sent() {
+        try (var redis = Redis.start();
+                var jedis = new Jedis(HostAndPort.from(redis.address()))) {
+            CommandLog log = redis.recordCommands();
+            jedis.eval("return redis.call('INCR', KEYS[1])", 1, "a");
+            assertThat(log.executions("INCR", "a")).isZero();
+            assertThat(redis.doubts()).singleElement().asString().contains("script-count");
+            assertThat(redis.caveats()).isEmpty();
+
+            jedis.incr("a");
+            assertThat(log.executions("INCR", "a")).isOne();
+            assertThat(redis.doubts()).isEmpty();
+            assertThat(redis.caveats()).singleElement().asString().contains("script-count");
         }
     }
 
