@@ -50,6 +50,9 @@ class FlagsTest {
         "replay 1 calm --from 5s, --since, 5s",
         "fault silence --user app, --client-user, app",
         "up --real=7001 --masters 3, --real-ports, 7001",
+        "sim --strict calm, --strict, true",
+        "sim calm --strict, --strict, true",
+        "sim --strict=false calm, --strict, false",
         "clients --watch 12s ioredis, --recovery-timeout, 12s"
     })
     void a_released_flag_sets_the_current_one(String line, String flag, String value) {

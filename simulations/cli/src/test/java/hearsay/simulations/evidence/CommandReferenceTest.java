@@ -97,7 +97,8 @@ class CommandReferenceTest {
 
     private static String format(OptionSpec option) {
         var text = option.longestName();
-        if (option.arity().max() > 0) text += "=" + option.paramLabel();
+        if (option.arity().max() > 0)
+            text += (option.arity().min() == 0 ? "[=%s]" : "=%s").formatted(option.paramLabel());
         return option.required() ? text : "[" + text + "]";
     }
 

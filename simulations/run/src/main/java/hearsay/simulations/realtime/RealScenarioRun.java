@@ -9,6 +9,8 @@ import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.Operation;
 import hearsay.simulations.check.RunMonitor;
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventNames;
@@ -208,10 +210,7 @@ public final class RealScenarioRun {
                             Stream.concat(coverage.findGaps().stream(), steps.gaps().stream())
                                     .toList(),
                             coverage.findUnobservedFault(),
-                            Stream.concat(
-                                            scenario.world().platform().original().notes().stream(),
-                                            steps.warnings().stream())
-                                    .toList(),
+                            doubtsOf(steps),
                             steps,
                             shards,
                             OperationResult.of(scheduler),
@@ -219,6 +218,14 @@ public final class RealScenarioRun {
                             Optional.empty());
             return new RealRunOutcome(result, recovery);
         }
+    }
+
+    private List<Doubt> doubtsOf(StepReport steps) {
+        List<String> notes = scenario.world().platform().original().notes();
+        return Stream.concat(
+                        notes.stream().map(Kind.INEXACT_COPY::of),
+                        steps.warnings().stream().map(Kind.WEAK_STEP::of))
+                .toList();
     }
 
     /// Deletes all data, and returns the roles once the replicas have done so too.

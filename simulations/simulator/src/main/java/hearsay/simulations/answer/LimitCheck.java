@@ -1,6 +1,8 @@
 package hearsay.simulations.answer;
 
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.limit.Limit;
 import hearsay.simulations.limit.Share;
@@ -29,7 +31,7 @@ final class LimitCheck {
     private Optional<LimitResult.Evidence> evidence = Optional.empty();
     private boolean isVacuous;
     private OptionalInt seedsNeeded = OptionalInt.empty();
-    private Optional<String> warning = Optional.empty();
+    private Optional<Doubt> warning = Optional.empty();
 
     private LimitCheck(Limit limit, Criteria criteria, List<RunRow> runs) {
         this.limit = limit;
@@ -92,8 +94,11 @@ final class LimitCheck {
         if (outcome != Outcome.PASSED) return outcome;
         Optional<String> doubt = findIncompleteOperation().or(this::findHiddenHarm);
         if (doubt.isPresent()) return undecided(doubt.get());
-        warning = limit.findWeakness(beyond.count() > 0).or(this::findMisleadingMetric);
-        return warning.isPresent() && criteria.isStrict()
+        List<Doubt> warnings = findWarnings(beyond);
+        Optional<Doubt> rejected =
+                warnings.stream().filter(each -> criteria.rejects(each.kind())).findFirst();
+        warning = rejected.or(() -> warnings.stream().findFirst());
+        return rejected.isPresent()
                 ? undecided("strict mode accepts no limit with a warning")
                 : Outcome.PASSED;
     }
@@ -140,22 +145,27 @@ final class LimitCheck {
                 .map(run -> "but with seed %s %s".formatted(run.seed(), run.describeDoubt(metric)));
     }
 
-    private Optional<String> findMisleadingMetric() {
+    private List<Doubt> findWarnings(Share beyond) {
+        List<Doubt> warnings = new ArrayList<>();
+        limit.findWeakness(beyond.count() > 0).map(Kind.WEAK_LIMIT::of).ifPresent(warnings::add);
         if (runs.getFirst().uncertainty().guessesTimeout())
-            return Optional.of(
-                    "the copy may not have your cluster-node-timeout, on which the result depends. Set node-timeout");
+            warnings.add(
+                    Kind.GUESSED_TIMEOUT.of(
+                            "the copy may not have your cluster-node-timeout, on which the result depends. Set node-timeout"));
         if (limit.metric().equals(MetricId.AVAILABILITY)
                 && runs.getFirst().uncertainty().mayEndEarly())
-            return Optional.of(
-                    "these runs end when they are healthy, so their availability depends on their length. Limit the outage, or set ends-when-healthy=off");
+            warnings.add(
+                    Kind.EARLY_END.of(
+                            "these runs end when they are healthy, so their availability depends on their length. Limit the outage, or set ends-when-healthy=off"));
         if (limit.metric().equals(MetricId.FAILOVER)
                 && !holds(
                         runs.stream()
                                 .mapToDouble(run -> run.valueOf(MetricId.LONGEST_FAILOVER))
                                 .toArray()))
-            return Optional.of(
-                    "it is about the first failover of each run, and later ones exceed it. Limit the longest failover");
-        return Optional.empty();
+            warnings.add(
+                    Kind.LATER_FAILOVER.of(
+                            "it is about the first failover of each run, and later ones exceed it. Limit the longest failover"));
+        return warnings;
     }
 
     private Outcome judgeTheseRuns(boolean holds) {

@@ -1,6 +1,7 @@
 package hearsay.simulations.answer;
 
 import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.limit.Share;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +23,7 @@ public record LimitResult(
         String detail,
         Optional<Evidence> evidence,
         OptionalInt seedsNeeded,
-        Optional<String> warning,
+        Optional<Doubt> warning,
         boolean isVacuous) {
 
     /// @param value of the statistic; infinite for a recovery that never came
@@ -54,7 +55,12 @@ public record LimitResult(
     }
 
     public Optional<String> describeWarning() {
-        return warning.map(text -> "Warning about '%s': %s.".formatted(limit, text));
+        return warning.map(doubt -> "Warning about '%s': %s.".formatted(limit, doubt.text()));
+    }
+
+    /// Returns the warning as a sentence that names the limit.
+    Optional<Doubt> doubt() {
+        return warning.flatMap(doubt -> describeWarning().map(doubt.kind()::of));
     }
 
     public List<String> sentences() {
@@ -75,7 +81,7 @@ public record LimitResult(
                         .put("maxShareBeyond", shown.maxShare)
                         .put("confidence", shown.confidence));
         seedsNeeded.ifPresent(count -> json.put("seedsNeeded", count));
-        warning.ifPresent(text -> json.put("warning", text));
+        warning.ifPresent(doubt -> json.put("warning", doubt.text()));
         return json;
     }
 }

@@ -48,12 +48,8 @@ public final class OutcomeReport {
 
     /// Returns the summary of one run.
     public static List<String> of(RunResult result) {
-        List<String> sentences = of(List.of(RunSummary.of(result)));
-        return result.scenario().criteria().limits().isEmpty()
-                        && !result.scenario().world().limitsMemory()
-                        && result.load().isEmpty()
-                ? sentences
-                : Verdict.of(result).addLimitsTo(sentences);
+        RunSummary summary = RunSummary.of(result);
+        return Verdict.of(result, summary).addLimitsTo(of(List.of(summary)));
     }
 
     /// Returns the summary of one or more runs of a scenario with different seeds, one sentence per
@@ -150,10 +146,7 @@ public final class OutcomeReport {
             addSentence(
                     String.join(" ", ineffective.stream().map(FaultResult::describeMiss).toList()));
         findUnobservedFault()
-                .ifPresent(fault ->
-                        addSentence(
-                                "The clients had stopped before the fault '%s', so no outage could be measured for it."
-                                        .formatted(fault)));
+                .ifPresent(fault -> addSentence(RunDoubts.unobservedFault(fault).text()));
     }
 
     private Optional<String> findUnobservedFault() {
@@ -399,9 +392,7 @@ public final class OutcomeReport {
                             .formatted(runs.size() > 1 ? "up to " : "", unreadKeys));
         boolean mayHideLoss =
                 measuredRuns.stream().anyMatch(run -> run.uncertainty().mayHideLoss());
-        if (mayHideLoss)
-            addSentence(
-                    "Unanswered attempts may hide lost writes on counters and registers. To count losses exactly, use kind = sets.");
+        if (mayHideLoss) addSentence(RunDoubts.UNANSWERED_ATTEMPTS.text());
         if (lossyRuns.isEmpty()) {
             if (unreadKeys == 0 && !mayHideLoss && memory().evictedOrLost() == 0)
                 addSentence("Nothing that was acknowledged was lost.");

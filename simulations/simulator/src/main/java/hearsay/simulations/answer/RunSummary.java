@@ -156,6 +156,7 @@ public record RunSummary(
                 !alarms.isEmpty()
                         || MetricId.SHARDS_DOWN.find(result.metrics()).orElse(0) > 0
                         || guarantees.stream().anyMatch(promise -> !promise.isSatisfied());
+        var uncertainty = Uncertainty.of(result, allOutages);
         return new RunSummary(
                 result.seed(),
                 guarantees,
@@ -173,13 +174,17 @@ public record RunSummary(
                 staleMaster,
                 emptyRestarts,
                 advice.suggestions(),
-                Verdict.of(result, hasProblems, outages.stream().anyMatch(Outage::isOngoing)),
+                Verdict.of(
+                        result,
+                        RunDoubts.of(result, uncertainty),
+                        hasProblems,
+                        outages.stream().anyMatch(Outage::isOngoing)),
                 result.unobservedFault(),
                 alarms,
                 // This metric is absent if all keys were readable.
                 (int) MetricId.UNREADABLE_KEYS.find(result.metrics()).orElse(0),
                 result.caveats(),
-                Uncertainty.of(result, allOutages),
+                uncertainty,
                 MemoryFindings.of(result),
                 result.load().map(LoadReport::summary));
     }

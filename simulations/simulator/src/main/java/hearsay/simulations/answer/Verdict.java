@@ -4,6 +4,8 @@ import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.Table;
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.StrictLevel;
 import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.scenario.FaultResult;
 import hearsay.simulations.scenario.OperationResult;
@@ -29,6 +31,9 @@ import java.util.stream.Stream;
 /// @param hasAllowedFailure whether something went wrong that no invariant forbids
 /// @param endsInOutage whether a shard still refused writes when the clients stopped
 /// @param limits the result of each limit; none in the verdict on one run among several
+/// @param doubts the warnings and assumptions
+/// @param rejected the doubts that fail the strict level `all`; none in the verdict on one run
+///   among several
 public record Verdict(
         List<InvariantResult> failures,
         Map<String, Long> held,
@@ -39,22 +44,30 @@ public record Verdict(
         boolean hasAllowedFailure,
         boolean endsInOutage,
         List<OperationResult> operations,
-        List<LimitResult> limits) {
+        List<LimitResult> limits,
+        List<Doubt> doubts,
+        List<Doubt> rejected) {
 
     public Verdict {
         // The journals of 6e5424234 and earlier lack these fields.
         operations = List.copyOf(Objects.requireNonNullElse(operations, List.of()));
         limits = List.copyOf(Objects.requireNonNullElse(limits, List.of()));
+        // Those of 8fc7ff73a also lack these.
+        doubts = List.copyOf(Objects.requireNonNullElse(doubts, List.of(RunDoubts.NOT_RECORDED)));
+        rejected = List.copyOf(Objects.requireNonNullElse(rejected, List.of()));
     }
 
     /// Judges a run by itself, with the limits of its scenario.
     public static Verdict of(RunResult result) {
-        RunSummary summary = RunSummary.of(result);
+        return of(result, RunSummary.of(result));
+    }
+
+    static Verdict of(RunResult result, RunSummary summary) {
         Verdict verdict = summary.verdict();
-        return verdict.with(
-                verdict.gaps,
-                checkLimits(
-                        result.scenario().criteria(), List.of(summary.toRow(result.metrics())), 1));
+        Criteria criteria = result.scenario().criteria();
+        List<RunRow> rows = List.of(summary.toRow(result.metrics()));
+        return verdict.with(verdict.gaps, checkLimits(criteria, rows, 1))
+                .judgeDoubts(RunDoubts.ofAll(List.of(verdict)), criteria);
     }
 
     /// Judges the runs of one scenario together.
@@ -68,7 +81,8 @@ public record Verdict(
                 new ArrayList<>(criteria.needsAllConclusive() ? gapsOf(runs) : all.gaps);
         if (runs.size() < plannedCount)
             gaps.add("Only %s of %s runs were made.".formatted(runs.size(), plannedCount));
-        return all.with(gaps, checkLimits(criteria, rows, plannedCount));
+        return all.with(gaps, checkLimits(criteria, rows, plannedCount))
+                .judgeDoubts(RunDoubts.ofAll(runs), criteria);
     }
 
     /// Combines variants of which each must pass.
@@ -104,6 +118,35 @@ public record Verdict(
                         .toList());
     }
 
+    private Verdict judgeDoubts(List<Doubt> ofAllRuns, Criteria criteria) {
+        List<Doubt> all = new ArrayList<>(doubts);
+        all.addAll(ofAllRuns);
+        limits.forEach(limit -> limit.doubt().ifPresent(all::add));
+        return withDoubts(all, criteria);
+    }
+
+    /// Adds doubts, and judges them. Below the level `all`, a warning can fail only its own limit.
+    public Verdict withDoubts(List<Doubt> further, Criteria criteria) {
+        Stream<Doubt> failing =
+                further.stream()
+                        .filter(doubt ->
+                                criteria.strict() == StrictLevel.ALL
+                                        && criteria.rejects(doubt.kind()));
+        return new Verdict(
+                failures,
+                held,
+                notExercised,
+                notObservable,
+                faults,
+                gaps,
+                hasAllowedFailure,
+                endsInOutage,
+                operations,
+                limits,
+                Stream.concat(doubts.stream(), further.stream()).distinct().toList(),
+                Stream.concat(rejected.stream(), failing).distinct().toList());
+    }
+
     private static List<LimitResult> checkLimits(
             Criteria criteria, List<RunRow> rows, int plannedCount) {
         var stated =
@@ -129,17 +172,20 @@ public record Verdict(
                 hasAllowedFailure,
                 endsInOutage,
                 operations,
-                newLimits);
+                newLimits,
+                doubts,
+                rejected);
     }
 
     /// Returns the verdict on work of which only the failures are known.
     public static Verdict of(List<InvariantResult> failures, List<String> gaps) {
         return new Verdict(
                 failures, Map.of(), List.of(), Map.of(), List.of(), gaps, false, false, List.of(),
-                List.of());
+                List.of(), List.of(), List.of());
     }
 
-    static Verdict of(RunResult run, boolean hasAllowedFailure, boolean endsInOutage) {
+    static Verdict of(
+            RunResult run, List<Doubt> doubts, boolean hasAllowedFailure, boolean endsInOutage) {
         List<InvariantResult> failures = new ArrayList<>();
         Map<String, Long> held = new LinkedHashMap<>();
         List<String> notExercised = new ArrayList<>();
@@ -165,6 +211,8 @@ public record Verdict(
                 hasAllowedFailure,
                 endsInOutage,
                 run.operations(),
+                List.of(),
+                doubts,
                 List.of());
     }
 
@@ -199,13 +247,15 @@ public record Verdict(
                 runs.stream().anyMatch(Verdict::endsInOutage),
                 OperationResult.merge(
                         runs.stream().flatMap(run -> run.operations.stream()).toList()),
-                List.of());
+                List.of(),
+                runs.stream().flatMap(run -> run.doubts.stream()).distinct().toList(),
+                runs.stream().flatMap(run -> run.rejected.stream()).distinct().toList());
     }
 
     public Outcome outcome() {
         if (!violated().isEmpty() || hasLimit(Outcome.VIOLATED)) return Outcome.VIOLATED;
         if (!gaps.isEmpty()) return Outcome.INCONCLUSIVE;
-        return failures.isEmpty() && !hasLimit(Outcome.UNDECIDED)
+        return failures.isEmpty() && rejected.isEmpty() && !hasLimit(Outcome.UNDECIDED)
                 ? Outcome.PASSED
                 : Outcome.UNDECIDED;
     }
@@ -215,7 +265,7 @@ public record Verdict(
     }
 
     /// Adds the limits to the sentences about the runs: first those that decide a bad outcome, and
-    /// last the others.
+    /// last the others. The rejected warnings move to the end, and get their names.
     public List<String> addLimitsTo(List<String> sentences) {
         List<String> first = new ArrayList<>();
         List<String> rest = new ArrayList<>(sentences);
@@ -224,7 +274,22 @@ public record Verdict(
             (decides ? first : rest).addAll(limit.sentences());
         }
         first.addAll(rest);
+        first.removeAll(rejected.stream().map(Doubt::text).toList());
+        first.addAll(describeRejected());
         return first;
+    }
+
+    /// Returns a sentence for each rejected warning, and one about how to accept them.
+    public List<String> describeRejected() {
+        if (rejected.isEmpty()) return List.of();
+        String advice =
+                "The strict level all fails on every warning. If one is intended, name it with --accept, or in the scenario: accept = %s."
+                        .formatted(rejectedNames());
+        return Stream.concat(rejected.stream().map(Doubt::describe), Stream.of(advice)).toList();
+    }
+
+    private List<String> rejectedNames() {
+        return rejected.stream().map(doubt -> doubt.kind().keyword()).distinct().toList();
     }
 
     public Optional<OperationResult> incompleteOperation() {
@@ -276,7 +341,10 @@ public record Verdict(
                 + incompleteOperation().map(operation -> "; " + operation.summary()).orElse("")
                 + countLimits(Outcome.VIOLATED, "EXCEEDED")
                 + countLimits(Outcome.UNDECIDED, "undecided")
-                + countLimits(Outcome.PASSED, "met");
+                + countLimits(Outcome.PASSED, "met")
+                + (rejected.isEmpty()
+                        ? ""
+                        : "; warnings not accepted: " + String.join(", ", rejectedNames()));
     }
 
     private String countLimits(Outcome outcome, String result) {
@@ -311,19 +379,23 @@ public record Verdict(
     }
 
     public JsonObject toJson() {
-        return new JsonObject()
-                .put("outcome", outcome().label())
-                .put("inconclusiveBecause", gaps)
-                .put("violated", violated())
-                .put("undecided", undecided())
-                .put("held", held)
-                .put("notExercised", notExercised)
-                .put("notObservable", notObservable)
-                .put("faults", faults.stream().map(Verdict::toJson).toList())
-                .put("allowedFailure", hasAllowedFailure)
-                .put("endsInOutage", endsInOutage)
-                .put("operations", operations.stream().map(OperationResult::toJson).toList())
-                .put("limits", limitsJson());
+        var json =
+                new JsonObject()
+                        .put("outcome", outcome().label())
+                        .put("inconclusiveBecause", gaps)
+                        .put("violated", violated())
+                        .put("undecided", undecided())
+                        .put("held", held)
+                        .put("notExercised", notExercised)
+                        .put("notObservable", notObservable)
+                        .put("faults", faults.stream().map(Verdict::toJson).toList())
+                        .put("allowedFailure", hasAllowedFailure)
+                        .put("endsInOutage", endsInOutage)
+                        .put(
+                                "operations",
+                                operations.stream().map(OperationResult::toJson).toList())
+                        .put("limits", limitsJson());
+        return rejected.isEmpty() ? json : json.put("unacceptedWarnings", rejectedNames());
     }
 
     public List<JsonObject> limitsJson() {

@@ -1,5 +1,7 @@
 package hearsay.simulations.limit;
 
+import hearsay.simulations.doubt.Doubt.Kind;
+import hearsay.simulations.doubt.StrictLevel;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.syntax.ScenarioSection;
 import hearsay.simulations.text.Typography;
@@ -10,18 +12,20 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The rules by which the runs of a scenario are judged together. They change no run.
 ///
 /// @param confidence with which the seeds must establish each limit; empty to judge only the runs
 ///   that were made
-/// @param isStrict whether a limit with a warning is undecided
+/// @param accepted the warnings that fail no strict level
 /// @param conclusive empty for the default of the caller
 public record Criteria(
         List<Limit> limits,
         OptionalDouble confidence,
-        boolean isStrict,
+        StrictLevel strict,
+        List<Kind> accepted,
         Optional<Conclusive> conclusive) {
 
     public static final Criteria NONE =
@@ -47,6 +51,47 @@ public record Criteria(
 
     public Criteria {
         limits = List.copyOf(limits);
+        accepted = accepted.stream().distinct().sorted().toList();
+    }
+
+    /// Creates criteria that accept no warning.
+    public Criteria(
+            List<Limit> limits,
+            OptionalDouble confidence,
+            boolean isStrict,
+            Optional<Conclusive> conclusive) {
+        this(
+                limits,
+                confidence,
+                isStrict ? StrictLevel.STRICT : StrictLevel.OFF,
+                List.of(),
+                conclusive);
+    }
+
+    /// Reads the top level of a scenario, and reports mistakes to its errors.
+    public static Criteria read(ScenarioSection root) {
+        return new Criteria(
+                readEach(root, "limits", Limit::parse),
+                root.read("confidence", OptionalDouble.empty(), Criteria::parseConfidence),
+                root.read("strict", StrictLevel.OFF, StrictLevel::parse),
+                readEach(root, "accept", Kind::parse),
+                root.read(
+                        "conclusive",
+                        Optional.empty(),
+                        text -> Optional.of(Conclusive.parse(text))));
+    }
+
+    private static <T> List<T> readEach(
+            ScenarioSection root, String key, Function<String, T> parser) {
+        List<T> values = new ArrayList<>();
+        for (String text : root.lines(key)) {
+            try {
+                values.add(parser.apply(text));
+            } catch (IllegalArgumentException e) {
+                root.errors().add(root.originOf(key), key + ": " + e.getMessage());
+            }
+        }
+        return values;
     }
 
     /// Parses `95%`, `95` or `0.95`.
@@ -68,27 +113,46 @@ public record Criteria(
         return new Criteria(
                 Stream.concat(limits.stream(), other.limits.stream()).distinct().toList(),
                 other.confidence.isPresent() ? other.confidence : confidence,
-                isStrict || other.isStrict,
+                strict.max(other.strict),
+                Stream.concat(accepted.stream(), other.accepted.stream()).toList(),
                 other.conclusive.or(() -> conclusive));
+    }
+
+    public Criteria atLeast(StrictLevel level) {
+        return new Criteria(limits, confidence, strict.max(level), accepted, conclusive);
+    }
+
+    /// Returns whether a doubt of this kind prevents a pass.
+    public boolean rejects(Kind kind) {
+        return strict.rejects(kind) && !accepted.contains(kind);
     }
 
     public boolean needsAllConclusive() {
         return conclusive.equals(Optional.of(Conclusive.ALL));
     }
 
-    /// Returns the options that are set, under the names that scenarios and commands use.
+    /// Returns the options that are set, as a scenario writes them.
     public SortedMap<String, String> options() {
+        SortedMap<String, String> options = singleValuedOptions();
+        if (!accepted.isEmpty())
+            options.put("accept", accepted.stream().map(Kind::keyword).toList().toString());
+        return options;
+    }
+
+    private SortedMap<String, String> singleValuedOptions() {
         SortedMap<String, String> options = new TreeMap<>();
         confidence.ifPresent(level -> options.put("confidence", Double.toString(level)));
         conclusive.ifPresent(runs -> options.put("conclusive", ScenarioSection.keyword(runs)));
-        if (isStrict) options.put("strict", "true");
+        if (strict != StrictLevel.OFF)
+            options.put("strict", strict == StrictLevel.ALL ? "all" : "true");
         return options;
     }
 
     public List<String> toArguments() {
         List<String> arguments = new ArrayList<>();
         limits.forEach(limit -> arguments.addAll(List.of("--limit", limit.text())));
-        options().forEach((name, value) -> arguments.add("--" + name + "=" + value));
+        accepted.forEach(kind -> arguments.add("--accept=" + kind.keyword()));
+        singleValuedOptions().forEach((name, value) -> arguments.add("--" + name + "=" + value));
         return arguments;
     }
 }

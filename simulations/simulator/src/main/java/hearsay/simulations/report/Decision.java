@@ -67,6 +67,8 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
                     : "All limits are met in every case.";
         if (met.isEmpty()) return "No setting is shown to meet all limits.";
         String choice = "All limits are met by: " + String.join("; ", met) + ".";
+        if (verdict.outcome() == Outcome.UNDECIDED && !verdict.rejected().isEmpty())
+            return "The sweep does not pass, because of its warnings. " + choice;
         return verdict.outcome() == Outcome.PASSED
                 ? choice
                 : "The sweep does not pass, because of the runs with other settings. " + choice;

@@ -8,10 +8,10 @@ import hearsay.simulations.answer.RecoveryFindings;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.fault.ScheduledFault;
-import hearsay.simulations.runner.Candidate;
 import hearsay.simulations.runner.Results;
 import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.runner.Variant;
@@ -33,34 +33,8 @@ import java.util.stream.IntStream;
 /// The sentences that a reader needs beside the table of a sweep.
 public record SweepFindings(Results results) {
 
-    /// Names the settings that the scenario cannot tell apart.
     public List<String> warnings() {
-        Map<List<Long>, List<String>> labelsByHashes = new LinkedHashMap<>();
-        for (Candidate point : results.candidates()) {
-            List<Long> hashes =
-                    point.cases().stream()
-                            .flatMap(each -> each.runs().stream())
-                            .map(SweepFindings::fingerprint)
-                            .filter(hash -> hash != 0)
-                            .toList();
-            if (!hashes.isEmpty() && results.first().variant().isInVirtualTime())
-                labelsByHashes
-                        .computeIfAbsent(hashes, unused -> new ArrayList<>())
-                        .add(point.label());
-        }
-        return labelsByHashes.values().stream()
-                .filter(labels -> labels.size() > 1)
-                .map(labels ->
-                        "Warning: %s give identical runs, so this experiment does not test their difference."
-                                .formatted(String.join(" and ", labels)))
-                .toList();
-    }
-
-    /// Memory below its limit does not change the history, but it is a result all the same.
-    private static long fingerprint(SeedResult run) {
-        double peak = MetricId.PEAK_MEMORY.find(run.metrics()).orElse(0);
-        double share = MetricId.PEAK_MEMORY_SHARE.find(run.metrics()).orElse(0);
-        return run.hash() ^ Double.doubleToLongBits(peak + share);
+        return results.doubts().stream().map(Doubt::text).toList();
     }
 
     /// Returns what went wrong apart from exceeded limits, and why limits are undecided or
@@ -80,7 +54,9 @@ public record SweepFindings(Results results) {
                             .computeIfAbsent(problem, unused -> new ArrayList<>())
                             .add(point.label()));
         }
-        return toLines(labelsByProblem);
+        List<String> lines = new ArrayList<>(toLines(labelsByProblem));
+        lines.addAll(results.verdict().describeRejected());
+        return lines;
     }
 
     static List<String> toLines(Map<String, List<String>> labelsBySentence) {

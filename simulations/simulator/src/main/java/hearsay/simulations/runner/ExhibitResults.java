@@ -1,6 +1,8 @@
 package hearsay.simulations.runner;
 
 import hearsay.simulations.answer.Outcome;
+import hearsay.simulations.doubt.Doubt.Kind;
+import hearsay.simulations.doubt.StrictLevel;
 import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.limit.Share;
 import hearsay.simulations.museum.BugSymptom;
@@ -48,8 +50,7 @@ public record ExhibitResults(BugSymptom symptom, VariantResults withBug, Variant
         if (!isShown || !withFix.verdict().violated().isEmpty()) return Outcome.VIOLATED;
         boolean needsProof =
                 criteria().confidence().isPresent()
-                        || criteria().isStrict()
-                        || Variant.isStrictMode();
+                        || criteria().atLeast(StrictLevel.requested()).rejects(Kind.FEW_SEEDS);
         return needsProof && !isSignificant() ? Outcome.UNDECIDED : Outcome.PASSED;
     }
 

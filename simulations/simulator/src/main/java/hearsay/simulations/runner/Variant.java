@@ -1,6 +1,6 @@
 package hearsay.simulations.runner;
 
-import hearsay.simulations.limit.Criteria;
+import hearsay.simulations.doubt.StrictLevel;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioRun;
@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// One scenario of an [Experiment], with its seeds and the place where they run.
 ///
@@ -29,22 +28,14 @@ public record Variant(
     public static Variant of(Scenario scenario, SeedRange seeds) {
         scenario.schedule().requireOneCase();
         scenario.world().requireApplicableRules();
-        boolean isStrict = !scenario.criteria().limits().isEmpty() && isStrictMode();
+        StrictLevel level = StrictLevel.requested();
+        boolean applies =
+                level == StrictLevel.ALL
+                        || (level == StrictLevel.STRICT && !scenario.criteria().limits().isEmpty());
         Scenario judged =
-                isStrict
-                        ? scenario.withCriteria(scenario.criteria().with(Criteria.STRICT))
-                        : scenario;
+                applies ? scenario.withCriteria(scenario.criteria().atLeast(level)) : scenario;
         var runner = new LocalSeedRunner(seed -> ScenarioRun.of(scenario, seed));
         return new Variant(Map.of(), judged, seeds, new Local(runner::runSeed));
-    }
-
-    /// As in the test kit, an unknown value switches the mode on, so that a typo cannot switch a
-    /// check off.
-    static boolean isStrictMode() {
-        return Stream.of(
-                        System.getProperty("hearsay.strict", ""),
-                        System.getenv().getOrDefault("HEARSAY_STRICT", ""))
-                .anyMatch(value -> !value.strip().matches("(?i)|0|false|no|off"));
     }
 
     public Variant withSettings(Map<String, String> newSettings) {

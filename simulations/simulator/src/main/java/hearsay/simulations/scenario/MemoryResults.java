@@ -4,6 +4,8 @@ import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.memory.MemoryModel;
 import hearsay.simulations.memory.MemoryPlan;
@@ -127,14 +129,17 @@ public final class MemoryResults {
     }
 
     /// Returns sentences about what the run has not shown, followed by the [#assumptions].
-    static List<String> caveats(WorldPlan world, MemoryReport memory) {
-        List<String> caveats = new ArrayList<>();
+    static List<Doubt> caveats(WorldPlan world, MemoryReport memory) {
+        List<Doubt> caveats = new ArrayList<>();
         if (world.limitsMemory() && !memory.hasForked() && memory.kills().isEmpty())
             caveats.add(
-                    "A run had no snapshot that took time, so it does not show the memory that a save or a full sync needs.");
+                    Kind.MISSED_PEAK.of(
+                            "A run had no snapshot that took time, so it does not show the memory that a save or a full sync needs."));
         if (!memory.rising().isEmpty())
-            caveats.add("A run ended while memory was still rising, so its peak would be higher.");
-        caveats.addAll(unlistedAssumptions(world));
+            caveats.add(
+                    Kind.MISSED_PEAK.of(
+                            "A run ended while memory was still rising, so its peak would be higher."));
+        caveats.addAll(Kind.ASSUMPTION.ofEach(unlistedAssumptions(world)));
         return caveats;
     }
 

@@ -1,6 +1,8 @@
 package hearsay.simulations.scenario;
 
 import hearsay.simulations.check.History;
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.nemesis.FaultScheduler;
 import hearsay.simulations.recovery.Backlog;
 import hearsay.simulations.recovery.LoadReport;
@@ -55,21 +57,26 @@ final class RecoveryWatch {
     }
 
     /// Returns a sentence for each way in which the scenario has spared the nodes.
-    static List<String> caveats(Scenario scenario, History history) {
-        List<String> caveats = new ArrayList<>();
+    static List<Doubt> caveats(Scenario scenario, History history) {
+        List<Doubt> caveats = new ArrayList<>();
         if (history.dropped().total() > 0)
             caveats.add(
-                    "Warning: the clients dropped operations when their queue was full, which helps a service to recover. If yours do not, set queue = none.");
+                    Kind.REDUCED_LOAD.of(
+                            "Warning: the clients dropped operations when their queue was full, which helps a service to recover. If yours do not, set queue = none."));
         if (scenario.workloads().stream()
                 .anyMatch(each -> each.hasIndependentArrivals() && each.retry().isEmpty()))
             caveats.add(
-                    "A workload without retry does not repeat an operation after its timeout. If your clients do, add retry.");
+                    Kind.REDUCED_LOAD.of(
+                            "A workload without retry does not repeat an operation after its timeout. If your clients do, add retry."));
         if (clientsOf(scenario) == Clients.INDEPENDENT
                 && !scenario.workloads().stream().allMatch(Workload::hasIndependentArrivals))
             caveats.add(
-                    "Warning: the clients of some workloads wait for each reply, so their part of the load falls when a node is slow.");
+                    Kind.REDUCED_LOAD.of(
+                            "Warning: the clients of some workloads wait for each reply, so their part of the load falls when a node is slow."));
         if (clientsOf(scenario) == Clients.INDEPENDENT)
-            describeUnlimitedNodes(scenario.world()).ifPresent(caveats::add);
+            describeUnlimitedNodes(scenario.world())
+                    .map(Kind.UNLIMITED_NODE::of)
+                    .ifPresent(caveats::add);
         return caveats;
     }
 

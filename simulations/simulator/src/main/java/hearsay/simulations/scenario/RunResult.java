@@ -6,6 +6,8 @@ import hearsay.simulations.check.History;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.RecordedMessage;
 import hearsay.simulations.fault.ScheduledFault;
@@ -21,6 +23,7 @@ import hearsay.simulations.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The result of running a [Scenario] with a seed.
 ///
@@ -35,7 +38,7 @@ import java.util.Optional;
 /// @param coverageGaps one sentence for each thing that the scenario requires and the run lacked;
 ///   if there is any, the run is inconclusive
 /// @param unobservedFault the first fault that came after the clients had stopped
-/// @param caveats one sentence for each way in which the run differed from real servers, or from
+/// @param doubts one sentence for each way in which the run differed from real servers, or from
 ///   what the scenario intended
 /// @param load empty in a world without a capacity
 public record RunResult(
@@ -53,7 +56,7 @@ public record RunResult(
         List<FaultResult> faultResults,
         List<String> coverageGaps,
         Optional<String> unobservedFault,
-        List<String> caveats,
+        List<Doubt> doubts,
         StepReport steps,
         ShardHistory shards,
         List<OperationResult> operations,
@@ -66,7 +69,7 @@ public record RunResult(
         injectedFaults = List.copyOf(injectedFaults);
         messages = List.copyOf(messages);
         coverageGaps = List.copyOf(coverageGaps);
-        caveats = List.copyOf(caveats);
+        doubts = List.copyOf(doubts);
     }
 
     static RunResult of(
@@ -111,17 +114,20 @@ public record RunResult(
                     gaps.addAll(rules.gaps());
                 });
         RunCoverageCheck.describeRejectedClientFaults(testbed).ifPresent(gaps::add);
-        List<String> caveats = new ArrayList<>(world.caveats());
-        describeBusyFailover(world, shards).ifPresent(caveats::add);
-        caveats.addAll(steps.warnings());
-        if (load.isPresent()) caveats.addAll(RecoveryWatch.caveats(scenario, history));
-        caveats.addAll(MemoryResults.caveats(scenario.world(), memory));
+        List<Doubt> doubts = new ArrayList<>(world.caveats());
+        describeBusyFailover(world, shards).map(Kind.BUSY_NODE::of).ifPresent(doubts::add);
+        doubts.addAll(Kind.WEAK_STEP.ofEach(steps.warnings()));
+        if (load.isPresent()) doubts.addAll(RecoveryWatch.caveats(scenario, history));
+        doubts.addAll(MemoryResults.caveats(scenario.world(), memory));
         if (!scenario.uncheckedInvariants().isEmpty())
-            caveats.add(
-                    "Not checked on real servers: "
-                            + String.join(", ", scenario.uncheckedInvariants())
-                            + ".");
-        if (gaps.isEmpty()) caveats.addAll(RunCoverageCheck.describeUnmatchedClientFaults(testbed));
+            doubts.add(
+                    Kind.ASSUMPTION.of(
+                            "Not checked on real servers: "
+                                    + String.join(", ", scenario.uncheckedInvariants())
+                                    + "."));
+        if (gaps.isEmpty())
+            doubts.addAll(
+                    Kind.NO_EFFECT.ofEach(RunCoverageCheck.describeUnmatchedClientFaults(testbed)));
         return new RunResult(
                 scenario,
                 seed,
@@ -145,7 +151,7 @@ public record RunResult(
                 faults.results(),
                 gaps,
                 coverage.findUnobservedFault(),
-                caveats,
+                doubts,
                 steps,
                 shards,
                 OperationResult.of(nemesis).stream().map(each -> each.withKillsOf(memory)).toList(),
@@ -170,6 +176,11 @@ public record RunResult(
         return Long.rotateLeft(hash, 21) ^ world.network().fingerprint();
     }
 
+    /// Returns the texts of the doubts.
+    public List<String> caveats() {
+        return doubts.stream().map(Doubt::text).toList();
+    }
+
     /// Returns the hash as sixteen hex digits.
     public String hashText() {
         return "%016x".formatted(hash);
@@ -179,10 +190,20 @@ public record RunResult(
     public RunResult excused() {
         List<InvariantResult> others =
                 verdicts.stream().filter(verdict -> !verdict.isFailure()).toList();
+        return with(others, List.of(), doubts);
+    }
+
+    public RunResult withDoubt(Doubt doubt) {
+        return with(
+                verdicts, coverageGaps, Stream.concat(doubts.stream(), Stream.of(doubt)).toList());
+    }
+
+    private RunResult with(
+            List<InvariantResult> newVerdicts, List<String> newGaps, List<Doubt> newDoubts) {
         return new RunResult(
                 scenario,
                 seed,
-                others,
+                newVerdicts,
                 metrics,
                 eventLog,
                 history,
@@ -192,9 +213,9 @@ public record RunResult(
                 messages,
                 beliefs,
                 faultResults,
-                List.of(),
+                newGaps,
                 unobservedFault,
-                caveats,
+                newDoubts,
                 steps,
                 shards,
                 operations,

@@ -1,14 +1,21 @@
 package hearsay.simulations.sim;
 
+import hearsay.simulations.doubt.Doubt.Kind;
+import hearsay.simulations.doubt.StrictLevel;
 import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.limit.Limit;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.story.BadStory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Stack;
 import java.util.function.Supplier;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /// The picocli mixin for the options by which runs are judged.
@@ -30,8 +37,19 @@ public final class CriteriaOptions {
 
     @Option(
             names = "--strict",
-            description = "A limit with a warning does not pass, as with HEARSAY_STRICT=true.")
-    private boolean isStrict;
+            arity = "0..1",
+            paramLabel = "true|all",
+            preprocessor = AttachedLevel.class,
+            description =
+                    "A limit with a warning does not pass. With --strict=all, no warning does. HEARSAY_STRICT takes the same levels.")
+    private String strict = "false";
+
+    @Option(
+            names = "--accept",
+            paramLabel = "WARNING",
+            description =
+                    "Lets the warnings of one name, such as no-effect, pass --strict; may be repeated.")
+    private List<String> accepted = new ArrayList<>();
 
     @Option(
             names = "--conclusive",
@@ -50,13 +68,31 @@ public final class CriteriaOptions {
                                 confidence
                                         .map(Criteria::parseConfidence)
                                         .orElse(OptionalDouble.empty())),
-                isStrict,
+                parse("--strict", () -> StrictLevel.parse(strict)),
+                parse("--accept", () -> accepted.stream().map(Kind::parse).toList()),
                 parse("--conclusive", () -> conclusive.map(Criteria.Conclusive::parse)));
     }
 
     /// Adds the options to the scenario, so that its saved copy is judged in the same way.
     public Scenario applyTo(Scenario scenario) {
-        return scenario.withCriteria(scenario.criteria().with(criteria()));
+        Criteria combined = scenario.criteria().with(criteria());
+        return scenario.withCriteria(
+                StrictLevel.requested() == StrictLevel.ALL
+                        ? combined.atLeast(StrictLevel.ALL)
+                        : combined);
+    }
+
+    /// Takes a level only after `=`, so that `--strict FILE` leaves the file to the command.
+    static final class AttachedLevel implements IParameterPreprocessor {
+        @Override
+        public boolean preprocess(
+                Stack<String> arguments,
+                CommandSpec command,
+                ArgSpec option,
+                Map<String, Object> info) {
+            if (!"=".equals(info.get("separator"))) arguments.push("true");
+            return false;
+        }
     }
 
     private static <T> T parse(String option, Supplier<T> parser) {

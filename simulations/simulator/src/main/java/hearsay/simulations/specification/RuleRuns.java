@@ -4,6 +4,8 @@ import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.check.InvariantResult;
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.limit.Limit;
 import hearsay.simulations.runner.LocalSeedRunner;
@@ -69,19 +71,17 @@ public final class RuleRuns {
         if (unmet.isPresent())
             return new SeedResult(seed, List.of(), List.of(), 0, 0, Optional.empty());
         try {
-            RunResult run = excuseUnusedRules(ScenarioRun.of(scenario, seed));
+            RunResult plain = excuseUnusedRules(ScenarioRun.of(scenario, seed));
+            RunResult run = server.doubt(server.label()).map(plain::withDoubt).orElse(plain);
             SeedResult summary = SeedResult.of(run);
             scenario.world().rules().map(summary::consultedRules).ifPresent(consultedRules::addAll);
             RuleResult result = RuleResult.of(run, summary.verdict(), server.releaseIn(scenario));
             counts.add(run, result.status());
-            for (String caveat : run.caveats())
+            for (String caveat : plain.caveats())
                 if (!run.steps().warnings().contains(caveat) && !isAboutRules(caveat))
                     caveats.add(caveat);
-            for (String invariant : summary.verdict().notObservable().keySet())
-                if (!scenario.uncheckedInvariants().contains(invariant))
-                    caveats.add(
-                            "The invariant %s could not be checked in every run."
-                                    .formatted(invariant));
+            for (Doubt doubt : summary.verdict().doubts())
+                if (doubt.kind() == Kind.UNCHECKED_INVARIANT) caveats.add(doubt.text());
             runs.put(
                     seed,
                     needsDiagram && seed == seeds.from() ? result.withDiagramOf(run) : result);

@@ -1,5 +1,6 @@
 package hearsay.simulations.specification;
 
+import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.story.BadStory;
 import java.io.File;
 import java.util.ArrayList;
@@ -17,7 +18,6 @@ record ServerColumn(String argument, TestedServer server, String label, boolean 
 
     private static final Pattern ARGUMENT =
             Pattern.compile("(?s)(?:([^=/]+)=)?(.*?)(?:@(\\d[^@/]*))?");
-    private static final String DEVELOPMENT_RELEASE = "255.255.255";
 
     /// Returns the columns, beginning with that of the baseline.
     ///
@@ -72,13 +72,6 @@ record ServerColumn(String argument, TestedServer server, String label, boolean 
     }
 
     Optional<String> warning() {
-        return server.program()
-                .filter(program -> program.release().number().equals(DEVELOPMENT_RELEASE))
-                .map(program ->
-                        "Warning: %s is a development build, so it counts as newer than every release. State the release that it is based on, as in %s@%s."
-                                .formatted(
-                                        label,
-                                        server.name(),
-                                        program.release().isValkey() ? "9.1.0" : "8.4.0"));
+        return server.doubt(label).map(Doubt::text);
     }
 }

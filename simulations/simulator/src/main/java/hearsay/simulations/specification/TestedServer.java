@@ -4,6 +4,8 @@ import hearsay.gossip.version.Release;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.binary.ServerProgram;
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.preload.PreloadedProgram;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.Scenario;
@@ -19,6 +21,8 @@ import java.util.Optional;
 /// @param version empty for a real server, and for the version that each test names
 public record TestedServer(
         String name, Optional<ServerProgram> program, Optional<ServerVersion> version) {
+
+    private static final String DEVELOPMENT_RELEASE = "255.255.255";
 
     private static final String VERSION_DIRECTIVE = "hearsay-version";
 
@@ -80,5 +84,17 @@ public record TestedServer(
                         ServerVersion.fromId(
                                 scenario.world().directives().getOrDefault(VERSION_DIRECTIVE, "")))
                 .orElse(ServerVersion.DEFAULT.withoutImprovements());
+    }
+
+    /// @param label the name under which the answer shows this server
+    Optional<Doubt> doubt(String label) {
+        return program.filter(build -> build.release().number().equals(DEVELOPMENT_RELEASE))
+                .map(build ->
+                        "Warning: %s is a development build, so it counts as newer than every release. State the release that it is based on, as in %s@%s."
+                                .formatted(
+                                        label,
+                                        name(),
+                                        build.release().isValkey() ? "9.1.0" : "8.4.0"))
+                .map(Kind.DEVELOPMENT_BUILD::of);
     }
 }

@@ -2,6 +2,8 @@ package hearsay.simulations.world;
 
 import hearsay.node.config.Directive;
 import hearsay.node.config.Directives;
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Doubt.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,21 +49,23 @@ public final class ModelledDirectives {
 
     /// Returns sentences about the directives that the model ignores, and those that the simulator
     /// adds.
-    public static List<String> caveats(WorldPlan plan) {
-        List<String> caveats = new ArrayList<>();
+    public static List<Doubt> caveats(WorldPlan plan) {
+        List<Doubt> caveats = new ArrayList<>();
         SortedSet<String> ignored = new TreeSet<>(plan.directives().keySet());
         plan.observedNodes()
                 .forEach(node -> ignored.addAll(node.overrides().directives().keySet()));
         ignored.removeIf(name -> !isIgnored(name, plan));
         if (!ignored.isEmpty())
             caveats.add(
-                    "The model ignores %s, so real servers may behave differently."
-                            .formatted(String.join(", ", ignored)));
+                    Kind.IGNORED_DIRECTIVE.of(
+                            "The model ignores %s, so real servers may behave differently."
+                                    .formatted(String.join(", ", ignored))));
         if (plan.isCluster()
                 && plan.platform().kubernetes().isPresent()
                 && !plan.directives().containsKey("cluster-announce-ip"))
             caveats.add(
-                    "The simulator added cluster-announce-ip with each pod's address, as most charts do.");
+                    Kind.ASSUMPTION.of(
+                            "The simulator added cluster-announce-ip with each pod's address, as most charts do."));
         return caveats;
     }
 

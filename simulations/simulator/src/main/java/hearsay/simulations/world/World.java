@@ -12,6 +12,8 @@ import hearsay.rules.ProtocolRules;
 import hearsay.sentinel.model.Milestone;
 import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.binary.ServerLaunch;
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.SentinelMilestoneEvent;
 import hearsay.simulations.eventlog.WorldEvent;
@@ -553,38 +555,45 @@ public final class World implements AutoCloseable {
     }
 
     /// Returns one sentence for each way in which this run has differed from real servers.
-    public List<String> caveats() {
-        var caveats = new ArrayList<String>();
+    public List<Doubt> caveats() {
+        var caveats = new ArrayList<Doubt>();
         if (plan.servers().hasRealServers())
             caveats.add(
-                    "The servers were "
-                            + String.join(" and ", plan.servers().describe())
-                            + plan.describeOwnServers()
-                            + ", in virtual time.");
-        if (plan.heartbeatMode() == HeartbeatMode.FAST) caveats.add(HeartbeatMode.FAST_NOTICE);
+                    Kind.ASSUMPTION.of(
+                            "The servers were "
+                                    + String.join(" and ", plan.servers().describe())
+                                    + plan.describeOwnServers()
+                                    + ", in virtual time."));
+        if (plan.heartbeatMode() == HeartbeatMode.FAST)
+            caveats.add(Kind.ASSUMPTION.of(HeartbeatMode.FAST_NOTICE));
         if (plan.heartbeatMode() == HeartbeatMode.FAST
                 && hosts.values().stream().anyMatch(host -> host.disk().wasSlowedDown()))
             caveats.add(
-                    "With fast heartbeats, a slow disk does not stall the saves of nodes.conf, as it does on real servers. Use heartbeats = exact.");
+                    Kind.MODEL_DIFFERENCE.of(
+                            "With fast heartbeats, a slow disk does not stall the saves of nodes.conf, as it does on real servers. Use heartbeats = exact."));
         plan.rules()
                 .ifPresent(rules ->
                         caveats.add(
-                                "Results with the rules %s do not describe a real server."
-                                        .formatted(rules)));
-        rulesMonitor.ifPresent(monitor -> caveats.addAll(monitor.caveats()));
+                                Kind.ASSUMPTION.of(
+                                        "Results with the rules %s do not describe a real server."
+                                                .formatted(rules))));
+        rulesMonitor.ifPresent(
+                monitor -> caveats.addAll(Kind.UNTESTED_RULE.ofEach(monitor.caveats())));
         var improvements = new TreeSet<String>();
         for (var host : hosts.values()) improvements.addAll(host.improvementNotices());
-        caveats.addAll(improvements);
+        caveats.addAll(Kind.MODEL_DIFFERENCE.ofEach(improvements));
         if (!plan.platform().isStandalone() && costLedger.cameCloseTo(plan.detectionTimeout()))
             caveats.add(
-                    "A round of a node's event loop took more than a third of the time after which it counts as failed. A heartbeat can wait for three rounds, so real servers may fail over where this run did not.");
+                    Kind.BUSY_NODE.of(
+                            "A round of a node's event loop took more than a third of the time after which it counts as failed. A heartbeat can wait for three rounds, so real servers may fail over where this run did not."));
         for (String name : unusedDurations())
             caveats.add(
-                    "The duration of '%s' had no effect in a run, because no node with that duration ran it."
-                            .formatted(name));
-        caveats.addAll(Login.caveats(plan));
+                    Kind.UNUSED_DURATION.of(
+                            "The duration of '%s' had no effect in a run, because no node with that duration ran it."
+                                    .formatted(name)));
+        caveats.addAll(Kind.ADDED_PASSWORD.ofEach(Login.caveats(plan)));
         caveats.addAll(ModelledDirectives.caveats(plan));
-        caveats.addAll(plan.platform().original().notes());
+        caveats.addAll(Kind.INEXACT_COPY.ofEach(plan.platform().original().notes()));
         return caveats;
     }
 

@@ -31,7 +31,7 @@ class ModelledDirectivesTest {
         List<String> unread = new ArrayList<>();
         for (var directive : Directives.ALL) {
             var role = ModelledDirectives.roleOf(directive);
-            List<String> caveats =
+            var caveats =
                     ModelledDirectives.caveats(
                             WorldPlan.DEFAULT.withDirective(directive.name(), "1"));
 

@@ -1,6 +1,8 @@
 package hearsay.simulations.virtual;
 
 import hearsay.simulations.binary.ServerProgram;
+import hearsay.simulations.doubt.Doubt.Kind;
+import hearsay.simulations.doubt.StrictLevel;
 import hearsay.simulations.hosting.Experiments.Argument;
 import hearsay.simulations.hosting.Experiments.Option;
 import hearsay.simulations.hosting.Experiments.Plan;
@@ -161,7 +163,10 @@ record PlannedExperiment(Plan plan) {
                 last(Option.CONFIDENCE)
                         .map(Criteria::parseConfidence)
                         .orElse(OptionalDouble.empty()),
-                last(Option.STRICT).isPresent(),
+                all(Option.STRICT).stream()
+                        .map(StrictLevel::parse)
+                        .reduce(StrictLevel.OFF, StrictLevel::max),
+                all(Option.ACCEPT).stream().map(Kind::parse).toList(),
                 last(Option.CONCLUSIVE).map(Criteria.Conclusive::parse));
     }
 
