@@ -223,7 +223,7 @@ public final class RealScenarioRun {
     private List<Doubt> doubtsOf(StepReport steps) {
         List<String> notes = scenario.world().platform().original().notes();
         return Stream.concat(
-                        notes.stream().map(Kind.INEXACT_COPY::of),
+                        notes.stream().map(Kind.ALTERED_INPUT::of),
                         steps.warnings().stream().map(Kind.WEAK_STEP::of))
                 .toList();
     }

@@ -35,7 +35,7 @@ public record Doubt(Kind kind, String text) {
         IGNORED_DIRECTIVE,
         ADDED_PASSWORD,
         MODEL_DIFFERENCE,
-        INEXACT_COPY,
+        ALTERED_INPUT,
         DEVELOPMENT_BUILD,
         EARLIER_RELEASE;
 

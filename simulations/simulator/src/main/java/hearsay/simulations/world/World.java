@@ -593,7 +593,7 @@ public final class World implements AutoCloseable {
                                     .formatted(name)));
         caveats.addAll(Kind.ADDED_PASSWORD.ofEach(Login.caveats(plan)));
         caveats.addAll(ModelledDirectives.caveats(plan));
-        caveats.addAll(Kind.INEXACT_COPY.ofEach(plan.platform().original().notes()));
+        caveats.addAll(Kind.ALTERED_INPUT.ofEach(plan.platform().original().notes()));
         return caveats;
     }
 
