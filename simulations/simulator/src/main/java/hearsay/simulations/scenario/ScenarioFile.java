@@ -14,7 +14,6 @@ import hearsay.simulations.check.Invariants;
 import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.limit.Criteria;
-import hearsay.simulations.limit.Limit;
 import hearsay.simulations.step.Step;
 import hearsay.simulations.story.BadStory;
 import hearsay.simulations.syntax.HoconReader;
@@ -30,7 +29,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -167,7 +165,7 @@ public final class ScenarioFile {
                 readInvariants(invariantSection, required, world, workloads, programs, commandLog);
         if (!steps.isEmpty())
             invariants.removeIf(name -> Invariants.needsSettling(name) && !required.contains(name));
-        Criteria criteria = readCriteria(root);
+        Criteria criteria = Criteria.read(root);
         Schedule schedule = Schedule.read(root, each);
         ScenarioSection fix = root.section("fix");
         String fixDescription = root.has("fix") ? fix.required("about", "", String::strip) : "";
@@ -213,25 +211,6 @@ public final class ScenarioFile {
         options.fileCheck().accept(nodes);
         places.ifPresent(options.fileCheck());
         return ClusterReader.load().read(nodes, places, firstPort);
-    }
-
-    private Criteria readCriteria(ScenarioSection root) {
-        List<Limit> limits = new ArrayList<>();
-        for (String text : root.lines("limits")) {
-            try {
-                limits.add(Limit.parse(text));
-            } catch (IllegalArgumentException e) {
-                errors.add(root.originOf("limits"), "limits: " + e.getMessage());
-            }
-        }
-        return new Criteria(
-                limits,
-                root.read("confidence", OptionalDouble.empty(), Criteria::parseConfidence),
-                root.flag("strict", false),
-                root.read(
-                        "conclusive",
-                        Optional.empty(),
-                        text -> Optional.of(Criteria.Conclusive.parse(text))));
     }
 
     private static Duration defaultSettleTime(WorldPlan world) {

@@ -246,7 +246,9 @@ public final class ReplayCommand implements Callable<Integer> {
                 verdict.hasAllowedFailure(),
                 verdict.endsInOutage(),
                 verdict.operations(),
-                verdict.limits().stream().filter(limit -> !limits.contains(limit)).toList());
+                verdict.limits().stream().filter(limit -> !limits.contains(limit)).toList(),
+                verdict.doubts(),
+                verdict.rejected());
     }
 
     private void print(RunResult result, Verdict verdict) {
