@@ -207,10 +207,10 @@ public final class ScenarioFile {
         return complete.withFix(new Fix(fixDescription, fixSettings, fixed));
     }
 
-    private ClusterReader.Model readCluster(Path nodes, Optional<Path> places, int firstPort) {
+    private ClusterReader.Model readCluster(Path nodes, Optional<Path> places, int firstPort, ScenarioTargets targets) {
         options.fileCheck().accept(nodes);
         places.ifPresent(options.fileCheck());
-        return ClusterReader.load().read(nodes, places, firstPort);
+        return ClusterReader.load().read(nodes, places, firstPort, targets);
     }
 
     private static Duration defaultSettleTime(WorldPlan world) {
