@@ -207,7 +207,8 @@ public final class ScenarioFile {
         return complete.withFix(new Fix(fixDescription, fixSettings, fixed));
     }
 
-    private ClusterReader.Model readCluster(Path nodes, Optional<Path> places, int firstPort, ScenarioTargets targets) {
+    private ClusterReader.Model readCluster(
+            Path nodes, Optional<Path> places, int firstPort, ScenarioTargets targets) {
         options.fileCheck().accept(nodes);
         places.ifPresent(options.fileCheck());
         return ClusterReader.load().read(nodes, places, firstPort, targets);
