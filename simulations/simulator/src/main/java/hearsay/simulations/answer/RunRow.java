@@ -1,5 +1,6 @@
 package hearsay.simulations.answer;
 
+import hearsay.simulations.check.Reading;
 import hearsay.simulations.answer.Uncertainty.FailoverState;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.StandardMetrics;
@@ -21,7 +22,8 @@ public record RunRow(
         Map<String, Double> values,
         Uncertainty uncertainty,
         Optional<OperationResult> incomplete,
-        Optional<RecoverySummary> recovery) {
+        Optional<RecoverySummary> recovery,
+        Map<String, Reading> readings) {
 
     /// The share of operations that may fail before a latency says nothing about them, in percent.
     private static final Map<MetricId, Double> LATENCY_TAILS =
@@ -39,7 +41,7 @@ public record RunRow(
             Map<String, Double> values,
             Uncertainty uncertainty,
             Optional<OperationResult> incomplete) {
-        this(seed, outcome, values, uncertainty, incomplete, Optional.empty());
+        this(seed, outcome, values, uncertainty, incomplete, Optional.empty(), Map.of());
     }
 
     public boolean staysDown() {
@@ -48,6 +50,8 @@ public record RunRow(
 
     /// Returns false for the time of a failover that the run did not need.
     public boolean needs(MetricId metric) {
+        Reading reading = readings.get(metric.name());
+        if (reading != null) return outcome == Outcome.INCONCLUSIVE || reading.needed();
         return outcome == Outcome.INCONCLUSIVE
                 || !isFailoverTime(metric)
                 || uncertainty.failover() != FailoverState.NOT_NEEDED;
@@ -56,6 +60,8 @@ public record RunRow(
     /// Returns NaN if the run has not measured the metric, as when it is inconclusive.
     public double valueOf(MetricId metric) {
         if (outcome == Outcome.INCONCLUSIVE || values.isEmpty()) return Double.NaN;
+        Reading reading = readings.get(metric.name());
+        if (reading != null) return reading.value();
         if (isFailoverTime(metric) && uncertainty.failover() != FailoverState.MEASURED)
             return uncertainty.failover() == FailoverState.NEVER
                     ? Double.POSITIVE_INFINITY
@@ -79,6 +85,8 @@ public record RunRow(
 
     /// Returns the highest value that the run cannot rule out.
     double highestOf(MetricId metric) {
+        Reading reading = readings.get(metric.name());
+        if (reading != null) return reading.high();
         double value = needs(metric) ? valueOf(metric) : 0;
         if (isFailoverTime(metric)) return Math.max(value, uncertainty.unreplacedMillis());
         if (metric.equals(MetricId.OUTAGE))
@@ -99,6 +107,8 @@ public record RunRow(
 
     /// Explains why [#highestOf] is above the measured value.
     String describeDoubt(MetricId metric) {
+        Reading reading = readings.get(metric.name());
+        if (reading != null) return reading.why();
         if (metric.equals(MetricId.PEAK_BACKLOG)) return "the load ended before the backlog did";
         if (isMemoryPeak(metric))
             return isPeakCutOff()

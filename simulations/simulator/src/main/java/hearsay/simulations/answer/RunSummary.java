@@ -1,5 +1,6 @@
 package hearsay.simulations.answer;
 
+import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.recovery.LoadReport;
@@ -92,7 +93,11 @@ public record RunSummary(
 
     public RunRow toRow(List<Metric> metrics) {
         Map<String, Double> values = new LinkedHashMap<>();
-        metrics.forEach(metric -> values.put(metric.name(), metric.value()));
+        Map<String, Reading> readings = new LinkedHashMap<>();
+        for (Metric metric : metrics) {
+            if (metric.wasSeen()) values.put(metric.name(), metric.value());
+            metric.range().ifPresent(reading -> readings.put(metric.name(), reading));
+        }
         // Clients that had stopped before a fault have not measured it.
         if (unobservedFault.isPresent()) {
             values.remove(MetricId.OUTAGE.name());
@@ -113,7 +118,8 @@ public record RunSummary(
                 values,
                 uncertainty,
                 verdict.incompleteOperation(),
-                recovery);
+                recovery,
+                readings);
     }
 
     public static RunSummary of(RunResult result) {

@@ -1,15 +1,30 @@
 package hearsay.simulations.check;
 
 import java.util.Locale;
+import java.util.Optional;
 
 /// The value of a metric in one run. [MetricId] creates and finds them.
 ///
 /// @param name the quantity, such as "lost acknowledged writes"
 /// @param unit "" for a count, otherwise "ms", "s", "MB" or "%"
-public record Metric(String name, double value, String unit) {
+/// @param range empty if the value is exact
+public record Metric(String name, double value, String unit, Optional<Reading> range) {
+
+    public Metric(String name, double value, String unit) {
+        this(name, value, unit, Optional.empty());
+    }
 
     public static Metric count(String name, long value) {
         return new Metric(name, value, "");
+    }
+
+    public Reading reading() {
+        return range.orElseGet(() -> Reading.exact(value));
+    }
+
+    /// Returns whether the run has seen a number that can be printed.
+    public boolean wasSeen() {
+        return !Double.isNaN(value);
     }
 
     public MetricId id() {

@@ -3,6 +3,7 @@ package hearsay.simulations.check;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 
 /// Identifies a quantity that runs measure. Code refers to a metric by one of these constants, and
@@ -160,10 +161,23 @@ public record MetricId(String name, String unit) {
         return new Metric(name, value, unit);
     }
 
+    public Metric of(Reading reading) {
+        return new Metric(name, reading.seen(), unit, Optional.of(reading));
+    }
+
+    /// Returns this metric's reading among the metrics of a run.
+    public Reading read(Collection<Metric> metrics) {
+        return metrics.stream()
+                .filter(metric -> metric.name().equals(name))
+                .map(Metric::reading)
+                .findFirst()
+                .orElseGet(Reading::unmeasured);
+    }
+
     /// Returns this metric's value among the metrics of a run, or empty if the run has none.
     public OptionalDouble find(Collection<Metric> metrics) {
         return metrics.stream()
-                .filter(metric -> metric.id().equals(this))
+                .filter(metric -> metric.id().equals(this) && metric.wasSeen())
                 .mapToDouble(Metric::value)
                 .findFirst();
     }

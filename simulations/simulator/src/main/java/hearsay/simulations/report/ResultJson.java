@@ -117,7 +117,7 @@ public final class ResultJson {
         for (Metric metric : metrics) {
             String name =
                     metric.unit().isEmpty() ? metric.name() : metric.name() + " " + metric.unit();
-            json.put(name, metric.value());
+            if (metric.wasSeen()) json.put(name, metric.value());
         }
         return json;
     }
