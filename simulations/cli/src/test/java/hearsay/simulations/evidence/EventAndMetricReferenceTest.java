@@ -42,7 +42,7 @@ class EventAndMetricReferenceTest {
     }
 
     private static String unitOf(String metric) {
-        String unit = StandardMetrics.parse(metric).orElseThrow().unit();
+        String unit = StandardMetrics.parse(metric).orElseThrow().unit().symbol();
         return unit.isEmpty() ? "count" : unit;
     }
 

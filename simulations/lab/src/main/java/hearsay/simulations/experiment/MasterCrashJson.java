@@ -2,6 +2,7 @@ package hearsay.simulations.experiment;
 
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Operation;
+import hearsay.simulations.check.Unit;
 import hearsay.simulations.realtime.RealRunOutcome;
 import hearsay.simulations.realtime.Recovery;
 import hearsay.simulations.statistics.Sample;
@@ -21,7 +22,7 @@ final class MasterCrashJson {
 
         /// Creates a field for a metric. Times are converted to seconds.
         static Field of(String name, MetricId metric) {
-            double divisor = metric.unit().equals("ms") ? 1000 : 1;
+            double divisor = metric.unit() == Unit.MILLIS ? 1000 : 1;
             return new Field(
                     name,
                     outcome ->

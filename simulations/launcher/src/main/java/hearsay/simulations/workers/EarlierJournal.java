@@ -155,6 +155,7 @@ public final class EarlierJournal {
                         && outcome.metrics.equals(
                                 result.metrics().stream()
                                         .filter(metric -> !MetricId.REDIRECTS.contains(metric.id()))
+                                        .filter(Metric::wasSeen)
                                         .map(Metric::value)
                                         .toList());
         if (outcome.failedInvariants.equals(invariants)

@@ -249,7 +249,8 @@ public final class ScenarioExperiment {
                                 ? "inconclusive"
                                 : verdict.counts());
         for (Metric metric : result.metrics())
-            if (PER_RUN_METRICS.contains(metric.id())) line.append("; ").append(metric);
+            if (metric.wasSeen() && PER_RUN_METRICS.contains(metric.id()))
+                line.append("; ").append(metric);
         return line.toString();
     }
 

@@ -194,7 +194,7 @@ public final class WorldComparison {
         for (MetricId metric : commonMetrics()) {
             var entry = new LinkedHashMap<String, Object>();
             entry.put("figure", metric.name());
-            entry.put("unit", metric.unit());
+            entry.put("unit", metric.unit().symbol());
             for (WorldMetrics world : worlds) entry.put(world.world(), toJson(metric, world));
             metrics.add(entry);
         }

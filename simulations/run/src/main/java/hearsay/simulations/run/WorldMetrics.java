@@ -19,7 +19,12 @@ public record WorldMetrics(String world, List<List<Metric>> runs) {
 
     /// Returns the metrics that any run reports, in order of first appearance.
     List<MetricId> ids() {
-        return runs.stream().flatMap(List::stream).map(Metric::id).distinct().toList();
+        return runs.stream()
+                .flatMap(List::stream)
+                .filter(Metric::wasSeen)
+                .map(Metric::id)
+                .distinct()
+                .toList();
     }
 
     /// Returns a metric's values from all runs that report it, in run order.

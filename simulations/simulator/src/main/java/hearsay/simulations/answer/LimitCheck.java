@@ -1,14 +1,13 @@
 package hearsay.simulations.answer;
 
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Unit;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.limit.Limit;
 import hearsay.simulations.limit.Share;
 import hearsay.simulations.statistics.Sample;
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -216,7 +215,7 @@ final class LimitCheck {
                         new LimitResult.Evidence(
                                 value, format(value), beyond, maxShare, confidence));
         details.add(limit.aggregate().name() + ": " + format(value));
-        if (limit.text().startsWith("all ") && !limit.metric().unit().isEmpty())
+        if (limit.text().startsWith("all ") && limit.metric().unit() != Unit.COUNT)
             details.add("all means the sum, and worst every run");
         if (!limit.appliesToEachRun()) return;
         String count = "%s of %s runs %s it".formatted(beyond.count(), beyond.runCount(), verb());
@@ -241,18 +240,7 @@ final class LimitCheck {
                 : "exceed";
     }
 
-    /// Uses as many digits as it takes to show on which side of the bound the value is.
     private String format(double value) {
-        if (Double.isInfinite(value)) return "never";
-        String unit = limit.metric().unit();
-        var exact = BigDecimal.valueOf(value);
-        int digits = unit.equals("ms") ? 3 : Math.max(5, exact.precision() - exact.scale());
-        BigDecimal rounded;
-        do rounded = exact.round(new MathContext(digits++));
-        while (Math.signum(rounded.doubleValue() - limit.bound().limit())
-                != Math.signum(value - limit.bound().limit()));
-        if (unit.equals("ms") && value >= 1000)
-            return rounded.movePointLeft(3).stripTrailingZeros().toPlainString() + " s";
-        return (rounded.stripTrailingZeros().toPlainString() + " " + unit).strip();
+        return limit.metric().unit().formatAgainst(value, limit.bound().limit());
     }
 }

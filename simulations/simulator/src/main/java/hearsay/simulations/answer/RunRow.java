@@ -1,8 +1,8 @@
 package hearsay.simulations.answer;
 
-import hearsay.simulations.check.Reading;
 import hearsay.simulations.answer.Uncertainty.FailoverState;
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.StandardMetrics;
 import hearsay.simulations.memory.MemoryModel;
 import hearsay.simulations.recovery.RecoverySummary;

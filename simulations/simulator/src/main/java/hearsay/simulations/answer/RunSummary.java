@@ -1,8 +1,8 @@
 package hearsay.simulations.answer;
 
-import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Reading;
 import hearsay.simulations.recovery.LoadReport;
 import hearsay.simulations.recovery.RecoverySummary;
 import hearsay.simulations.scenario.FailoverTimeline;

@@ -6,7 +6,8 @@ import java.util.Optional;
 /// The value of a metric in one run. [MetricId] creates and finds them.
 ///
 /// @param name the quantity, such as "lost acknowledged writes"
-/// @param unit "" for a count, otherwise "ms", "s", "MB" or "%"
+/// @param value the number that was seen, for output; bounds are compared with [#reading()]
+/// @param unit the symbol of its [Unit]
 /// @param range empty if the value is exact
 public record Metric(String name, double value, String unit, Optional<Reading> range) {
 
@@ -28,7 +29,7 @@ public record Metric(String name, double value, String unit, Optional<Reading> r
     }
 
     public MetricId id() {
-        return new MetricId(name, unit);
+        return MetricId.named(name, Unit.ofSymbol(unit));
     }
 
     @Override

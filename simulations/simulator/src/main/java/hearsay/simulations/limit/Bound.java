@@ -1,8 +1,10 @@
 package hearsay.simulations.limit;
 
-import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Unit;
 import hearsay.simulations.text.Typography;
 import java.util.Locale;
+import java.util.OptionalDouble;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -10,8 +12,9 @@ import java.util.regex.Pattern;
 ///
 /// @param metric the metric's name, after the prefix of an [Aggregate]
 /// @param comparison `>`, `<`, `>=`, `<=` or `=`
-/// @param unit `ms` for any duration, `MB` for any size, `%`, or "" if the limit has none
-public record Bound(String metric, String comparison, double limit, String unit) {
+/// @param number the limit as it was written, without its suffix
+/// @param limit in the unit that the suffix suggests, until [#on] names the metric
+public record Bound(String metric, String comparison, String number, String suffix, double limit) {
 
     private static final Pattern SYNTAX =
             Pattern.compile(
@@ -31,23 +34,33 @@ public record Bound(String metric, String comparison, double limit, String unit)
             throw new IllegalArgumentException(
                     "'%s' is not a comparison; expected a metric and a bound, as in 'failover < 5000'"
                             .formatted(text));
-        String unit = matcher.group(4).toLowerCase(Locale.ROOT);
-        if (unit.matches("[kmg](b|ib?)")) {
-            int exponent = 10 * ("kmg".indexOf(unit.charAt(0)) - 1);
-            double megabytes = Math.scalb(Double.parseDouble(matcher.group(3)), exponent);
-            return new Bound(matcher.group(1), matcher.group(2), megabytes, "MB");
-        }
-        return unit.matches("%?")
-                ? new Bound(
+        String number = matcher.group(3);
+        String suffix = matcher.group(4).toLowerCase(Locale.ROOT);
+        for (Unit unit : Unit.values())
+            if (unit.parse(number, suffix).isPresent())
+                return new Bound(
                         matcher.group(1),
                         matcher.group(2),
-                        Double.parseDouble(matcher.group(3)),
-                        unit)
-                : new Bound(
-                        matcher.group(1),
-                        matcher.group(2),
-                        Quantities.parseDuration(matcher.group(3) + unit).toNanos() / 1e6,
-                        "ms");
+                        number,
+                        suffix,
+                        unit.parse(number, suffix).getAsDouble());
+        throw new IllegalArgumentException(
+                "'%s' is not a duration, a size or a percentage; expected an amount such as 5s, 4gb or 99%%"
+                        .formatted(number + matcher.group(4)));
+    }
+
+    /// Reads the limit in the unit of a metric, which decides what `0.9` or `5m` means.
+    ///
+    /// @throws IllegalArgumentException if it has another unit
+    public Bound on(MetricId id) {
+        // No share is above the whole, so "> 1" can only mean 1 %.
+        boolean isAboveOne = id.unit() == Unit.SHARE && comparison.equals(">") && limit == 1;
+        OptionalDouble value = (isAboveOne ? Unit.PERCENT : id.unit()).parse(number, suffix);
+        if (value.isEmpty())
+            throw new IllegalArgumentException(
+                    "'%s %s %s%s' has the wrong unit for %s"
+                            .formatted(metric, comparison, number, suffix, id.title()));
+        return new Bound(metric, comparison, number, suffix, value.getAsDouble());
     }
 
     public boolean holds(double value) {

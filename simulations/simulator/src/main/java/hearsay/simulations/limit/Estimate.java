@@ -1,6 +1,7 @@
 package hearsay.simulations.limit;
 
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Unit;
 import hearsay.simulations.statistics.MedianConfidenceInterval;
 import hearsay.simulations.statistics.Sample;
 import java.util.stream.DoubleStream;
@@ -16,7 +17,7 @@ public record Estimate(double value, double low, double high) {
     /// Times have a median, which a run that never recovers does not make infinite. Counts have a
     /// mean, because rare events must not vanish.
     public static boolean isMedian(MetricId metric) {
-        return metric.unit().equals("ms");
+        return metric.unit() == Unit.MILLIS;
     }
 
     public static Estimate of(MetricId metric, double[] values) {

@@ -1,6 +1,7 @@
 package hearsay.simulations.limit;
 
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Unit;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -37,7 +38,9 @@ public record Limit(String text, Aggregate aggregate, MetricId metric, Bound bou
 
     /// Returns whether the bound says anything about one run. That of a sum of counts does not.
     public boolean appliesToEachRun() {
-        return !aggregate.equals(Aggregate.SUM) || !metric.unit().isEmpty() || bound.limit() == 0;
+        return !aggregate.equals(Aggregate.SUM)
+                || metric.unit() != Unit.COUNT
+                || bound.limit() == 0;
     }
 
     /// Returns why meeting this limit may mean less than its author thinks.

@@ -3,7 +3,6 @@ package hearsay.simulations.limit;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.StandardMetrics;
 import hearsay.simulations.syntax.SpellingSuggester;
-import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -88,27 +87,7 @@ public final class LimitSyntax {
     }
 
     private static Limit create(String text, String statistic, MetricId metric, Bound bound) {
-        if (!bound.unit().isEmpty() && !bound.unit().equals(metric.unit()))
-            throw new IllegalArgumentException(
-                    "'%s' has the wrong unit for %s".formatted(text, metric.title()));
-        if (metric.equals(MetricId.PEAK_MEMORY)
-                && bound.unit().isEmpty()
-                && bound.limit() >= 1_000_000)
-            throw new IllegalArgumentException(
-                    "'%s' counts megabytes, not bytes; expected a unit, as in 4gb".formatted(text));
-        boolean isFraction =
-                metric.equals(MetricId.AVAILABILITY)
-                        && bound.unit().isEmpty()
-                        && bound.limit() <= 1;
-        double limit =
-                isFraction
-                        ? BigDecimal.valueOf(bound.limit()).movePointRight(2).doubleValue()
-                        : bound.limit();
-        return new Limit(
-                text.strip(),
-                aggregateOf(statistic, metric),
-                metric,
-                new Bound(metric.name(), bound.comparison(), limit, metric.unit()));
+        return new Limit(text.strip(), aggregateOf(statistic, metric), metric, bound.on(metric));
     }
 
     private static Aggregate aggregateOf(String statistic, MetricId metric) {

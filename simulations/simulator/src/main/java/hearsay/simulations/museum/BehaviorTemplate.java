@@ -4,6 +4,7 @@ import hearsay.simulations.answer.RunSummary;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.StandardMetrics;
+import hearsay.simulations.check.Unit;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.text.Durations;
 import java.util.List;
@@ -38,7 +39,7 @@ public final class BehaviorTemplate {
     private static String format(MetricId id, RunResult result) {
         OptionalDouble value = value(id, result.metrics(), RunSummary.of(result));
         if (value.isEmpty()) return "(not measured)";
-        return id.unit().equals("ms")
+        return id.unit() == Unit.MILLIS
                 ? Durations.formatMillis(value.getAsDouble())
                 : String.format(Locale.ROOT, "%,.0f", value.getAsDouble());
     }

@@ -167,7 +167,8 @@ public final class ManyRunsData implements PageData {
         var byName = new LinkedHashMap<String, Metric>();
         for (World world : worlds)
             for (Run run : world.runs())
-                for (Metric metric : run.metrics()) byName.putIfAbsent(metric.name(), metric);
+                for (Metric metric : run.metrics())
+                    if (metric.wasSeen()) byName.putIfAbsent(metric.name(), metric);
         return new ArrayList<>(byName.values());
     }
 
@@ -178,6 +179,7 @@ public final class ManyRunsData implements PageData {
         for (Run run : world.runs()) {
             var metric =
                     run.metrics().stream()
+                            .filter(Metric::wasSeen)
                             .filter(runLabel -> runLabel.name().equals(name))
                             .findFirst();
             numbers.add(metric.map(byName -> round(byName.value())).orElse(null));

@@ -106,7 +106,9 @@ public final class RunData implements PageData {
                 .put("begin", millis(startNanos))
                 .put("end", millis(result.nanos()))
                 .putAll(historyJson(startNanos))
-                .put("figures", result.metrics().stream().map(this::json).toList())
+                .put(
+                        "figures",
+                        result.metrics().stream().filter(Metric::wasSeen).map(this::json).toList())
                 .put("laws", result.verdicts().stream().map(this::json).toList())
                 .putAll(extraMembers)
                 .toString();

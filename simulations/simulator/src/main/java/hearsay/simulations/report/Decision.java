@@ -313,6 +313,6 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
                 ? Optional.empty()
                 : Optional.of(
                         "no limit covers the %s; at worst: %s."
-                                .formatted(metric.name(), MetricFormat.of(worst, metric)));
+                                .formatted(metric.name(), metric.unit().format(worst)));
     }
 }

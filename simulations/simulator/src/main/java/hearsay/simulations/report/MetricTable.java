@@ -50,9 +50,10 @@ public final class MetricTable {
                         .toList();
         for (SeedResult summary : summaries)
             for (Metric metric : summary.metrics())
-                distributions
-                        .computeIfAbsent(metric.id(), id -> new Distribution())
-                        .add(metric.value(), summary.seed());
+                if (metric.wasSeen())
+                    distributions
+                            .computeIfAbsent(metric.id(), id -> new Distribution())
+                            .add(metric.value(), summary.seed());
         summaries.forEach(this::addCollapse);
     }
 

@@ -48,7 +48,7 @@ record PointEstimate(MetricId metric, VariantResults point, Optional<VariantResu
         boolean isNeverNeeded = !point.runs().isEmpty() && point.neededValuesOf(metric).length == 0;
         return List.of(
                 point.label(),
-                estimate.map(each -> MetricFormat.of(each.value(), metric))
+                estimate.map(each -> metric.unit().format(each.value()))
                         .orElse(isNeverNeeded ? "not needed" : "not measured"),
                 estimate.map(this::describeInterval).orElse(""),
                 point.runs().isEmpty() || isNeverNeeded
@@ -75,10 +75,13 @@ record PointEstimate(MetricId metric, VariantResults point, Optional<VariantResu
         if (estimate.low() == Double.NEGATIVE_INFINITY) return "needs 6 seeds";
         if (estimate.low() == estimate.high() && !Estimate.isMedian(metric))
             return "all runs equal";
-        double high = metric.unit().equals("%") ? Math.min(100, estimate.high()) : estimate.high();
-        return MetricFormat.of(Math.max(0, estimate.low()), metric)
+        double high =
+                metric.unit().symbol().equals("%")
+                        ? Math.min(100, estimate.high())
+                        : estimate.high();
+        return metric.unit().format(Math.max(0, estimate.low()))
                 + " to "
-                + MetricFormat.of(high, metric);
+                + metric.unit().format(high);
     }
 
     private String describeChange(VariantResults other) {
@@ -97,7 +100,7 @@ record PointEstimate(MetricId metric, VariantResults point, Optional<VariantResu
         if (!change.excludesZero()) return "no difference shown from " + other.label();
         String size =
                 Double.isFinite(change.value())
-                        ? MetricFormat.of(Math.abs(change.value()), metric) + " "
+                        ? metric.unit().format(Math.abs(change.value())) + " "
                         : "";
         return size + (change.low() > 0 ? "more than " : "less than ") + other.label();
     }

@@ -48,6 +48,7 @@ public final class ResultFormatter {
         var selection =
                 MetricSelection.of(
                         result.metrics().stream()
+                                .filter(Metric::wasSeen)
                                 .filter(metric -> showAll || metric.value() != 0)
                                 .map(Metric::id)
                                 .toList(),
@@ -74,6 +75,7 @@ public final class ResultFormatter {
         var table = new Table("metric", firstHeading, secondHeading, "");
         var ids =
                 Stream.concat(first.metrics().stream(), second.metrics().stream())
+                        .filter(Metric::wasSeen)
                         .map(Metric::id)
                         .distinct()
                         .filter(id ->

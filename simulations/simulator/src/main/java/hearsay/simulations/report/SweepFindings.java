@@ -8,6 +8,7 @@ import hearsay.simulations.answer.RecoveryFindings;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Unit;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.Quantities;
@@ -125,11 +126,9 @@ public record SweepFindings(Results results) {
                 .ifPresent(commands ->
                         facts.add(
                                 "a capacity of %s commands a second"
-                                        .formatted(
-                                                MetricFormat.of(commands, MetricId.OPERATIONS))));
+                                        .formatted(Unit.COUNT.format(commands))));
         double rate = variant.scenario().workloads().stream().mapToDouble(Workload::rate).sum();
-        if (rate > 0)
-            facts.add(MetricFormat.of(rate, MetricId.OPERATIONS) + " operations a second");
+        if (rate > 0) facts.add(Unit.COUNT.format(rate) + " operations a second");
         world.directives()
                 .forEach((name, value) -> {
                     var known = Directives.find(name);

@@ -67,7 +67,7 @@ final class SweepPlot {
                         .distinct();
         return new JsonObject()
                 .put("name", metric.name())
-                .put("unit", metric.unit())
+                .put("unit", metric.unit().symbol())
                 .put(
                         "limits",
                         limits.map(limit ->

@@ -54,6 +54,13 @@ class LimitCheckTest {
                     p99 latency < 50ms                | median  | latency p99              | <  | 50
                     max latency < 1s                  | maximum | latency longest          | <  | 1000
                     longest failover < 9s             | median  | longest failover         | <  | 9000
+                    worst useful share > 0.95         | minimum | useful share             | >  | 95
+                    worst useful share > 1            | minimum | useful share             | >  | 1
+                    worst peak memory share < 0.8     | maximum | peak memory share        | <  | 80
+                    lost of what was acknowledged < 1 | median  | lost of what was acknowledged | < | 1
+                    worst peak memory < 2G            | maximum | peak memory              | <  | 1907.3486328125
+                    worst peak memory < 512M          | maximum | peak memory              | <  | 488.28125
+                    worst outage < 2m                 | maximum | outage                   | <  | 120000
                     total moved replies < 9           | sum     | MOVED replies            | <  | 9
                     """)
     void accepts_the_forms_that_people_type(

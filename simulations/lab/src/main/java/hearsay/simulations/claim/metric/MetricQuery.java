@@ -2,6 +2,7 @@ package hearsay.simulations.claim.metric;
 
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.StandardMetrics;
+import hearsay.simulations.check.Unit;
 import hearsay.simulations.limit.Aggregate;
 import hearsay.simulations.scenario.LoadMetrics;
 import hearsay.simulations.statistics.Sample;
@@ -42,8 +43,8 @@ public record MetricQuery(Aggregate aggregate, MetricId id, boolean isTally) {
     /// Formats a number in the metric's unit, such as `4.2 s`.
     public String format(double number) {
         if (Double.isInfinite(number)) return "never";
-        if (id.unit().equals("ms")) return Durations.formatMillis(number);
-        return (formatNumber(number) + " " + id.unit()).strip();
+        if (id.unit() == Unit.MILLIS) return Durations.formatMillis(number);
+        return (formatNumber(number) + " " + id.unit().symbol()).strip();
     }
 
     /// Formats a number with a precision that suits its size: `0.81`, `4.2`, `1,024`.

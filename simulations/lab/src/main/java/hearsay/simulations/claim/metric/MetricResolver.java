@@ -2,6 +2,7 @@ package hearsay.simulations.claim.metric;
 
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.StandardMetrics;
+import hearsay.simulations.check.Unit;
 import hearsay.simulations.limit.Aggregate;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -35,7 +36,8 @@ public final class MetricResolver {
     }
 
     private void add(MetricId id) {
-        idsByName.merge(id.name(), id, (first, second) -> second.unit().isEmpty() ? first : second);
+        idsByName.merge(
+                id.name(), id, (first, second) -> second.unit() == Unit.COUNT ? first : second);
     }
 
     /// Resolves a name with an optional prefix. A metric whose own name starts like a prefix, such
