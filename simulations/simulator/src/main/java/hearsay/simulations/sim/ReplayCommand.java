@@ -70,7 +70,7 @@ import picocli.CommandLine.Spec;
             "2:an invariant or a limit could not be decided; the output gives the reason",
             "4:inconclusive: what the scenario set out to try did not happen",
             "64:the scenario or the command line is invalid",
-            "70:a bug in this program",
+            "70:a file cannot be written, or a bug in this program",
             "130, 143:interrupted by Ctrl-C, or by SIGTERM"
         },
         footer = {

@@ -5,6 +5,7 @@ import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.branch.Branch;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.console.CommandOptions;
+import hearsay.simulations.console.FileException;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.JsonReport;
@@ -80,7 +81,7 @@ import picocli.CommandLine.Spec;
             "2:an invariant or a limit could not be decided; the output gives the reason",
             "4:inconclusive: what the scenario set out to try did not happen",
             "64:the scenario or the command line is invalid",
-            "70:a bug in this program",
+            "70:a file cannot be written, or a bug in this program",
             "130, 143:interrupted by Ctrl-C, or by SIGTERM"
         },
         footer = {
@@ -486,7 +487,9 @@ public final class SimCommand implements Callable<Integer> {
     }
 
     private void save(Scenario scenario, Path file) throws IOException {
-        Files.writeString(file, ScenarioFormatter.of(scenario), StandardOpenOption.CREATE_NEW);
+        String text = ScenarioFormatter.of(scenario);
+        FileException.naming(
+                file, () -> Files.writeString(file, text, StandardOpenOption.CREATE_NEW));
         writer().println(
                         "saved: %s sim %s"
                                 .formatted(
