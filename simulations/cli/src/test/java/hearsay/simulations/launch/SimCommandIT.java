@@ -215,6 +215,7 @@ class SimCommandIT {
                     "shiviz.log",
                     "trace.json",
                     "history.txt",
+                    "requests.csv",
                     "story.conf",
                     "figures.json"
                 }) assertTrue(Files.exists(out.resolve(name)), name);

@@ -51,7 +51,9 @@ public final class FaultScheduler {
     private final Map<ScheduledFault, Integer> occurrences = new LinkedHashMap<>();
     private final Map<ScheduledFault, List<Injection>> injections = new LinkedHashMap<>();
     private final List<ScheduledFault> injected = new ArrayList<>();
-    private List<Integer> lastTargets = List.of();
+    private final Map<Injection, Long> endTimes = new LinkedHashMap<>();
+private final long originNanos;
+private List<Integer> lastTargets = List.of();
     private Optional<Integer> lastWorker = Optional.empty();
     private long lastChangeNanos;
     private boolean isAbandoned;
@@ -63,7 +65,8 @@ public final class FaultScheduler {
         this.testbed = testbed;
         seed = rng.nextLong();
         nemesis = new Nemesis(testbed, () -> lastChangeNanos = testbed.nanos());
-        triggers = new Triggers(testbed);
+        originNanos = testbed.nanos();
+triggers = new Triggers(testbed);
         testbed.roles().refresh();
     }
 
@@ -203,6 +206,17 @@ public final class FaultScheduler {
                 .anyMatch(each -> each.fault() instanceof Fault.Reshard && !hasEnded(each));
     }
 
+    /// Returns the time in the event log at which the scenario began.
+    public long startNanos() {
+        return originNanos;
+    }
+
+    /// Returns when a revertible fault ended, or was to end by its duration. The result is
+    /// `Long.MAX_VALUE` if only the final healing ends it.
+    public long endNanosOf(Attempt attempt) {
+        return endTimes.getOrDefault(attempt.injection(), Long.MAX_VALUE);
+    }
+
     /// Returns the time at which the faults ended, or else the current time.
     public long endNanos() {
         return Math.min(stopNanos, testbed.nanos());
@@ -246,6 +260,10 @@ public final class FaultScheduler {
                         injection.fault(),
                         selectorOf(injection.target()),
                         duration));
+        duration.ifPresent(time -> endTimes.put(injection, testbed.nanos() + time.toNanos()));
+        injection.afterEnd(() -> {
+            if (!triggers.isCancelled()) endTimes.put(injection, testbed.nanos());
+        });
         duration.ifPresent(time -> steps.after(time.toNanos(), () -> nemesis.end(injection)));
     }
 

@@ -121,7 +121,7 @@ abstract class SlotMigration {
     final void finish(int master) {
         result = Optional.of(OperationState.COMPLETED);
         movedCount = spec.last() - spec.first() + 1;
-        log("slots " + spec.slots() + " have been moved here");
+        testbed.log(FaultEvent.of(destination, logType, "slots " + spec.slots() + " have been moved here").with(new Fact.SlotsMoved(spec.first(), spec.last())));
         session.close();
         steps.await(live -> {
             for (int slot = spec.first(); slot <= spec.last(); slot++)

@@ -34,4 +34,7 @@ public sealed interface Fact {
 
     /// An operator begins to move a range of slots.
     record SlotsMoving(int first, int last) implements Fact {}
+
+    /// All slots of a [SlotsMoving] have arrived.
+    record SlotsMoved(int first, int last) implements Fact {}
 }

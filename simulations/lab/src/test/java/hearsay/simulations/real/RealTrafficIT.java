@@ -12,7 +12,6 @@ import hearsay.simulations.check.Operation;
 import hearsay.simulations.check.OperationOutcome;
 import hearsay.simulations.check.RedisReply;
 import hearsay.simulations.workload.ClientEnvironment;
-import hearsay.simulations.workload.CompareAndSet;
 import hearsay.simulations.workload.KeyDistribution;
 import hearsay.simulations.workload.Workload;
 import hearsay.simulations.workload.WorkloadRunner;
@@ -54,7 +53,7 @@ class RealTrafficIT {
         for (int seconds = 2; seconds <= 16 && !isComplete(); seconds *= 2)
             runFromScratch(Duration.ofSeconds(seconds));
         assertThat(operations())
-                .allMatch(o -> o.isOk() || o.outcome().equals(CompareAndSet.CONFLICT));
+                .allMatch(o -> o.isOk() || o.outcome().equals(OperationOutcome.CONFLICT));
         for (var call : ClientCall.values())
             if (call != ClientCall.SREM)
                 assertThat(operationsOf(call)).as(call.name()).isNotEmpty();

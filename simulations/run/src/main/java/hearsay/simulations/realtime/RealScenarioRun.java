@@ -1,5 +1,8 @@
 package hearsay.simulations.realtime;
 
+import hearsay.simulations.metric.ClientMetrics;
+import hearsay.simulations.metric.FailoverMetrics;
+import hearsay.simulations.shard.ServiceHistory;
 import hearsay.gossip.model.NodeId;
 import hearsay.simulations.check.CheckResults;
 import hearsay.simulations.check.History;
@@ -29,7 +32,6 @@ import hearsay.simulations.scenario.OperationResult;
 import hearsay.simulations.scenario.RunCoverageCheck;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioMetrics;
 import hearsay.simulations.shard.ShardHistory;
 import hearsay.simulations.status.Observer;
 import hearsay.simulations.step.StepReport;
@@ -186,8 +188,7 @@ public final class RealScenarioRun {
             EventLog eventLog = logs.mergeWith(faults);
             CheckResults findings =
                     invariants.check(polls, eventLog.entries(), healedNanos, history);
-            ShardHistory shards =
-                    ScenarioMetrics.shardsOf(eventLog.entries(), scenario.world(), scheduler);
+            var service = ServiceHistory.of(eventLog.entries(), history, scenario.world(), scheduler, List.of());
             var faultCheck = new FaultEffects(scenario, scheduler, eventLog.entries());
             var coverage = new RunCoverageCheck(scenario, history, findings, faultCheck);
             var result =
@@ -198,7 +199,7 @@ public final class RealScenarioRun {
                                     .map(verdict ->
                                             wasReadBack ? verdict : withoutReadBack(verdict))
                                     .toList(),
-                            metrics(eventLog, shards, findings, recovery),
+                            metrics(eventLog, service, findings, recovery),
                             eventLog,
                             history,
                             eventLog.hash() ^ history.hash(),
@@ -211,8 +212,7 @@ public final class RealScenarioRun {
                                     .toList(),
                             coverage.findUnobservedFault(),
                             doubtsOf(steps),
-                            steps,
-                            shards,
+                            steps, service,
                             OperationResult.of(scheduler),
                             MemoryReport.NONE,
                             Optional.empty());
@@ -392,12 +392,13 @@ public final class RealScenarioRun {
 
     private List<Metric> metrics(
             EventLog eventLog,
-            ShardHistory shards,
+            ServiceHistory service,
             CheckResults findings,
             Optional<Recovery> recovery) {
         List<Metric> metrics =
                 new ArrayList<>(
-                        ScenarioMetrics.of(eventLog.entries(), shards, history, scenario.world()));
+                        FailoverMetrics.of(service, history, eventLog.entries()));
+metrics.addAll(ClientMetrics.of(service, history, scenario.world()));
         metrics.addAll(findings.metrics());
         recovery.ifPresent(measured -> metrics.addAll(measured.metrics()));
         return metrics;

@@ -3,7 +3,7 @@ package hearsay.simulations.answer;
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.eventlog.WorldEvent;
-import hearsay.simulations.scenario.FailoverTimeline;
+import hearsay.simulations.metric.FailoverTimeline;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.text.Durations;
 import hearsay.simulations.workload.Workload;

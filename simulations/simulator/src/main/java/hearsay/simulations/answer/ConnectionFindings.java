@@ -44,7 +44,7 @@ final class ConnectionFindings {
         long hits = (long) MetricId.CLIENT_FAULT_HITS.find(result.metrics()).orElse(0);
         if (hits > 0) sentences.add("Client faults hit " + count(hits, "command") + ".");
         for (var mode : oldConnections()) sentences.add(describe(mode));
-        var failed = FailedOperations.of(result.history());
+        var failed = FailedOperations.of(result.metrics());
         if (!sentences.isEmpty() && hasOutage && failed.count() > 0)
             sentences.add(failed.describe() + ".");
         MetricId.REPEATED_EXECUTIONS

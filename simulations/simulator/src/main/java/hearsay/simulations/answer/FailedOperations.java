@@ -1,10 +1,12 @@
 package hearsay.simulations.answer;
 
+import java.util.List;
+import hearsay.simulations.check.Metric;
+import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.ClientCall;
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.Operation;
 import hearsay.simulations.check.OperationOutcome;
-import hearsay.simulations.workload.CompareAndSet;
 import java.util.Locale;
 
 /// Counts the operations of a run that did not succeed.
@@ -14,21 +16,8 @@ import java.util.Locale;
 /// @param total all operations of the workloads
 public record FailedOperations(int unanswered, int refused, int total) {
 
-    static FailedOperations of(History history) {
-        int unanswered = 0;
-        int refused = 0;
-        int total = 0;
-        for (int i = 0; i < history.size(); i++) {
-            if (history.client(i) == Operation.READ_BACK || history.call(i) == ClientCall.MESSAGE)
-                continue;
-            total++;
-            if (history.reply(i) != null) continue;
-            var outcome = history.get(i).outcome();
-            if (outcome instanceof OperationOutcome.Unknown) unanswered++;
-            // Losing an optimistic transaction to another client is part of normal operation.
-            else if (!outcome.equals(CompareAndSet.CONFLICT)) refused++;
-        }
-        return new FailedOperations(unanswered, refused, total);
+    static FailedOperations of(List<Metric> metrics) {
+        return new FailedOperations((int) MetricId.UNANSWERED_OPERATIONS.find(metrics).orElse(0), (int) MetricId.REFUSED_OPERATIONS.find(metrics).orElse(0), (int) MetricId.OPERATIONS.find(metrics).orElse(0));
     }
 
     int count() {

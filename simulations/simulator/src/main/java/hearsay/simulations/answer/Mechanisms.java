@@ -19,7 +19,7 @@ public final class Mechanisms {
             detectors.add(new DisruptionDetector(result, nodes));
             detectors.add(new ReplacedPodDetector(result, nodes));
         }
-        if (world.hasNames()) detectors.add(new StaleNameDetector(world, result.history(), nodes));
+        if (world.hasNames()) detectors.add(new StaleNameDetector(world, result.service(), nodes));
         detectors.add(new SyncLoopDetector(world, result.history()));
         detectors.add(new StallFailoverDetector(world, nodes));
 

@@ -10,7 +10,6 @@ import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.serverlog.SentinelLine;
 import hearsay.simulations.shard.ShardHistory;
-import hearsay.simulations.shard.ShardTracker;
 import hearsay.simulations.text.Durations;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -49,13 +48,12 @@ record MissedFailover(String reason, String remedy) {
 
         Analyzer(RunResult result) {
             this.result = result;
-            missed = Uncertainty.findMissedFailover(result);
+            missed = result.shards().findMissedFailover();
             long untilNanos =
                     missed.map(lost -> Math.min(lost.untilNanos(), result.shards().endNanos()))
                             .orElse(ShardHistory.OPEN);
             long failoverNanos =
-                    ShardTracker.failoverNanos(
-                            result.scenario().world().detectionTimeout().toNanos());
+                    result.shards().failoverNanos();
             for (EventLogEntry entry : result.eventLog().entries()) {
                 if (entry.nanos() >= untilNanos) break;
                 onEntry(entry);

@@ -1,15 +1,17 @@
 package hearsay.simulations.answer;
 
+import hearsay.simulations.shard.RangeHistory;
+import hearsay.simulations.check.Request;
+import hearsay.simulations.shard.ServiceHistory;
+import java.util.stream.Stream;
 import hearsay.simulations.check.History;
-import hearsay.simulations.scenario.Outages;
-import hearsay.simulations.scenario.ShardOutages;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
 /// A period in which a shard accepted no writes.
 ///
-/// @param slot the shard's first slot when the cluster started; 0 without cluster mode
+/// @param slot the first of the slots that were not served; 0 without cluster mode
 /// @param nanos the longest time in which none of its clients could write
 /// @param isOngoing true if writes never resumed
 public record Outage(int slot, long nanos, boolean isOngoing) {
@@ -18,28 +20,24 @@ public record Outage(int slot, long nanos, boolean isOngoing) {
     static final long MIN_OUTAGE_NANOS = 500_000_000;
 
     /// Returns the longest outage of each shard, longest first.
-    static List<Outage> of(ShardOutages all) {
+    static List<Outage> of(ServiceHistory service) {
         List<Outage> longest = new ArrayList<>();
-        all.atLeast(MIN_OUTAGE_NANOS)
-                .forEach((slot, outages) ->
-                        outages.stream()
-                                .max(Comparator.comparingLong(Outages.Outage::nanos))
-                                .ifPresent(outage ->
-                                        longest.add(
-                                                new Outage(
-                                                        slot,
-                                                        outage.nanos(),
-                                                        outage.isOngoing()))));
+        for (List<RangeHistory> ranges : service.rangesByShard())
+            ranges.stream().flatMap(Outage::allOf).max(Comparator.comparingLong(Outage::nanos)).ifPresent(longest::add);
         longest.sort(Comparator.comparingLong(Outage::nanos).reversed());
         return longest;
     }
 
+    private static Stream<Outage> allOf(RangeHistory range) {
+        return range.downtime().atLeast(MIN_OUTAGE_NANOS).stream().map(period -> new Outage(range.slots().next(0), period.nanos(), period.isOngoing()));
+    }
+
     /// Returns the latency of the slowest successful write, in nanoseconds.
-    static long slowestWriteNanos(History history) {
+    static long slowestWriteNanos(ServiceHistory service) {
         long slowest = 0;
-        for (int i = 0; i < history.size(); i++)
-            if (history.call(i).writes() && history.reply(i) != null)
-                slowest = Math.max(slowest, history.completedNanos(i) - history.invokedNanos(i));
+        for (Request request : service.requests())
+            if (request.writes() && request.operation().isOk())
+                slowest = Math.max(slowest, request.operation().completedNanos() - request.sentNanos());
         return slowest;
     }
 }

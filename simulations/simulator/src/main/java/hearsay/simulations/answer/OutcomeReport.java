@@ -1,7 +1,7 @@
 package hearsay.simulations.answer;
 
 import hearsay.simulations.check.Invariants;
-import hearsay.simulations.scenario.FailoverTimeline;
+import hearsay.simulations.metric.FailoverTimeline;
 import hearsay.simulations.scenario.FaultResult;
 import hearsay.simulations.scenario.OperationResult;
 import hearsay.simulations.scenario.RunResult;

@@ -5,7 +5,7 @@ import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Reading;
 import hearsay.simulations.recovery.LoadReport;
 import hearsay.simulations.recovery.RecoverySummary;
-import hearsay.simulations.scenario.FailoverTimeline;
+import hearsay.simulations.metric.FailoverTimeline;
 import hearsay.simulations.scenario.LoadMetrics;
 import hearsay.simulations.scenario.RunResult;
 import java.util.LinkedHashMap;
@@ -123,8 +123,7 @@ public record RunSummary(
     }
 
     public static RunSummary of(RunResult result) {
-        var allOutages = result.shardOutages();
-        List<Outage> outages = Outage.of(allOutages);
+        List<Outage> outages = Outage.of(result.service());
         OptionalDouble takeover = MetricId.FAILOVER.find(result.metrics());
         OptionalDouble lost = MetricId.LOST_WRITES.find(result.metrics());
         // A backlog explains an outage in which no failover was due.
@@ -132,7 +131,7 @@ public record RunSummary(
                 result.load().filter(load -> load.summary().backlog().millis() > 0).isPresent();
         boolean failoverMissed =
                 ((takeover.isEmpty() && !hadBacklog)
-                                || Uncertainty.findMissedFailover(result).isPresent())
+                                || result.shards().findMissedFailover().isPresent())
                         && (!outages.isEmpty()
                                 || result.scenario().workloads().isEmpty()
                                         && result.scenario().programs().isEmpty());
@@ -162,14 +161,14 @@ public record RunSummary(
                 !alarms.isEmpty()
                         || MetricId.SHARDS_DOWN.find(result.metrics()).orElse(0) > 0
                         || guarantees.stream().anyMatch(promise -> !promise.isSatisfied());
-        var uncertainty = Uncertainty.of(result, allOutages);
+        var uncertainty = Uncertainty.of(result);
         return new RunSummary(
                 result.seed(),
                 guarantees,
                 UpgradeOutcome.of(result),
                 outages,
-                Outage.slowestWriteNanos(result.history()),
-                FailedOperations.of(result.history()),
+                Outage.slowestWriteNanos(result.service()),
+                FailedOperations.of(result.metrics()),
                 connections.sentences(!outages.isEmpty()),
                 takeover,
                 timeline,
@@ -184,7 +183,7 @@ public record RunSummary(
                         result,
                         RunDoubts.of(result, uncertainty),
                         hasProblems,
-                        outages.stream().anyMatch(Outage::isOngoing)),
+                        MetricId.OUTAGE.read(result.metrics()).isNever()),
                 result.unobservedFault(),
                 alarms,
                 // This metric is absent if all keys were readable.

@@ -1,5 +1,8 @@
 package hearsay.simulations.answer;
 
+import hearsay.simulations.shard.Downtime;
+import hearsay.simulations.shard.RangeHistory;
+import hearsay.simulations.shard.ServiceHistory;
 import hearsay.gossip.routing.HashSlot;
 import hearsay.gossip.topology.ClusterPlan;
 import hearsay.simulations.check.History;
@@ -7,7 +10,6 @@ import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.eventlog.PlatformEvents.Cause;
 import hearsay.simulations.network.DnsPlan;
-import hearsay.simulations.scenario.Outages;
 import hearsay.simulations.text.Durations;
 import hearsay.simulations.world.WorldPlan;
 import java.util.ArrayList;
@@ -33,7 +35,7 @@ final class StaleNameDetector implements MechanismDetector {
             boolean isClientCache,
             long fromNanos,
             long untilNanos,
-            Outages.Outage outage) {
+            Downtime.Period outage) {
 
         /// An outage that never ends, although the name has long been correct, has another cause.
         boolean explainsOutage() {
@@ -49,29 +51,18 @@ final class StaleNameDetector implements MechanismDetector {
     private final Map<String, Period> current = new HashMap<>(); // never iterated
     private final List<Period> periods = new ArrayList<>();
 
-    private final Map<Integer, List<Outages.Outage>> outagesByShard;
+    private final List<RangeHistory> ranges;
     private final Map<String, NodeStatuses.Status> nodesByName = new HashMap<>(); // never iterated
 
-    StaleNameDetector(WorldPlan world, History history, NodeStatuses nodes) {
+    StaleNameDetector(WorldPlan world, ServiceHistory service, NodeStatuses nodes) {
         dns = world.platform().dns();
-        outagesByShard = Outages.of(history, key -> shardIndexOf(key, world), MIN_NANOS);
+        ranges = service.ranges();
         if (world.platform().kubernetes().isPresent())
             for (var node : nodes.all())
                 nodesByName.put(world.podName(Integer.parseInt(node.name)), node);
     }
 
-    /// Returns the index of the key's initial master. Clients of Sentinels use only the first.
-    private static int shardIndexOf(String key, WorldPlan world) {
-        if (!world.isCluster()) return 0;
-        int slot = HashSlot.of(key);
-        var observedNodes = world.observedNodes();
-        for (int i = 0; i < observedNodes.size(); i++)
-            if (observedNodes.get(i).slots().contains(slot)) return i;
-        return (int)
-                ClusterPlan.splitSlots(world.masters()).stream()
-                        .filter(range -> range.last() < slot)
-                        .count();
-    }
+    
 
     @Override
     public void onEntry(EventLogEntry entry) {
@@ -93,11 +84,9 @@ final class StaleNameDetector implements MechanismDetector {
     }
 
     /// A node's name concerns its own shard; that of a Sentinel or an endpoint concerns all.
-    private Optional<Outages.Outage> findOutage(String name, long nanos) {
+    private Optional<Downtime.Period> findOutage(String name, long nanos) {
         var node = nodesByName.get(name);
-        return outagesByShard.entrySet().stream()
-                .filter(shard -> node == null || shard.getKey() == node.shard)
-                .flatMap(shard -> shard.getValue().stream())
+        return ranges.stream().filter(range -> node == null || range.owner() == node.shard).flatMap(range -> range.downtime().atLeast(MIN_NANOS).stream())
                 .filter(outage -> outage.fromNanos() <= nanos && nanos <= outage.untilNanos())
                 .findFirst();
     }

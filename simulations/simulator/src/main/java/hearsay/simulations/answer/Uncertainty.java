@@ -2,9 +2,7 @@ package hearsay.simulations.answer;
 
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.scenario.ShardOutages;
 import hearsay.simulations.shard.ShardHistory;
-import hearsay.simulations.shard.ShardTracker;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -47,13 +45,11 @@ public record Uncertainty(
         }
     }
 
-    static Uncertainty of(RunResult run, ShardOutages outages) {
+    static Uncertainty of(RunResult run) {
         double unreplacedMillis =
                 run.shards().longestWithoutFailover().map(run.shards()::nanosOf).orElse(0L) / 1e6;
         double atMostMillis =
-                outages.atMostNanos() == ShardHistory.OPEN
-                        ? Double.POSITIVE_INFINITY
-                        : outages.atMostNanos() / 1e6;
+                MetricId.OUTAGE.read(run.metrics()).high();
         return new Uncertainty(
                 failoverStateOf(run),
                 atMostMillis,
@@ -64,7 +60,7 @@ public record Uncertainty(
     }
 
     public static FailoverState failoverStateOf(RunResult run) {
-        if (findMissedFailover(run).isPresent()) return FailoverState.NEVER;
+        if (run.shards().findMissedFailover().isPresent()) return FailoverState.NEVER;
         var failovers = run.shards().failovers();
         if (failovers.isEmpty()) return FailoverState.NOT_NEEDED;
         return failovers.stream().allMatch(each -> each.failedNanos().isPresent())
@@ -72,16 +68,5 @@ public record Uncertainty(
                 : FailoverState.NOT_MEASURED;
     }
 
-    /// Returns a loss of a master that outlasted a normal failover, or that ended a run without
-    /// any.
-    static Optional<ShardHistory.Vacancy> findMissedFailover(RunResult run) {
-        ShardHistory shards = run.shards();
-        long dueNanos =
-                ShardTracker.failoverNanos(run.scenario().world().detectionTimeout().toNanos());
-        return shards.longestWithoutFailover()
-                .filter(lost ->
-                        shards.nanosOf(lost) > dueNanos
-                                || (shards.failovers().isEmpty()
-                                        && lost.untilNanos() >= shards.endNanos()));
-    }
+    
 }

@@ -40,14 +40,14 @@ public final class History {
     private final OperationColumns operations = new OperationColumns();
     private final Set<ClientCall> issuedCalls = EnumSet.noneOf(ClientCall.class);
     private Consumer<Operation> listener = operation -> {};
-    private long[] latenciesNanos = {};
+    private final RequestLog requests = new RequestLog(operations);
 
     /// The attempts by position. The list ends at the last retried operation.
     private final List<@Nullable Attempts> retries = new ArrayList<>();
 
     private final Series dropped = new Series();
     private boolean modelsOverload;
-    private long unsentCount;
+    
     private long hash = 0x9E3779B97F4A7C15L;
 
     /// Key indices in order of first appearance, covering the first `indexedCount` operations.
@@ -63,21 +63,12 @@ public final class History {
     private Optional<RecordedCommands> commands = Optional.empty();
 
     public void add(Operation operation) {
-        add(
-                operation,
-                operation.completedNanos() == Operation.NEVER
-                        ? 0
-                        : operation.completedNanos() - operation.invokedNanos());
+        add(operation, null);
     }
 
-    /// Returns the time from when an operation was due until it ended, with or without success.
-    public long latencyNanos(int i) {
-        return latenciesNanos[i];
-    }
-
-    /// Counts operations that were due but never sent, because their client was too far behind.
-    public void addUnsent(long count) {
-        unsentCount += count;
+    /// Returns the requests of the application. They are not part of the hash.
+    public RequestLog requests() {
+        return requests;
     }
 
     /// Returns the unsent operations of clients with independent arrivals, by their due time.
@@ -85,20 +76,10 @@ public final class History {
         return dropped;
     }
 
-    public long unsentCount() {
-        return unsentCount;
-    }
-
-    /// @param latencyNanos see [#latencyNanos]
-    public void add(Operation operation, long latencyNanos) {
-        add(operation, latencyNanos, null);
-    }
+    
 
     /// @param attempts null if the operation was not retried
-    public void add(Operation operation, long latencyNanos, @Nullable Attempts attempts) {
-        if (size() == latenciesNanos.length)
-            latenciesNanos = Arrays.copyOf(latenciesNanos, 2 * size() + 1);
-        latenciesNanos[size()] = latencyNanos;
+    public void add(Operation operation, @Nullable Attempts attempts) {
         operations.add(operation);
         issuedCalls.add(operation.call());
         mix(operation);

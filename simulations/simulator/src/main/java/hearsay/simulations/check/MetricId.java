@@ -53,7 +53,9 @@ public record MetricId(String name, Unit unit, Direction worse, Evidence needs) 
     public static final MetricId OPERATIONS            = register(COUNT,     LOW,  WHOLE_RUN,   "operations");
     public static final MetricId REFUSED_OPERATIONS    = register(COUNT,     HIGH, REQUESTS,    "refused operations");
     public static final MetricId UNANSWERED_OPERATIONS = register(COUNT,     HIGH, REQUESTS,    "operations without answer");
+    public static final MetricId WAITING_OPERATIONS    = register(COUNT,     HIGH, REQUESTS,    "operations that only waited");
     public static final MetricId OUTAGE                = register(MILLIS,    HIGH, REQUESTS,    "outage");
+    public static final MetricId OTHER_SHARDS_OUTAGE   = register(MILLIS,    HIGH, REQUESTS,    "outage of other shards");
     public static final MetricId AVAILABILITY          = register(SHARE,     LOW,  REQUESTS,    "availability");
     public static final MetricId MEDIAN_LATENCY        = register(MILLIS,    HIGH, REQUESTS,    "latency median");
     public static final MetricId P99_LATENCY           = register(MILLIS,    HIGH, REQUESTS,    "latency p99");
@@ -61,6 +63,7 @@ public record MetricId(String name, Unit unit, Direction worse, Evidence needs) 
     public static final MetricId MOVED_REPLIES         = register(COUNT,     HIGH, REQUESTS,    "MOVED replies");
     public static final MetricId ASK_REPLIES           = register(COUNT,     HIGH, REQUESTS,    "ASK replies");
     public static final MetricId TRYAGAIN_REPLIES      = register(COUNT,     HIGH, REQUESTS,    "TRYAGAIN replies");
+    public static final MetricId CLUSTERDOWN_REPLIES   = register(COUNT,     HIGH, REQUESTS,    "CLUSTERDOWN replies");
     public static final MetricId CLIENT_FAULT_HITS     = register(COUNT,     HIGH, WHOLE_RUN,   "hits of client faults");
     public static final MetricId REPEATED_EXECUTIONS   = register(COUNT,     HIGH, REQUESTS,    "repeated executions");
 

@@ -6,6 +6,14 @@ public sealed interface OperationOutcome {
     /// No node has replied yet.
     OperationOutcome PENDING = new Unknown("no answer");
 
+    /// The watched value of an optimistic transaction changed before it could be replaced.
+    OperationOutcome CONFLICT = new Refused("another client was faster");
+
+    /// Returns whether the service did its job. Losing an optimistic transaction is part of that.
+    default boolean isServed() {
+        return this instanceof Ok || equals(CONFLICT);
+    }
+
     /// The operation was executed.
     record Ok(RedisReply reply) implements OperationOutcome {
         public static final Ok DONE = new Ok(RedisReply.DONE);

@@ -1,5 +1,10 @@
 package hearsay.simulations.page;
 
+import hearsay.simulations.shard.Downtime;
+import java.util.LinkedHashSet;
+import hearsay.simulations.shard.RangeHistory;
+import hearsay.simulations.check.Request;
+import java.util.Set;
 import static hearsay.simulations.page.PageData.millis;
 
 import hearsay.gossip.model.Slot;
@@ -10,7 +15,6 @@ import hearsay.simulations.belief.BeliefLog;
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.Operation;
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.scenario.Outages.Outage;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.text.SlotText;
 import java.util.HashMap;
@@ -36,7 +40,7 @@ final class ShardRows {
         final String name;
         final int[] succeeded;
         final int[] stuck;
-        List<Outage> outages = List.of();
+        final Set<Downtime.Period> outages = new LinkedHashSet<>();
 
         Shard(String name, int buckets) {
             this.name = name;
@@ -62,12 +66,11 @@ final class ShardRows {
 
     static List<JsonObject> of(Buckets buckets, RunResult run) {
         var rows = new ShardRows(buckets, run.beliefs());
-        rows.count(run.history());
-        run.shardOutages()
-                .atLeast(MIN_OUTAGE_NANOS)
-                .forEach((slot, outages) -> {
-                    if (rows.bySlot[slot] != null) rows.bySlot[slot].outages = outages;
-                });
+        rows.count(run.service().requests());
+        for (RangeHistory range : run.service().ranges()) {
+            Shard shard = rows.bySlot[range.slots().next(0)];
+            if (shard != null) shard.outages.addAll(range.downtime().atLeast(MIN_OUTAGE_NANOS));
+        }
         return rows.shards.values().stream().map(ShardRows::toJson).toList();
     }
 
@@ -80,14 +83,12 @@ final class ShardRows {
 
     /// Counts operations per shard. Reads count only if the workload has no writes: for a workload
     /// that writes, a shard that serves only reads is not available.
-    private void count(History history) {
-        boolean hasWrites = false;
-        for (int i = 0; i < history.size() && !hasWrites; i++) hasWrites = history.call(i).writes();
+    private void count(List<Request> requests) {
+boolean hasWrites = requests.stream().anyMatch(Request::writes);
         Map<String, Shard> byKey = new HashMap<>(); // never iterated
-        for (int i = 0; i < history.size(); i++) {
-            if (hasWrites && !history.call(i).writes()) continue;
-            Operation operation = history.get(i);
-            if (!Buckets.isRequest(operation)) continue;
+        for (Request request : requests) {
+if (!request.wasSent() || (hasWrites && !request.writes())) continue;
+Operation operation = request.operation();
             Shard shard = byKey.computeIfAbsent(operation.key(), key -> bySlot[HashSlot.of(key)]);
             if (shard != null) count(operation, shard);
         }

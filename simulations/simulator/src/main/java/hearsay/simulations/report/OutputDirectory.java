@@ -38,6 +38,7 @@ import java.util.stream.Stream;
 /// | `shiviz.log`  | for https://bestchai.bitbucket.io/shiviz |
 /// | `trace.json`  | for https://ui.perfetto.dev |
 /// | `history.txt` | every client operation: start, end (seconds), client, operation |
+/// | `requests.csv`| every request of the application, with its due time and its fate |
 /// | `commands.txt`| the command log, if the scenario has one |
 ///
 /// For many seeds: `story.conf`, `figures.json` with all seeds, `figures.txt` with the table, a
@@ -60,7 +61,7 @@ public final class OutputDirectory {
                     "diary.jsonl",
                     "shiviz.log",
                     "trace.json",
-                    "history.txt");
+                    "history.txt", RequestsCsv.FILE);
     private static final List<String> CAMPAIGN_FILES =
             List.of(SCENARIO_FILE, METRICS_FILE, "figures.txt", RunsCsv.FILE);
 
@@ -94,7 +95,7 @@ public final class OutputDirectory {
         return new OwnedFiles(
                 directory,
                 name ->
-                        !name.equals(RunsCsv.FILE)
+                        !name.equals(RunsCsv.FILE) && !name.equals(RequestsCsv.FILE)
                                 && OwnedFiles.hasNearStart(
                                         directory.resolve(
                                                 name.equals(COMPARISON_FILE) ? name : METRICS_FILE),
@@ -153,6 +154,7 @@ public final class OutputDirectory {
                 failureTimes(result.history()),
                 result.nanos());
         writeHistory(result.history());
+RequestsCsv.write(result.service(), directory);
         var commands = result.history().commands();
         if (commands.isPresent()) writeCommands(commands.get().log());
         json.writeTo(directory.resolve(METRICS_FILE));

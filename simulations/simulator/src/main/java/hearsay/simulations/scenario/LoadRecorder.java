@@ -1,5 +1,9 @@
 package hearsay.simulations.scenario;
 
+import java.util.HashMap;
+import hearsay.gossip.routing.HashSlot;
+import java.util.Map;
+import hearsay.simulations.check.Request;
 import hearsay.gossip.topology.ClusterPlan;
 import hearsay.simulations.check.ClientCall;
 import hearsay.simulations.check.History;
@@ -7,7 +11,6 @@ import hearsay.simulations.check.Operation;
 import hearsay.simulations.check.OperationOutcome;
 import hearsay.simulations.recovery.Series;
 import hearsay.simulations.recovery.ShardLoad;
-import hearsay.simulations.workload.CompareAndSet;
 import hearsay.simulations.world.Host;
 import hearsay.simulations.world.NodeLoad;
 import hearsay.simulations.world.World;
@@ -24,15 +27,7 @@ import java.util.function.LongSupplier;
 /// Collects the load on each shard from the nodes' queues and the clients' history. It only reads,
 /// so it does not change the run.
 final class LoadRecorder {
-    /// These set up a workload, are part of another operation, or block on purpose.
-    private static final Set<ClientCall> UNCOUNTED =
-            EnumSet.of(
-                    ClientCall.MSET,
-                    ClientCall.MESSAGE,
-                    ClientCall.WAIT,
-                    ClientCall.XREADGROUP,
-                    ClientCall.XAUTOCLAIM,
-                    ClientCall.XACK);
+    
 
     private final World world;
     private final SortedMap<Integer, ShardLoad> shards = new TreeMap<>();
@@ -62,28 +57,26 @@ final class LoadRecorder {
 
     /// Adds the operations, and returns the shards by their first slot. Call it only once.
     List<ShardLoad> finish(History history) {
-        List<ShardLoad> byKey =
-                history.keys().stream()
-                        .map(key -> shardOf(Outages.shardOf(key, world.plan())))
-                        .toList();
-        for (int i = 0; i < history.size(); i++)
-            add(history.get(i), history.latencyNanos(i), byKey.get(history.keyIndex(i)));
+        Map<String, ShardLoad> byKey = new HashMap<>(); // never iterated
+        for (int i = 0; i < history.requests().size(); i++) {
+            Request request = history.requests().get(i);
+            if (request.wasSent()) add(request, byKey.computeIfAbsent(request.operation().key(), this::shardOfKey));
+        }
         List<ShardLoad> all = new ArrayList<>(shards.values());
         ShardLoad.spreadDropped(history.dropped(), all);
         return all;
     }
 
-    private static void add(Operation operation, long latencyNanos, ShardLoad shard) {
-        if (operation.client() == Operation.READ_BACK || UNCOUNTED.contains(operation.call()))
-            return;
-        long from = operation.invokedNanos();
-        long until = Math.min(operation.completedNanos(), from + latencyNanos);
-        if (operation.outcome().equals(OperationOutcome.PENDING)) shard.addUnfinished(from, until);
-        else
-            shard.addOperation(
-                    from,
-                    until,
-                    operation.isOk() || operation.outcome().equals(CompareAndSet.CONFLICT));
+    private static void add(Request request, ShardLoad shard) {
+        long from = request.sentNanos();
+        long until = Math.min(request.operation().completedNanos(), request.endNanos());
+        if (request.isUnfinished()) shard.addUnfinished(from, until);
+        else shard.addOperation(from, until, request.operation().outcome().isServed());
+    }
+
+    private ShardLoad shardOfKey(String key) {
+        WorldPlan plan = world.plan();
+        return shardOf(plan.masters() == 1 || !plan.isCluster() ? 0 : plan.shardOf(HashSlot.of(key)));
     }
 
     private void sampleNextTick(Host host, ShardLoad shard, NodeLoad before, int busyTicks) {

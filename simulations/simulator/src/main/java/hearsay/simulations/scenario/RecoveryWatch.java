@@ -1,5 +1,6 @@
 package hearsay.simulations.scenario;
 
+import hearsay.simulations.shard.ServiceHistory;
 import hearsay.simulations.check.History;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
@@ -209,9 +210,9 @@ final class RecoveryWatch {
                         .reduce(Math.max(startNanos, lastFaultNanos), Math::max);
         long failoverNanos = 2 * world.plan().detectionTimeout().toNanos() + ELECTION_NANOS;
         for (var vacancy :
-                ScenarioMetrics.shardsOf(world.eventLog().entries(), scenario.world(), nemesis)
+                ServiceHistory.shardsOf(world, nemesis)
                         .vacancies())
-            if (vacancy.fromNanos() <= lastFaultNanos) {
+            if (vacancy.cause().isPartOfFailover() && vacancy.fromNanos() <= lastFaultNanos) {
                 boolean hasEnded = vacancy.untilNanos() < endNanos;
                 calm =
                         Math.max(

@@ -1,5 +1,8 @@
 package hearsay.simulations.scenario;
 
+import hearsay.simulations.metric.ClientMetrics;
+import hearsay.simulations.metric.FailoverMetrics;
+import hearsay.simulations.shard.ServiceHistory;
 import hearsay.simulations.belief.BeliefLog;
 import hearsay.simulations.check.CheckResults;
 import hearsay.simulations.check.History;
@@ -58,8 +61,7 @@ public record RunResult(
         Optional<String> unobservedFault,
         List<Doubt> doubts,
         StepReport steps,
-        ShardHistory shards,
-        List<OperationResult> operations,
+        ServiceHistory service, List<OperationResult> operations,
         MemoryReport memory,
         Optional<LoadReport> load) {
 
@@ -85,12 +87,10 @@ public record RunResult(
             BeliefLog beliefs,
             StepReport steps,
             Optional<LoadReport> load) {
-        ShardHistory shards =
-                ScenarioMetrics.shardsOf(world.eventLog().entries(), scenario.world(), nemesis);
-        List<Metric> metrics =
-                new ArrayList<>(
-                        ScenarioMetrics.of(
-                                world.eventLog().entries(), shards, history, scenario.world()));
+        var entries = world.eventLog().entries();
+        var service = ServiceHistory.of(entries, history, scenario.world(), nemesis, world.hosts());
+        List<Metric> metrics = new ArrayList<>(FailoverMetrics.of(service, history, entries));
+        metrics.addAll(ClientMetrics.of(service, history, scenario.world()));
         metrics.addAll(PlatformMetrics.of(world));
         MemoryReport memory = world.memoryReport();
         metrics.addAll(MemoryResults.metrics(memory));
@@ -115,7 +115,7 @@ public record RunResult(
                 });
         RunCoverageCheck.describeRejectedClientFaults(testbed).ifPresent(gaps::add);
         List<Doubt> doubts = new ArrayList<>(world.caveats());
-        describeBusyFailover(world, shards).map(Kind.BUSY_NODE::of).ifPresent(doubts::add);
+        describeBusyFailover(world, service.shards()).map(Kind.BUSY_NODE::of).ifPresent(doubts::add);
         doubts.addAll(Kind.WEAK_STEP.ofEach(steps.warnings()));
         if (load.isPresent()) doubts.addAll(RecoveryWatch.caveats(scenario, history));
         doubts.addAll(MemoryResults.caveats(scenario.world(), memory));
@@ -152,8 +152,7 @@ public record RunResult(
                 gaps,
                 coverage.findUnobservedFault(),
                 doubts,
-                steps,
-                shards,
+                steps, service,
                 OperationResult.of(nemesis).stream().map(each -> each.withKillsOf(memory)).toList(),
                 memory,
                 load);
@@ -216,14 +215,13 @@ public record RunResult(
                 newGaps,
                 unobservedFault,
                 newDoubts,
-                steps,
-                shards,
+                steps, service,
                 operations,
                 memory,
                 load);
     }
 
-    public ShardOutages shardOutages() {
-        return new ShardOutages(history, shards, scenario.world());
-    }
+    public ShardHistory shards() {
+return service.shards();
+}
 }

@@ -17,7 +17,31 @@ public enum LossCause {
 
     /// It refused writes because of the state of the whole cluster.
     CLUSTER_DOWN,
+    /// A fault kept the clients from it, but not the other nodes.
+    UNREACHABLE,
+    /// It held back writes, as after CLIENT PAUSE or during a shutdown.
+    WRITES_PAUSED,
+    // It answered writes with the error of this name.
+    NOREPLICAS, OOM, MISCONF, READONLY, LOADING, BUSY,
     UNKNOWN;
+
+    /// Returns whether the other nodes have lost the master too, so that a failover is to be expected.
+    public boolean callsForFailover() {
+        return this == DOWN || this == PAUSED || this == CUT_OFF;
+    }
+
+    /// Returns whether a failover normally ends it.
+    public boolean isPartOfFailover() {
+        return callsForFailover() || this == ORDERED || this == CLUSTER_DOWN;
+    }
+
+    /// Returns whether the master may serve reads meanwhile, whatever its configuration.
+    boolean sparesReads() {
+        return switch (this) {
+            case ORDERED, WRITES_PAUSED, NOREPLICAS, OOM, MISCONF, READONLY -> true;
+            case DOWN, PAUSED, CUT_OFF, IMPAIRED, CLUSTER_DOWN, UNREACHABLE, LOADING, BUSY, UNKNOWN -> false;
+        };
+    }
 
     public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', ' ');

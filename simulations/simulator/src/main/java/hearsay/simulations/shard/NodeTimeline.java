@@ -23,9 +23,7 @@ final class NodeTimeline {
             String key, LossCause cause, boolean stopsServing, long fromNanos, long untilNanos) {
 
         private boolean isFailure() {
-            return cause == LossCause.DOWN
-                    || cause == LossCause.PAUSED
-                    || cause == LossCause.CUT_OFF;
+            return cause.callsForFailover();
         }
     }
 

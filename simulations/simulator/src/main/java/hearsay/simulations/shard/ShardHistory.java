@@ -1,5 +1,6 @@
 package hearsay.simulations.shard;
 
+import hearsay.gossip.model.SlotSet;
 import hearsay.simulations.console.JsonObject;
 import java.util.Comparator;
 import java.util.List;
@@ -11,9 +12,10 @@ import java.util.OptionalLong;
 /// A shard is known by the first slot that it had at the start, which is 0 without cluster mode.
 ///
 /// @param failovers in the order of time
-/// @param endNanos when the faults ended
-public record ShardHistory(
-        List<Tenure> tenures, List<Failover> failovers, List<Vacancy> vacancies, long endNanos) {
+/// @param startNanos time 0 of the scenario
+/// @param endNanos when the scenario ended, and all faults were healed
+/// @param failoverNanos the time within which a failover is normally over
+public record ShardHistory(List<Tenure> tenures, List<Failover> failovers, List<Range> ranges, long startNanos, long endNanos, long failoverNanos) {
 
     /// The end of something that has not ended.
     public static final long OPEN = Long.MAX_VALUE;
@@ -37,21 +39,20 @@ public record ShardHistory(
     }
 
     /// @param failedNanos when its cause began; empty if the event log does not show that
-    public record Failover(
+    /// @param isNeedless whether it was automatic, and the master would have served again by itself
+public record Failover(
             int shard,
             String master,
             String successor,
             LossCause cause,
             OptionalLong failedNanos,
-            long electedNanos) {
+            long electedNanos, boolean isNeedless) {
 
         public OptionalLong durationNanos() {
             return failedNanos.stream().map(nanos -> electedNanos - nanos).findFirst();
         }
 
-        public boolean isNeedless() {
-            return cause != LossCause.DOWN && cause != LossCause.ORDERED;
-        }
+        
 
         JsonObject toJson() {
             return new JsonObject()
@@ -60,7 +61,7 @@ public record ShardHistory(
                     .put("successor", successor)
                     .put("cause", cause.label())
                     .put("failedNanos", failedNanos.isPresent() ? failedNanos.getAsLong() : null)
-                    .put("electedNanos", electedNanos);
+                    .put("electedNanos", electedNanos).put("needless", isNeedless);
         }
     }
 
@@ -73,14 +74,40 @@ public record ShardHistory(
             LossCause cause,
             long fromNanos,
             long untilNanos,
-            boolean isReplaced) {}
+            boolean isReplaced) {
+
+        /// Returns the part between two times, if there is one.
+        Optional<Vacancy> within(long earliestNanos, long latestNanos) {
+            long from = Math.max(fromNanos, earliestNanos);
+            long until = Math.min(untilNanos, latestNanos);
+            return from < until ? Optional.of(new Vacancy(shard, master, cause, from, until, isReplaced)) : Optional.empty();
+        }
+
+        JsonObject toJson() {
+            return new JsonObject().put("master", master).put("cause", cause.label()).put("fromNanos", fromNanos).put("untilNanos", untilNanos);
+        }
+    }
+
+    /// Slots that have always belonged to the same shard as each other. Without cluster mode, each
+    /// shard has a range of all slots.
+    ///
+    /// @param owner the index of the initial master of its last shard; -1 for unassigned slots
+    /// @param vacancies in the order of their starts
+    public record Range(SlotSet slots, int owner, List<Vacancy> vacancies) {}
+
+    public List<Vacancy> vacancies() {
+        return ranges.stream().flatMap(range -> range.vacancies.stream()).distinct().toList();
+    }
+
+    /// Returns a loss of a master that outlasted a normal failover, or that ended a run without
+    /// any.
+    public Optional<Vacancy> findMissedFailover() {
+        return longestWithoutFailover().filter(lost -> nanosOf(lost) > failoverNanos || (failovers.isEmpty() && lost.untilNanos >= endNanos));
+    }
 
     /// Returns the longest time for which a master was lost and not replaced.
     public Optional<Vacancy> longestWithoutFailover() {
-        return vacancies.stream()
-                .filter(each ->
-                        each.cause != LossCause.CLUSTER_DOWN
-                                && each.cause != LossCause.ORDERED
+        return vacancies().stream().filter(each -> each.cause.callsForFailover()
                                 && each.fromNanos < endNanos
                                 && !each.isReplaced)
                 .max(Comparator.comparingLong(this::nanosOf));

@@ -1,5 +1,6 @@
 package hearsay.simulations.shard;
 
+import hearsay.simulations.nemesis.FaultScheduler;
 import hearsay.gossip.model.SlotSet;
 import hearsay.gossip.topology.ClusterPlan;
 import hearsay.sentinel.model.Milestone;
@@ -27,7 +28,7 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 
 /// Derives the [ShardHistory] from an event log, in any runtime.
-public final class ShardTracker {
+final class ShardTracker {
 
     /// The election delay, and the time that Sentinels need to agree and to promote.
     private static final long ELECTION_NANOS = 2_000_000_000L;
@@ -43,12 +44,11 @@ public final class ShardTracker {
 
     private static final class Shard {
         final int firstSlot;
-        SlotSet slots;
-        Node master;
+        final List<Vacancy> vacancies = new ArrayList<>();
+Node master;
         long sinceNanos;
 
-        /// The shard has had slots from then on; [ShardHistory#OPEN] if it has none.
-        long servesSinceNanos;
+        
 
         /// A change of master that the protocol has not yet reported as a failover.
         Optional<Failover> unconfirmed = Optional.empty();
@@ -57,10 +57,10 @@ public final class ShardTracker {
         long orderedNanos;
 
         Shard(SlotSet slots, Node master) {
-            this.slots = slots;
+            
             this.master = master;
             firstSlot = slots.next(0);
-            servesSinceNanos = slots.isEmpty() ? ShardHistory.OPEN : 0;
+            
         }
     }
 
@@ -77,41 +77,38 @@ public final class ShardTracker {
     }
 
     private final WorldPlan world;
-    private final BiPredicate<Integer, Long> cutsClients;
+    private final NodeObstacles obstacles;
+private final SlotOwners owners = new SlotOwners();
     private final Map<String, Node> nodes = new LinkedHashMap<>();
     private final Map<Integer, Shard> shards = new TreeMap<>();
     private final List<Tenure> tenures = new ArrayList<>();
     private final List<Failover> failovers = new ArrayList<>();
-    private final List<Vacancy> vacancies = new ArrayList<>();
+    
 
-    private ShardTracker(WorldPlan world, BiPredicate<Integer, Long> cutsClients) {
+    private ShardTracker(WorldPlan world, NodeObstacles obstacles) {
         this.world = world;
-        this.cutsClients = cutsClients;
+        this.obstacles = obstacles;
         for (int index = 0; index < world.nodeCount(); index++) {
             int port = world.firstPort() + index;
             var node = new Node(Integer.toString(port), world.shardIndexOf(port));
             nodes.put(node.name, node);
-            if (node.shard == index) shards.put(index, new Shard(initialSlots(index), node));
+            if (node.shard != index) continue;
+SlotSet slots = initialSlots(index);
+shards.put(index, new Shard(slots, node));
+owners.assign(slots, index);
         }
     }
 
-    /// @param cutsClients tells whether the partition that isolates a port at some time also keeps
-    ///   clients from it
-    /// @param endNanos when the faults ended
-    public static ShardHistory of(
-            List<EventLogEntry> entries,
-            WorldPlan world,
-            BiPredicate<Integer, Long> cutsClients,
-            long endNanos) {
-        var tracker = new ShardTracker(world, cutsClients);
+    static ShardHistory of(List<EventLogEntry> entries, WorldPlan world, NodeObstacles obstacles, FaultScheduler faults) {
+var tracker = new ShardTracker(world, obstacles);
         entries.forEach(tracker::onEntry);
         for (Shard shard : tracker.shards.values())
             tracker.endTenure(shard, ShardHistory.OPEN, Optional.empty());
-        return new ShardHistory(tracker.tenures, tracker.failovers, tracker.vacancies, endNanos);
+        return new ShardHistory(tracker.tenures, tracker.failovers, tracker.owners.toRanges(index -> Objects.requireNonNull(tracker.shards.get(index)).vacancies), faults.startNanos(), faults.endNanos(), failoverNanos(world.detectionTimeout().toNanos()));
     }
 
     /// Returns the time within which a failover is normally over.
-    public static long failoverNanos(long timeoutNanos) {
+    static long failoverNanos(long timeoutNanos) {
         return 2 * timeoutNanos + ELECTION_NANOS;
     }
 
@@ -126,8 +123,7 @@ public final class ShardTracker {
         Node node = nodes.get(entry.source());
         if (entry.content() instanceof SentinelMilestoneEvent(Milestone milestone))
             onMilestone(milestone, entry.nanos());
-        else if (entry.is(WorldEvent.SERVICE))
-            shards.values().forEach(shard -> order(shard, OptionalLong.empty(), entry.nanos()));
+        
         else if (entry.isFrom(EventLogEntry.WORLD)) onNetworkEvent(entry);
         else if (node != null && shards.containsKey(node.shard)) {
             onProcessEvent(node.timeline, entry);
@@ -186,7 +182,7 @@ public final class ShardTracker {
                 node.timeline.begin(
                         key,
                         LossCause.CUT_OFF,
-                        cutsClients.test(Integer.parseInt(node.name), entry.nanos()),
+                        false,
                         entry.nanos());
             else if (isPartition) node.timeline.beginPartitionOfOthers(key, entry.nanos());
             else if (isTarget) node.timeline.begin(key, LossCause.IMPAIRED, false, entry.nanos());
@@ -197,12 +193,16 @@ public final class ShardTracker {
         long nanos = entry.nanos();
         Shard shard = shardOf(node);
         if (entry.fact() instanceof Fact.SlotsMoving(int first, int last))
-            moveSlots(SlotSet.range(first, last), shard, nanos);
+            owners.beginMove(SlotSet.range(first, last), node.shard, nanos);
+if (entry.fact() instanceof Fact.SlotsMoved(int first, int last)) owners.finishMove(SlotSet.range(first, last), node.shard, nanos);
         switch (entry.type()) {
             case EventNames.HANDS_OVER, "forced-failover" ->
-                    order(shard, OptionalLong.of(nanos), nanos);
-            case EventNames.TAKEOVER -> {
-                order(shard, OptionalLong.of(nanos), nanos);
+                    order(shard, nanos);
+            case EventNames.GIVES_UP -> {
+if (world.managed().isPresent()) shard.order = Optional.empty();
+}
+case EventNames.TAKEOVER -> {
+                order(shard, nanos);
                 onElected(node, nanos);
             }
             case EventNames.ELECTED, WorldEvent.PROMOTED -> onElected(node, nanos);
@@ -233,7 +233,7 @@ public final class ShardTracker {
         if (milestone instanceof Milestone.Elected elected && elected.forced())
             shards.forEach((index, shard) -> {
                 if (shards.size() == 1 || world.masterName(index).equals(elected.master()))
-                    order(shard, OptionalLong.of(nanos), nanos);
+                    order(shard, nanos);
             });
         if (milestone instanceof Milestone.Promoted promoted)
             Optional.ofNullable(nodes.get(Integer.toString(promoted.replica().port())))
@@ -245,26 +245,12 @@ public final class ShardTracker {
         if (!world.isCluster() || node.shard == master.shard) return;
         Shard left = shardOf(node);
         if (left.master == node && shards.containsKey(master.shard))
-            moveSlots(left.slots, shardOf(master), nanos);
+            owners.finishMove(owners.slotsOf(node.shard), master.shard, nanos);
         node.shard = master.shard;
     }
 
-    /// Slots count for their destination from the start of their migration. Until it is over, only
-    /// clients can show an outage of an emptied source.
-    private void moveSlots(SlotSet slots, Shard destination, long nanos) {
-        for (Shard shard : shards.values()) {
-            shard.slots =
-                    shard == destination ? shard.slots.union(slots) : shard.slots.minus(slots);
-            if (shard.slots.isEmpty()) addVacancies(shard, nanos, ShardHistory.OPEN);
-            shard.servesSinceNanos =
-                    shard.slots.isEmpty()
-                            ? ShardHistory.OPEN
-                            : Math.min(shard.servesSinceNanos, nanos);
-        }
-    }
-
-    private static void order(Shard shard, OptionalLong startNanos, long nanos) {
-        shard.order = Optional.of(new Onset(LossCause.ORDERED, startNanos));
+    private static void order(Shard shard, long nanos) {
+        shard.order = Optional.of(new Onset(LossCause.ORDERED, OptionalLong.of(nanos)));
         shard.orderedNanos = nanos;
     }
 
@@ -278,15 +264,13 @@ public final class ShardTracker {
                                 change.master(),
                                 change.successor(),
                                 change.cause(),
-                                change.failedNanos(),
-                                nanos)));
+                                change.failedNanos(), nanos, change.isNeedless())));
         // Sentinels name the new master to clients only when they have seen its promotion.
         shard.unconfirmed
                 .filter(change ->
                         change.electedNanos() < nanos
-                                && wasVacantAt(change.master(), change.electedNanos()))
-                .ifPresent(change ->
-                        vacancies.add(
+                                && wasVacantAt(shard, change.master(), change.electedNanos()))
+                .ifPresent(change -> shard.vacancies.add(
                                 new Vacancy(
                                         change.shard(),
                                         node.name,
@@ -297,20 +281,21 @@ public final class ShardTracker {
         shard.unconfirmed = Optional.empty();
     }
 
-    private boolean wasVacantAt(String master, long nanos) {
-        return vacancies.stream()
+    private static boolean wasVacantAt(Shard shard, String master, long nanos) {
+return shard.vacancies.stream()
                 .anyMatch(vacancy ->
                         vacancy.master().equals(master) && vacancy.untilNanos() == nanos);
     }
 
     private void replace(Shard shard, Node successor, long nanos) {
         if (shard.master == successor) return;
-        var order =
-                shard.order.filter(unused -> nanos - shard.orderedNanos <= ORDER_VALIDITY_NANOS);
+        // A managed service logs when it gives up.
+var order = shard.order.filter(unused -> world.managed().isPresent() || nanos - shard.orderedNanos <= ORDER_VALIDITY_NANOS);
         Onset onset =
                 shard.master.timeline.explain(
                         shard.sinceNanos, nanos, world.detectionTimeout().toNanos(), order);
-        if (nanos > 0) endTenure(shard, nanos, Optional.of(onset));
+        boolean isNeedless = onset.cause() != LossCause.DOWN && onset.cause() != LossCause.ORDERED && !obstacles.isLostForGood(Integer.parseInt(shard.master.name), nanos);
+if (nanos > 0) endTenure(shard, nanos, Optional.of(onset));
         shard.unconfirmed =
                 Optional.of(
                         new Failover(
@@ -318,8 +303,7 @@ public final class ShardTracker {
                                 shard.master.name,
                                 successor.name,
                                 onset.cause(),
-                                onset.nanos(),
-                                nanos));
+                                onset.nanos(), nanos, isNeedless));
         shard.master = successor;
         shard.sinceNanos = nanos;
         shard.order = Optional.empty();
@@ -341,17 +325,14 @@ public final class ShardTracker {
 
     /// @param onsetNanos when the cause of the master's replacement began
     private void addVacancies(Shard shard, long untilNanos, long onsetNanos) {
-        long since = Math.max(shard.sinceNanos, shard.servesSinceNanos);
-        for (var interval : shard.master.timeline.since(since))
+        Node master = shard.master;
+        var all = new ArrayList<>(obstacles.of(Integer.parseInt(master.name)));
+        for (var interval : master.timeline.since(shard.sinceNanos))
             if (interval.stopsServing())
-                vacancies.add(
-                        new Vacancy(
-                                shard.firstSlot,
-                                shard.master.name,
-                                interval.cause(),
-                                Math.max(since, interval.fromNanos()),
-                                Math.min(untilNanos, interval.untilNanos()),
-                                interval.untilNanos() > onsetNanos));
+                all.add(new NodeObstacles.Obstacle(interval.cause(), interval.fromNanos(), interval.untilNanos()));
+        for (var each : all)
+            new Vacancy(shard.firstSlot, master.name, each.cause(), each.fromNanos(), each.untilNanos(), each.untilNanos() > onsetNanos)
+                .within(shard.sinceNanos, untilNanos).ifPresent(shard.vacancies::add);
     }
 
     private Shard shardOf(Node node) {

@@ -219,38 +219,25 @@ abstract class AbstractClient implements OperationExecutor {
     }
 
     @Override
-    public final void write(Operation operation, @Nullable Attempts attempts) {
+    public final int write(Operation operation, @Nullable Attempts attempts) {
         lastHasFailed = !(operation.outcome() instanceof OperationOutcome.Ok);
         hasFailed |= lastHasFailed;
-        history.add(
-                operation,
-                Math.min(nanos(), operation.completedNanos())
-                        - operation.invokedNanos()
-                        + lagNanos(),
-                attempts);
+        history.add(operation, attempts);
+        return history.size() - 1;
     }
 
-    /// Returns for how long the pending operations were due before they were sent.
-    long lagNanos() {
-        return 0;
+    final History history() {
+        return history;
     }
 
     final int pendingCount() {
         return inFlight.size();
     }
 
-    /// Counts operations that are due now, and for which the queue has no room.
-    final void countDropped(long count) {
-        countUnsent(count);
-        history.dropped().add(Series.tickOf(nanos()), count);
-    }
-
-    final void countUnsent(long count) {
-        history.addUnsent(count);
-    }
+    
 
     @Override
-    public final void onCompleted(PendingOperation operation) {
+    public void onCompleted(PendingOperation operation) {
         inFlight.remove(operation);
         if (inFlight.isEmpty() && !closed) onIdle();
     }

@@ -14,11 +14,9 @@ import java.util.List;
 /// on the connection to that node, which no other client uses meanwhile.
 ///
 /// Source: Redis documentation, "Transactions", "Optimistic locking using check-and-set".
-public final class CompareAndSet extends PendingOperation {
+final class CompareAndSet extends PendingOperation {
 
-    /// The outcome when the watched value changed before it could be replaced.
-    public static final OperationOutcome CONFLICT =
-            new OperationOutcome.Refused("another client was faster");
+    
 
     private static final byte[] GET = ValueCodec.ascii("GET");
     private static final byte[] WATCH = ValueCodec.ascii("WATCH");
@@ -65,7 +63,7 @@ public final class CompareAndSet extends PendingOperation {
         complete(
                 switch (exec) {
                     case Reply.Failure failure -> new OperationOutcome.Refused(failure.text());
-                    case Reply.Nil nil -> CONFLICT;
+                    case Reply.Nil nil -> OperationOutcome.CONFLICT;
                     default -> ReplyConverter.toOutcome(previousValue);
                 },
                 connection);

@@ -49,7 +49,8 @@ interface OperationExecutor {
     }
 
     /// @param attempts null if the operation was not retried
-    void write(Operation operation, @Nullable Attempts attempts);
+    /// @return the position in the history
+    int write(Operation operation, @Nullable Attempts attempts);
 
     /// Called when an operation has completed, including its WAIT if it has one.
     void onCompleted(PendingOperation operation);

@@ -1,5 +1,6 @@
 package hearsay.simulations.workload;
 
+import hearsay.simulations.check.RequestLog;
 import hearsay.client.connection.Answer;
 import hearsay.client.connection.Connection;
 import hearsay.client.connection.ConnectionFailure;
@@ -28,6 +29,8 @@ class PendingOperation implements hearsay.client.routing.Outcome {
     private @Nullable Attempts attempts;
 
     private boolean isBackingOff;
+    private int position;
+    private @Nullable OperationOutcome waitFailure;
 
     /// @param args the command; empty for a subclass that sends something else
     PendingOperation(
@@ -138,7 +141,15 @@ class PendingOperation implements hearsay.client.routing.Outcome {
             if (outcome instanceof OperationOutcome.Refused(var error) && attempts.hasUnanswered())
                 operation = toOperation(new OperationOutcome.Unknown(error), Operation.NEVER, "");
         }
-        worker.write(operation, attempts);
+        position = worker.write(operation, attempts);
+    }
+
+    /// Records this completed operation as a request of the application.
+    ///
+    /// @param lagNanos for how long it was due before it was sent
+    final void addTo(RequestLog requests, long lagNanos, long timeLimitNanos) {
+        long dueNanos = invokedNanos - lagNanos;
+        requests.addSent(position, dueNanos, dueNanos + timeLimitNanos, worker.nanos(), waitFailure);
     }
 
     private Operation toOperation(OperationOutcome outcome, long completedNanos, String node) {
@@ -195,7 +206,8 @@ class PendingOperation implements hearsay.client.routing.Outcome {
                             completedNanos,
                             outcome,
                             node));
-            worker.onCompleted(pending);
+            if (!outcome.isServed()) pending.waitFailure = outcome;
+worker.onCompleted(pending);
         }
     }
 }

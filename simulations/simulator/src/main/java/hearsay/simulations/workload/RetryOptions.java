@@ -1,5 +1,6 @@
 package hearsay.simulations.workload;
 
+import java.util.stream.IntStream;
 import hearsay.simulations.fault.ArgumentChecks;
 import hearsay.simulations.fault.Quantities;
 import java.time.Duration;
@@ -33,8 +34,17 @@ public record RetryOptions(
 
     /// Returns the pause after the given number of failed attempts.
     long pauseNanos(int failures, RandomGenerator rng) {
+        return (long) (longestPauseNanos(failures) * (1 - jitter * rng.nextDouble()));
+    }
+
+    /// Returns the longest time that all attempts and their pauses can take.
+    long totalNanos(Duration timeout) {
+        double pauses = IntStream.range(1, attempts).mapToDouble(this::longestPauseNanos).sum();
+        return (long) (attempts * (double) timeout.toNanos() + pauses);
+    }
+
+    private double longestPauseNanos(int failures) {
         double doubled = Math.scalb((double) backoff.toNanos(), failures - 1);
-        double capped = Math.min(doubled, (double) maxBackoff.toNanos());
-        return (long) (capped * (1 - jitter * rng.nextDouble()));
+        return Math.min(doubled, (double) maxBackoff.toNanos());
     }
 }

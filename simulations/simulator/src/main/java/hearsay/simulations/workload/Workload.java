@@ -147,6 +147,13 @@ public record Workload(
         return queue > 0;
     }
 
+    /// Returns for how long the application waits for a request, with its retries and its WAIT.
+    long timeLimitNanos() {
+        long nanos = retry.map(each -> each.totalNanos(timeout)).orElse(timeout.toNanos());
+        // The cap leaves room to add a due time.
+        return Math.min(nanos, Long.MAX_VALUE / 4) + (waitReplicas > 0 ? waitTimeout.toNanos() : 0);
+    }
+
     /// Returns the time from which the workload runs at its final rate.
     public Duration lastChange() {
         var last = rateChanges.isEmpty() ? start : rateChanges.getLast().at();

@@ -22,6 +22,8 @@ final class WorkloadClient extends AbstractClient {
 
     private final Workload workload;
     private final OperationGenerator generator;
+private final UnsentRequests unsent;
+private final long timeLimitNanos;
     private final Runnable sendTask = this::sendPipeline;
     private final byte[][] waitCommand;
     private long endNanos;
@@ -40,8 +42,7 @@ final class WorkloadClient extends AbstractClient {
     WorkloadClient(
             int number,
             Workload workload,
-            OperationGenerator generator,
-            @Nullable Runnable onSetupDone,
+            OperationGenerator generator, UnsentRequests unsent, @Nullable Runnable onSetupDone,
             long startNanos,
             long endNanos,
             ClientEnvironment environment,
@@ -51,6 +52,8 @@ final class WorkloadClient extends AbstractClient {
         super(number, environment, history, rng, clientRng);
         this.workload = workload;
         this.generator = generator;
+this.unsent = unsent;
+timeLimitNanos = workload.timeLimitNanos();
         this.onSetupDone = onSetupDone;
         this.endNanos = endNanos;
         arrivals = new ArrivalSchedule(workload, startNanos);
@@ -158,8 +161,22 @@ final class WorkloadClient extends AbstractClient {
     }
 
     @Override
-    long lagNanos() {
-        return lagNanos;
+    public void onCompleted(PendingOperation operation) {
+        if (onSetupDone == null) operation.addTo(history().requests(), lagNanos, timeLimitNanos);
+        super.onCompleted(operation);
+    }
+
+    @Override
+    void close() {
+        if (!isClosed()) abandonBacklog();
+        super.close();
+    }
+
+    private void abandonBacklog() {
+        long untilNanos = Math.min(endNanos, nanos());
+        if (workload.rate() > 0 && dueNanos < untilNanos)
+            unsent.addBacklog(number(), arrivals, dueNanos, untilNanos);
+        dueNanos = endNanos;
     }
 
     private void advanceDueTime() {
@@ -168,9 +185,7 @@ final class WorkloadClient extends AbstractClient {
 
     private void scheduleNext() {
         if (Math.max(dueNanos, nanos()) >= endNanos) {
-            if (workload.rate() > 0 && dueNanos < endNanos)
-                countUnsent(arrivals.countBetween(dueNanos, endNanos) * workload.pipeline());
-            dueNanos = endNanos;
+            abandonBacklog();
             if (isIdle()) close();
             return;
         }
@@ -186,7 +201,7 @@ final class WorkloadClient extends AbstractClient {
             return;
         }
         if ((long) pendingCount() * workload.clients() < workload.queue()) runPipeline();
-        else countDropped(workload.pipeline());
+        else unsent.addDropped(number(), nanos());
         advanceDueTime();
         scheduleNext();
     }

@@ -94,6 +94,7 @@ public final class Host {
     private final Map<String, String> initialFiles = new TreeMap<>();
 
     private final SimulatedDisk disk;
+private final RefusalLog refusals;
     private final Set<String> improvementNotices = new TreeSet<>();
     private Optional<ServerVersion> version = Optional.empty();
     private Optional<ServerProgram> program = Optional.empty();
@@ -112,6 +113,7 @@ public final class Host {
         this.eventLog = eventLog;
         this.launcher = launcher;
         clock = new VirtualClock(eventQueue);
+refusals = new RefusalLog(eventQueue);
         disk =
                 new SimulatedDisk(eventQueue, diskRandom)
                         .withDirectory(SimulatedConfigFiles.DATA_DIR);
@@ -157,7 +159,11 @@ public final class Host {
                 && status.masterPort().isEmpty();
     }
 
-    public VirtualClock clock() {
+    public RefusalLog refusals() {
+return refusals;
+}
+
+public VirtualClock clock() {
         return clock;
     }
 

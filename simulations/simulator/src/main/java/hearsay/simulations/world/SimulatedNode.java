@@ -213,11 +213,20 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
                 bypassesMailbox
                         ? new MailboxBypass<>(
                                 simulation,
-                                pausableMailbox,
-                                handler,
+                                pausableMailbox, message -> {
+handler.accept(message);
+observe();
+},
                                 () -> mailbox.tell(NodeActor.Signal.CRON))
-                        : mailbox::tell;
+                        : message -> {
+observe();
+mailbox.tell(message);
+};
         return sender;
+    }
+
+    private void observe() {
+        if (parts != null && !exited) host.refusals().onTurn(parts);
     }
 
     @Override
@@ -309,7 +318,8 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
         host.recordImprovements(this);
         if (!exited) host.recordFinalLoad(load());
         exited = true;
-        data.onKilled();
+        host.refusals().onExit();
+data.onKilled();
         loop.kill(abruptly);
         actor.tell(NodeActor.Signal.CRON); // Any message makes the killed actor stop.
     }
@@ -330,6 +340,7 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
         if (parts == null || sender == null) return;
         var server = parts.server();
         server.conditions().set(Conditions.Condition.BUSY, isBusy);
+observe();
         if (!isBusy)
             sender.accept(new NodeActor.TaskCompleted(server.blockedClients()::releasePaused));
     }

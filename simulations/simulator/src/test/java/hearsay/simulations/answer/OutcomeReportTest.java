@@ -10,12 +10,11 @@ import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.Operation;
 import hearsay.simulations.check.OperationOutcome;
-import hearsay.simulations.scenario.FailoverTimeline;
+import hearsay.simulations.metric.FailoverTimeline;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
-import hearsay.simulations.scenario.ShardOutages;
 import hearsay.simulations.shard.ShardHistory;
 import hearsay.simulations.world.WorldPlan;
 import java.util.List;
@@ -285,39 +284,7 @@ class OutcomeReportTest {
         return RunSummary.of(result).lost().orElseThrow();
     }
 
-    /// `bar` and `hello` are in the first shard, `foo` in the last one.
-    @Test
-    void client_timeout_is_not_an_outage_while_shard_accepts_writes() {
-        var history = new History();
-        history.add(write("hello", 1, OperationOutcome.Ok.DONE));
-        history.add(write("hello", 5, OperationOutcome.Ok.DONE));
-        history.add(write("foo", 20, OperationOutcome.Ok.DONE));
-        history.add(write("bar", 1, OperationOutcome.PENDING));
-        assertThat(
-                        Outage.of(
-                                new ShardOutages(
-                                        history,
-                                        new ShardHistory(List.of(), List.of(), List.of(), 0),
-                                        WorldPlan.DEFAULT)))
-                .isEmpty();
-
-        history.add(write("hello", 6, OperationOutcome.PENDING));
-        assertThat(
-                        Outage.of(
-                                new ShardOutages(
-                                        history,
-                                        new ShardHistory(List.of(), List.of(), List.of(), 0),
-                                        WorldPlan.DEFAULT)))
-                .containsExactly(new Outage(0, 14 * SECOND_NANOS, true));
-    }
-
-    private static Operation write(String key, long second, OperationOutcome outcome) {
-        long invokedNanos = second * SECOND_NANOS;
-        long completedNanos =
-                outcome instanceof OperationOutcome.Ok ? invokedNanos : Operation.NEVER;
-        return new Operation(
-                1, key, ClientCall.SET, 1, invokedNanos, completedNanos, outcome, "7000");
-    }
+    
 
     @Test
     void explains_metric_that_seems_to_contradict_held_invariant() {

@@ -137,7 +137,7 @@ class RetryScenarioTest {
                                 + "world.capacity = 100");
 
         var history = result.history();
-        assertThat(history.unsentCount()).isZero();
+        assertThat(history.dropped().total()).isZero();
         assertThat(writes(history).skip(400).boxed())
                 .hasSizeGreaterThan(60)
                 .allMatch(i -> history.get(i).isOk() == recovers);

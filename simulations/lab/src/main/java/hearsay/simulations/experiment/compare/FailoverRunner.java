@@ -1,5 +1,6 @@
 package hearsay.simulations.experiment.compare;
 
+import hearsay.simulations.metric.FailoverMetrics;
 import hearsay.simulations.process.ParallelTasks;
 import hearsay.simulations.realtime.ElectionCooldown;
 import hearsay.simulations.realtime.PortRangeAllocator;
@@ -9,7 +10,6 @@ import hearsay.simulations.realtime.ScenarioLauncher;
 import hearsay.simulations.realtime.WorldKind;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioMetrics;
 import hearsay.simulations.text.Durations;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -187,7 +187,7 @@ final class FailoverRunner {
                             .withLowOverhead()
                             .run()
                             .result();
-            recordRun(job, run, ScenarioMetrics.failoverDurationsMillis(previous.shards()));
+            recordRun(job, run, FailoverMetrics.durationsMillis(previous.shards()));
         }
         deployment.group.markSucceeded();
     }

@@ -1,5 +1,6 @@
 package hearsay.simulations.experiment.compare;
 
+import hearsay.simulations.metric.FailoverMetrics;
 import static hearsay.simulations.run.option.NumberOption.AT_ONCE;
 import static hearsay.simulations.run.option.NumberOption.PORT;
 import static hearsay.simulations.run.option.NumberOption.RUNS;
@@ -12,7 +13,6 @@ import hearsay.simulations.realtime.WorldKind;
 import hearsay.simulations.run.option.ExperimentOptions;
 import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.scenario.ScenarioMetrics;
 import hearsay.simulations.statistics.Sample;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -140,7 +140,7 @@ final class FailoversCommand implements Callable<Integer> {
     }
 
     private static Run run(RunResult result) {
-        List<Double> failoverMillis = ScenarioMetrics.failoverDurationsMillis(result.shards());
+        List<Double> failoverMillis = FailoverMetrics.durationsMillis(result.shards());
         return new Run(
                 failoverMillis,
                 failoverMillis.stream().mapToDouble(Double::doubleValue).sum() / 1000 + 20);

@@ -1,4 +1,4 @@
-package hearsay.simulations.scenario;
+package hearsay.simulations.metric;
 
 import java.util.Arrays;
 

@@ -1,4 +1,4 @@
-package hearsay.simulations.scenario;
+package hearsay.simulations.metric;
 
 import hearsay.gossip.model.NodeId;
 import hearsay.simulations.eventlog.EventLog;

@@ -1,4 +1,4 @@
-package hearsay.simulations.scenario;
+package hearsay.simulations.metric;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,45 @@
+package hearsay.simulations.check;
+
+import java.util.regex.Pattern;
+/// A request of the application, including its retries and its WAIT.
+///
+/// @param operation the command as it was sent. If it never was, both its times are
+///   [Operation#NEVER]
+/// @param deadlineNanos when the application stops waiting, counted from `dueNanos`
+/// @param endNanos when the application got its result; [Operation#NEVER] if it was not sent
+/// @param outcome that of the operation, or the failure of its WAIT
+/// @param count the number of requests that this one stands for; 1 if it was sent
+public record Request(Operation operation, long dueNanos, long deadlineNanos, long endNanos, OperationOutcome outcome, long count) {
+
+    /// The outcome of a request for which the application's queue had no room.
+    public static final OperationOutcome DROPPED = new OperationOutcome.Refused("dropped");
+
+    /// The client library wraps the last error reply in a message of its own.
+    private static final Pattern ERROR_CODE = Pattern.compile("(?:^|last error: |replied )([A-Z]{3,})\\b");
+
+    public long sentNanos() {
+        return operation.invokedNanos();
+    }
+
+    public boolean wasSent() {
+        return sentNanos() != Operation.NEVER;
+    }
+
+    public boolean writes() {
+        return operation.call().writes();
+    }
+
+    /// Returns whether the run ended before the request had a result.
+    public boolean isUnfinished() {
+        return outcome.equals(OperationOutcome.PENDING);
+    }
+
+    /// Returns Redis' error code, or a lower-case name for an error without one; "" for a success.
+    public String error() {
+        if (outcome.isServed()) return "";
+        if (!wasSent()) return isUnfinished() ? "unsent" : "dropped";
+        if (!(outcome instanceof OperationOutcome.Refused(var text))) return "no reply";
+        var code = ERROR_CODE.matcher(text);
+        return code.find() ? code.group(1) : "no connection";
+    }
+}

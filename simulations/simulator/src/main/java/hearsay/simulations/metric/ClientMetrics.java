@@ -1,0 +1,115 @@
+package hearsay.simulations.metric;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import hearsay.simulations.check.History;
+import java.util.List;
+import hearsay.simulations.check.Metric;
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.OperationOutcome;
+import hearsay.simulations.shard.RangeHistory;
+import hearsay.simulations.check.Reading;
+import hearsay.simulations.check.Request;
+import hearsay.simulations.statistics.Sample;
+import hearsay.simulations.shard.ServiceHistory;
+import hearsay.client.routing.Trouble;
+import hearsay.simulations.world.WorldPlan;
+import hearsay.simulations.shard.ServiceHistory.Fate;
+/// Measures the service that the application got: its requests, their latency, and the outages.
+public final class ClientMetrics {
+
+    private static final double NANOS_PER_MILLI = 1e6;
+
+    private final ServiceHistory service;
+    private final long[] latenciesNanos;
+    private int sentCount;
+    private int refusedCount;
+    private int unansweredCount;
+    private long dueCount;
+    private long succeededCount;
+    private long waitedCount;
+
+    /// The number of requests whose wait an error or the end of the run has cut short.
+    private long cutOffCount;
+
+    private ClientMetrics(ServiceHistory service) {
+        this.service = service;
+        latenciesNanos = new long[service.requests().size()];
+        for (int i = 0; i < latenciesNanos.length; i++) add(service.requests().get(i), service.fateOf(i));
+    }
+
+    public static List<Metric> of(ServiceHistory service, History history, WorldPlan world) {
+        if (service.requests().isEmpty()) return List.of();
+        List<Metric> metrics = new ClientMetrics(service).metrics();
+        if (!world.isCluster()) return metrics;
+        metrics.add(MetricId.MOVED_REPLIES.of(history.handledErrorCount(Trouble.MOVED)));
+        metrics.add(MetricId.ASK_REPLIES.of(history.handledErrorCount(Trouble.ASK)));
+        metrics.add(MetricId.TRYAGAIN_REPLIES.of(history.handledErrorCount(Trouble.TRYAGAIN)));
+        metrics.add(MetricId.CLUSTERDOWN_REPLIES.of(history.handledErrorCount(Trouble.CLUSTERDOWN)));
+        return metrics;
+    }
+
+    private void add(Request request, Fate fate) {
+        dueCount += request.count();
+        if (fate == Fate.SUCCEEDED) succeededCount++;
+        if (fate == Fate.WAITED) waitedCount += request.count();
+        boolean isServed = request.outcome().isServed();
+        boolean wasOnlyHealed = fate == Fate.FAILED && request.endNanos() > service.shards().endNanos();
+        if (!isServed || wasOnlyHealed) cutOffCount += request.count();
+        if (!request.wasSent()) return;
+        latenciesNanos[sentCount++] = request.endNanos() - request.dueNanos();
+        if (isServed) return;
+        if (request.outcome() instanceof OperationOutcome.Refused) refusedCount++;
+        else unansweredCount++;
+    }
+
+    private List<Metric> metrics() {
+        List<Reading> outages = outagesByShard();
+        List<Metric> metrics = new ArrayList<>();
+        metrics.add(MetricId.OPERATIONS.of(sentCount));
+        metrics.add(MetricId.REFUSED_OPERATIONS.of(refusedCount));
+        metrics.add(MetricId.UNANSWERED_OPERATIONS.of(unansweredCount));
+        metrics.add(MetricId.OUTAGE.of(longestOf(outages)));
+        metrics.add(MetricId.AVAILABILITY.of(availability()));
+        if (refusedCount + unansweredCount < sentCount) {
+            metrics.add(MetricId.MEDIAN_LATENCY.of(latency(50)));
+            metrics.add(MetricId.P99_LATENCY.of(latency(99)));
+            metrics.add(MetricId.MAX_LATENCY.of(latency(100)));
+        }
+        metrics.add(MetricId.WAITING_OPERATIONS.of(waitedCount));
+        if (outages.size() > 1) metrics.add(MetricId.OTHER_SHARDS_OUTAGE.of(longestOf(outages.subList(1, outages.size()))));
+        return metrics;
+    }
+
+    /// Returns the longest outage of each shard, longest first.
+    private List<Reading> outagesByShard() {
+        List<Reading> outages = new ArrayList<>();
+        for (List<RangeHistory> ranges : service.rangesByShard())
+            outages.add(longestOf(ranges.stream().map(range -> range.downtime().longest()).toList()));
+        outages.sort(Comparator.comparingDouble(Reading::value).thenComparingDouble(Reading::seen).reversed());
+        return outages;
+    }
+
+    private static Reading longestOf(List<Reading> readings) {
+        Reading highest = Collections.max(readings, Comparator.comparingDouble(Reading::high));
+        return Reading.between(
+                readings.stream().mapToDouble(Reading::seen).max().orElseThrow(),
+                readings.stream().mapToDouble(Reading::low).max().orElseThrow(),
+                highest.high(), highest.why());
+    }
+
+    private Reading availability() {
+        double succeeded = 100.0 * succeededCount / dueCount;
+        double servable = 100.0 * (succeededCount + waitedCount) / dueCount;
+        if (!service.limitsThroughput()) return Reading.exact(servable);
+        return Reading.between(succeeded, succeeded, servable, "waiting clients spared the nodes some of the load, so set arrivals = independent");
+    }
+
+    private Reading latency(int percent) {
+        double millis = Sample.percentile(percent, sentCount, index -> QuickSelect.select((int) index, latenciesNanos, sentCount)) / NANOS_PER_MILLI;
+        return 100 * cutOffCount > (100 - percent) * dueCount
+                ? Reading.atLeast(millis, "too many operations failed, and their latency ends with their error or timeout")
+                : Reading.exact(millis);
+    }
+}

@@ -1,0 +1,32 @@
+package hearsay.simulations.report;
+
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.Locale;
+import hearsay.simulations.check.Request;
+import hearsay.simulations.shard.ServiceHistory;
+import java.io.Writer;
+import java.nio.file.Path;
+/// Writes the requests of a run, from which its client metrics can be recounted.
+final class RequestsCsv {
+
+    static final String FILE = "requests.csv";
+
+    private RequestsCsv() {}
+
+    static void write(ServiceHistory service, Path directory) throws IOException {
+        try (Writer out = Files.newBufferedWriter(directory.resolve(FILE))) {
+            out.append("client,key,kind,count,due,sent,end,deadline,error,fate\n");
+            for (int i = 0; i < service.requests().size(); i++)
+                out.append(format(service.requests().get(i), service.fateOf(i))).append('\n');
+        }
+    }
+
+    private static String format(Request request, ServiceHistory.Fate fate) {
+        return String.join(",", Integer.toString(request.operation().client()), request.operation().key(),
+                request.writes() ? "write" : "read", Long.toString(request.count()), Long.toString(request.dueNanos()),
+                request.wasSent() ? Long.toString(request.sentNanos()) : "",
+                request.wasSent() ? Long.toString(request.endNanos()) : "",
+                Long.toString(request.deadlineNanos()), request.error(), fate.name().toLowerCase(Locale.ROOT));
+    }
+}

@@ -1,0 +1,159 @@
+package hearsay.simulations.shard;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import hearsay.simulations.text.Durations;
+import hearsay.simulations.console.JsonObject;
+import java.util.List;
+import hearsay.simulations.check.Reading;
+import hearsay.simulations.check.Request;
+import hearsay.simulations.shard.ShardHistory.Vacancy;
+/// The times within the scenario in which a range of slots could not be served. Its master's
+/// vacancies show them without a request. The gaps among its requests add what only clients can
+/// see, such as a stale address.
+///
+/// ```
+///   vacancy        |←──────────────────→|
+///   requests   ──●───────○────────○───────○·········●──
+///   outage         |←────────────────────→|
+/// ```
+public final class Downtime {
+
+    /// Clients that wait less long when they stop merely had a request in flight.
+    private static final long MIN_ONGOING_NANOS = 500_000_000;
+
+    /// @param isOpen whether it lasted until the scenario ended or the clients stopped
+    /// @param isOngoing whether it is open, and nothing suggests that it was about to end
+    public record Period(long fromNanos, long untilNanos, boolean isOpen, boolean isOngoing) {
+        public long nanos() {
+            return untilNanos - fromNanos;
+        }
+
+        JsonObject toJson() {
+            return new JsonObject().put("fromNanos", fromNanos).put("untilNanos", untilNanos).put("open", isOpen);
+        }
+    }
+
+    private final ShardHistory shards;
+    private final Spans vacant = new Spans();
+    private final Spans certain = new Spans();
+    private final Spans seen = new Spans();
+    private final Spans possible = new Spans();
+    private final long lastSuccessNanos;
+
+    /// The run shows no end of an outage that reaches this time.
+    private long horizonNanos;
+
+    private boolean mayBeOpen;
+
+    /// @param requests either the writes or the reads that were sent to the range
+    /// @param unobservedSinceNanos see [NodeObstacles#unobservedSinceNanos]
+    Downtime(ShardHistory shards, List<Vacancy> vacancies, List<Request> requests, long unobservedSinceNanos) {
+        this.shards = shards;
+        horizonNanos = shards.endNanos();
+        for (Vacancy vacancy : vacancies) add(vacancy.fromNanos(), vacancy.untilNanos(), vacant, certain, seen, possible);
+        long usualWaitNanos = 0;
+        for (Gap gap : Gap.among(requests)) {
+            if (gap.fromNanos() >= shards.endNanos()) break;
+            addGap(gap, usualWaitNanos);
+            usualWaitNanos = gap.failures().isEmpty() ? gap.untilNanos() - gap.fromNanos() : 0;
+        }
+        lastSuccessNanos = requests.reversed().stream().filter(each -> each.outcome().isServed()).mapToLong(Gap::testedUntil).findFirst().orElse(-1);
+        if (unobservedSinceNanos < shards.endNanos()) addUntestedTimes(requests, unobservedSinceNanos);
+    }
+
+    /// Returns the outages of at least some length, in order.
+    public List<Period> atLeast(long minNanos) {
+        List<Period> periods = new ArrayList<>();
+        seen.forEach((from, until) -> {
+            long nanos = until - from;
+            boolean isOpen = until >= horizonNanos;
+            boolean persists = lastSuccessNanos < until || nanos > shards.failoverNanos();
+            if (nanos >= minNanos) periods.add(new Period(from, until, isOpen, isOpen && persists && nanos >= MIN_ONGOING_NANOS));
+        });
+        return periods;
+    }
+
+    /// Returns the length of the longest outage in milliseconds.
+    public Reading longest() {
+        double millis = seen.longestNanos() / 1e6;
+        double low = certain.longestNanos() / 1e6;
+        List<Period> periods = atLeast(0);
+        if (periods.stream().anyMatch(Period::isOngoing)) return Reading.never(millis);
+        if (mayBeOpen || periods.stream().anyMatch(Period::isOpen))
+            return Reading.between(millis, low, Double.POSITIVE_INFINITY, "the run ended in an outage, so raise lasts");
+        double high = possible.longestNanos() / 1e6;
+        return Reading.between(millis, low, high, "the requests were too rare to rule out an outage of " + Durations.formatMillis(high));
+    }
+
+    /// Returns whether one outage lasted from when a request was due until its deadline.
+    boolean blocks(Request request) {
+        long until = seen.lastEndAt(request.dueNanos());
+        return until > request.deadlineNanos() || until >= horizonNanos;
+    }
+
+    private void addGap(Gap gap, long usualWaitNanos) {
+        long from = gap.fromNanos();
+        long tested = gap.testedUntilNanos();
+        boolean isOpen = gap.untilNanos() >= shards.endNanos() && isOpen(gap, usualWaitNanos);
+        long latest = isOpen ? shards.endNanos() : shards.endNanos() - 1;
+        long until = Math.min(latest, gap.isLast() ? gap.waitedUntilNanos() : gap.untilNanos());
+        boolean isExplained = vacant.overlaps(gap.servedNanos(), until);
+        addTestedTimes(gap, Math.min(latest, tested));
+        if (isOpen) horizonNanos = Math.min(horizonNanos, until);
+        if (isOpen || (!isExplained && !gap.isLast())) add(from, until, seen, possible);
+        if (!endsWithUnexplainedFailure(gap)) return;
+        add(isExplained ? from : gap.servedNanos() + 1, gap.isLast() ? until : gap.untilNanos(), possible);
+        mayBeOpen |= gap.isLast() && shards.endNanos() - from >= MIN_ONGOING_NANOS && !isOpen && until < latest - MIN_ONGOING_NANOS;
+    }
+
+    /// Failures in two different vacancies say nothing about the time between them.
+    private void addTestedTimes(Gap gap, long untilNanos) {
+        long from = gap.fromNanos();
+        long tested = from;
+        boolean wasExplained = false;
+        for (Request failure : gap.failures().stream().sorted(Comparator.comparingLong(Request::sentNanos)).toList()) {
+            boolean isExplained = isExplained(failure);
+            if (isExplained && wasExplained && tested < Math.min(failure.sentNanos(), gap.resumedNanos())) {
+                add(from, Math.min(tested, untilNanos), certain, seen, possible);
+                from = Math.min(failure.sentNanos(), gap.resumedNanos());
+            }
+            tested = Math.max(tested, Gap.testedUntil(failure));
+            wasExplained = isExplained;
+        }
+        add(from, untilNanos, certain, seen, possible);
+    }
+
+    /// Returns whether a gap that no success ends within the scenario shows a lasting outage. On a
+    /// slow network, some request is always waiting.
+    private boolean isOpen(Gap gap, long usualWaitNanos) {
+        long end = shards.endNanos();
+        if (endsWithUnexplainedFailure(gap)) return Math.min(end, gap.waitedUntilNanos()) - gap.fromNanos() >= MIN_ONGOING_NANOS;
+        long waitingSince = Math.max(Math.max(gap.fromNanos(), gap.resumedNanos()), vacant.lastEndAt(end));
+        return end - waitingSince >= Math.max(MIN_ONGOING_NANOS, 2 * usualWaitNanos);
+    }
+
+    private boolean endsWithUnexplainedFailure(Gap gap) {
+        return gap.failures().stream().max(Comparator.comparingLong(Gap::testedUntil)).filter(last -> !isExplained(last)).isPresent();
+    }
+
+    /// Returns whether a vacancy explains a failure. A request takes a moment to arrive, and its error to return.
+boolean isExplained(Request failure) {
+        long tested = Gap.testedUntil(failure);
+        return vacant.overlaps(Math.max(failure.sentNanos(), tested - MIN_ONGOING_NANOS), tested + Gap.MIN_NANOS);
+    }
+
+    private void addUntestedTimes(List<Request> requests, long sinceNanos) {
+        long from = sinceNanos;
+        long longest = 0;
+        for (long success : Gap.successTimes(requests)) {
+            if (success - from > longest) add(from, success, possible);
+            longest = Math.min(Gap.MIN_NANOS, Math.max(longest, success - from));
+            from = Math.max(from, success + 1);
+        }
+    }
+
+    private void add(long fromNanos, long untilNanos, Spans... sets) {
+        for (Spans set : sets) set.add(Math.max(fromNanos, shards.startNanos()), Math.min(untilNanos, shards.endNanos()));
+    }
+}

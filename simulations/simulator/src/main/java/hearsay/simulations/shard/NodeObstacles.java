@@ -1,0 +1,125 @@
+package hearsay.simulations.shard;
+
+import java.util.ArrayList;
+import hearsay.node.fault.ClientFaultRule;
+import hearsay.node.fault.CommandFilter;
+import hearsay.simulations.fault.Fault;
+import hearsay.simulations.nemesis.FaultScheduler;
+import hearsay.simulations.world.Host;
+import java.util.List;
+import java.util.regex.Pattern;
+import hearsay.simulations.world.WorldPlan;
+import hearsay.node.server.Conditions.Condition;
+import hearsay.simulations.nemesis.FaultScheduler.Attempt;
+import hearsay.simulations.fault.Fault.Partition;
+/// The obstacles to a node's service that the event log does not show. They follow from the
+/// injected faults, and from the state of modelled nodes.
+final class NodeObstacles {
+
+    private static final List<String> REFUSING_DIRECTIVES = List.of("min-replicas-to-write", "min-slaves-to-write", "maxmemory");
+    private static final Pattern REFUSING_COMMAND = Pattern.compile("(?i)config +set|client +pause|debug +sleep|replicaof|slaveof|failover");
+
+    record Obstacle(LossCause cause, long fromNanos, long untilNanos) {}
+
+    private final WorldPlan world;
+    private final FaultScheduler faults;
+    private final List<Attempt> attempts;
+    private final List<Host> hosts;
+
+    /// @param hosts in port order; empty for real processes
+    NodeObstacles(WorldPlan world, FaultScheduler faults, List<Host> hosts) {
+        this.world = world;
+        this.faults = faults;
+        this.hosts = hosts;
+        attempts = faults.attempts();
+    }
+
+    List<Obstacle> of(int port) {
+        List<Obstacle> found = new ArrayList<>();
+        for (Attempt attempt : attempts)
+            if (keepsClientsFrom(port, attempt)) {
+                boolean isCutOff = attempt.injection().fault() instanceof Partition && isTarget(port, attempt);
+                found.add(new Obstacle(isCutOff ? LossCause.CUT_OFF : LossCause.UNREACHABLE, attempt.nanos(), faults.endNanosOf(attempt)));
+            }
+        if (hosts.isEmpty()) return found;
+        for (var refusal : hosts.get(port - world.firstPort()).refusals().all())
+            found.add(new Obstacle(causeOf(refusal.condition()), refusal.fromNanos(), refusal.untilNanos()));
+        return found;
+    }
+
+    /// Returns whether a fault without an end has taken a node from its peers by some time.
+    boolean isLostForGood(int port, long nanos) {
+        return attempts.stream()
+                .filter(each -> each.nanos() <= nanos && faults.endNanosOf(each) == ShardHistory.OPEN)
+                .filter(each -> isTarget(port, each) && !each.injection().target().isLink())
+                .map(each -> each.injection().fault())
+                .anyMatch(fault -> fault instanceof Fault.Pause || fault instanceof Fault.Busy || isolatesTargets(fault) || stopsAllPackets(fault));
+    }
+
+    /// Returns the time from which a real server may have refused writes that no request tried;
+    /// [ShardHistory#OPEN] if nothing gave it a reason, or if all nodes are modelled.
+    long unobservedSinceNanos() {
+        if (!hosts.isEmpty() && !world.servers().hasRealServers()) return ShardHistory.OPEN;
+        for (int port = world.firstPort(); port <= world.lastPort(); port++)
+            for (String name : REFUSING_DIRECTIVES)
+                if (!world.directivesOf(port).getOrDefault(name, "0").equals("0")) return faults.startNanos();
+        return attempts.stream().filter(each -> mayCauseRefusals(each.injection().fault())).mapToLong(Attempt::nanos).min().orElse(ShardHistory.OPEN);
+    }
+
+    /// Returns whether a request can be slower because others are sent at the same time.
+    boolean limitsThroughput() {
+        return world.hasCapacity() || attempts.stream().anyMatch(each -> each.injection().fault() instanceof Fault.Bandwidth && !each.injection().target().isLink());
+    }
+
+    private boolean keepsClientsFrom(int port, Attempt attempt) {
+        var target = attempt.injection().target();
+        Fault fault = attempt.injection().fault();
+        boolean isTarget = isTarget(port, attempt);
+        if (fault instanceof Fault.Client(var rule)) return isTarget && failsEveryCommand(rule);
+        if (fault instanceof Partition cut && isolatesTargets(cut))
+            return switch (cut.clients()) {
+                case WITH_OTHERS -> isTarget;
+                case WITH_TARGETS -> !isTarget && (!target.isLink() || target.others().contains(port));
+                case EVERYWHERE, BOTH_SIDES -> false;
+            };
+        // Among real processes, the packets of clients bypass the faults of the network.
+        return isTarget && !target.isLink() && stopsAllPackets(fault) && !hosts.isEmpty();
+    }
+
+    private static boolean isTarget(int port, Attempt attempt) {
+        return attempt.injection().target().ports().contains(port);
+    }
+
+    private static boolean isolatesTargets(Fault fault) {
+        return fault instanceof Partition cut && cut.shape() != Partition.Shape.RING && cut.shape() != Partition.Shape.BRIDGE;
+    }
+
+    private static boolean stopsAllPackets(Fault fault) {
+        return fault instanceof Fault.Hold || (fault instanceof Fault.Loss(var probability) && probability == 1);
+    }
+
+    private static boolean failsEveryCommand(ClientFaultRule rule) {
+        var action = rule.action();
+        return rule.equals(new ClientFaultRule(action, CommandFilter.ANY))
+                && (action instanceof ClientFaultRule.Silence || action instanceof ClientFaultRule.ErrorReply
+                        || action instanceof ClientFaultRule.ResetConnection || action instanceof ClientFaultRule.DropReply || action instanceof ClientFaultRule.CutReply);
+    }
+
+    private static boolean mayCauseRefusals(Fault fault) {
+        return fault instanceof Fault.FullDisk || fault instanceof Fault.FailedSync
+                || (fault instanceof Fault.Order order && REFUSING_COMMAND.matcher(order.command()).lookingAt());
+    }
+
+    private static LossCause causeOf(Condition condition) {
+        return switch (condition) {
+            case TOO_FEW_REPLICAS -> LossCause.NOREPLICAS;
+            case MEMORY_LIMITED -> LossCause.OOM;
+            case DISK_ERROR -> LossCause.MISCONF;
+            case READ_ONLY -> LossCause.READONLY;
+            case LOADING -> LossCause.LOADING;
+            case BUSY -> LossCause.BUSY;
+            case ALL_PAUSED, WRITES_PAUSED -> LossCause.WRITES_PAUSED;
+            default -> throw new IllegalArgumentException(condition + " refuses no writes");
+        };
+    }
+}

@@ -1,0 +1,58 @@
+package hearsay.simulations.world;
+
+import java.util.ArrayList;
+import hearsay.simulations.runtime.EventQueue;
+import java.util.List;
+import hearsay.node.parts.NodeComponents;
+import org.jspecify.annotations.Nullable;
+import hearsay.node.server.Conditions.Condition;
+/// The times in which the modelled processes of a host would not have executed a write. It only
+/// reads their state, so it does not change the run.
+public final class RefusalLog {
+
+    /// The conditions that stop a write, in the order in which a node checks them.
+    private static final Condition[] OBSTACLES = {
+        Condition.DISK_ERROR, Condition.TOO_FEW_REPLICAS, Condition.READ_ONLY, Condition.LOADING,
+        Condition.BUSY, Condition.ALL_PAUSED, Condition.WRITES_PAUSED
+    };
+
+    /// @param condition [Condition#MEMORY_LIMITED] stands for a node that is above its limit
+    /// @param untilNanos `Long.MAX_VALUE` while it lasts
+    public record Refusal(Condition condition, long fromNanos, long untilNanos) {}
+
+    private final EventQueue clock;
+    private final List<Refusal> refusals = new ArrayList<>();
+    private @Nullable Condition current;
+
+    RefusalLog(EventQueue clock) {
+        this.clock = clock;
+    }
+
+    public List<Refusal> all() {
+        return List.copyOf(refusals);
+    }
+
+    void onTurn(NodeComponents node) {
+        change(findObstacle(node));
+    }
+
+    void onExit() {
+        change(null);
+    }
+
+    private static @Nullable Condition findObstacle(NodeComponents node) {
+        var conditions = node.server().conditions();
+        for (Condition obstacle : OBSTACLES) if (conditions.isSet(obstacle)) return obstacle;
+        if (!conditions.isSet(Condition.MEMORY_LIMITED)) return null;
+        var eviction = node.server().eviction();
+        boolean isFull = eviction.isFullWithoutEviction() || eviction.currentOverLimitMillis() > 0;
+        return isFull ? Condition.MEMORY_LIMITED : null;
+    }
+
+    private void change(@Nullable Condition next) {
+        if (next == current) return;
+        if (current != null) refusals.add(new Refusal(current, refusals.removeLast().fromNanos, clock.nanos()));
+        if (next != null) refusals.add(new Refusal(next, clock.nanos(), Long.MAX_VALUE));
+        current = next;
+    }
+}

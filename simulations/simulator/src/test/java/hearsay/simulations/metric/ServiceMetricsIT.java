@@ -1,0 +1,145 @@
+package hearsay.simulations.metric;
+
+import hearsay.tiers.ComputeOnly;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigRenderOptions;
+import org.junit.jupiter.params.provider.CsvSource;
+import hearsay.simulations.shard.LossCause;
+import hearsay.simulations.check.MetricId;
+import org.junit.jupiter.params.ParameterizedTest;
+import hearsay.simulations.check.Reading;
+import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.scenario.ScenarioRun;
+import org.junit.jupiter.api.Test;
+import java.util.TreeMap;
+import org.junit.jupiter.params.provider.ValueSource;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+/// Checks that the metrics of clients and failovers describe the service, whatever the clients do.
+@ComputeOnly
+class ServiceMetricsIT {
+
+    private static final String DEFAULTS =
+            """
+            about = test, lasts = 15s, settles = 1s
+            world { node-timeout = 1s, redis-conf.repl-diskless-sync-delay = 0 }
+            workloads = [{ kind = counters, rate = 20, clients = 2 }]
+            """;
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "world { masters = 1, sentinels { count = 3, down-after = 5s } }, faults = [{ at = 2s, crash = master }]",
+        "world.redis-conf.cluster-require-full-coverage = no, faults = [{ at = 1s, crash = master of slot 0 and its replicas }]",
+        "world.redis-conf.cluster-allow-reads-when-down = yes, faults = [{ at = 1s, crash = master of slot 0 and its replicas }]",
+        "world.node-timeout = 15s, faults = [{ at = 1s, isolate = 7000, clients = both-sides, for = 10s }]",
+        "world.standalone = yes, faults = [{ at = 1s, send = 7000, command = CLIENT PAUSE 8000 }]",
+        "faults = [{ at = 1s, delay = 7000, latency = 200ms }]"
+    })
+    void waiting_clients_have_the_availability_of_independent_ones(String text) {
+        String load = ", workloads = [{ kind = counters, reads = 0.5, arrivals = %s }]";
+
+        Reading waiting = read(MetricId.AVAILABILITY, text + load.formatted("after-reply"));
+        Reading independent = read(MetricId.AVAILABILITY, text + load.formatted("independent"));
+
+        assertThat(waiting.isExact()).isTrue();
+        assertThat(waiting.value()).isCloseTo(independent.value(), within(5.0));
+    }
+
+    @Test
+    void retry_that_succeeds_after_the_final_healing_has_failed() {
+        String text =
+                """
+                world.standalone = yes, faults = [{ at = 10s, crash = 7000 }]
+                workloads = [{ kind = sets, rate = 20, timeout = 1s, retry { attempts = 30, backoff = 200ms } }]
+                """;
+
+        assertThat(read(MetricId.AVAILABILITY, text).high()).isCloseTo(67, within(3.0));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock =
+                    """
+                    NOREPLICAS    | world.redis-conf.min-replicas-to-write = 1, faults = [{ at = 2s, crash = 7001, for = 3s }]
+                    OOM           | faults = [{ at = 2s, send = 7000, command = CONFIG SET maxmemory 1 }, { at = 5s, send = 7000, command = CONFIG SET maxmemory 0 }]
+                    WRITES_PAUSED | faults = [{ at = 2s, send = 7000, command = CLIENT PAUSE 3000 WRITE }]
+                    UNREACHABLE   | faults = [{ at = 2s, silence = all, for = 3s }]
+                    UNREACHABLE   | faults = [{ at = 2s, hold = 7000, for = 3s }]
+                    """)
+    void outage_needs_no_request(LossCause cause, String text) {
+        RunResult run = run(text + ", world.standalone = yes, workloads = [{ kind = counters, rate = 5, from = 10s }]");
+
+        assertThat(MetricId.OUTAGE.read(run.metrics()).low()).isBetween(2900.0, 4500.0);
+        assertThat(run.shards().vacancies()).anyMatch(vacancy -> vacancy.cause() == cause);
+    }
+
+    @Test
+    void outage_follows_slots_to_an_added_shard() {
+        RunResult run = run(
+                        """
+                        world.redis-conf { min-replicas-to-write = 1, cluster-allow-replica-migration = no }
+                        world.nodes { 7006 {}, 7007 { replica-of = 7006 } }
+                        faults = [{ at = 1s, reshard = 7006, slots = 100-120 }, { at = 5s, crash = 7007, for = 5s }]
+                        """);
+
+        assertThat(MetricId.OUTAGE.read(run.metrics()).low()).isGreaterThan(5000);
+        assertThat(MetricId.OTHER_SHARDS_OUTAGE.read(run.metrics()).high()).isLessThan(100);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"silence = all", "silence = all, command = INCR"})
+    void outage_that_only_the_end_heals_has_no_upper_bound(String fault) {
+        String text = "world.standalone = yes, faults = [{ at = 12s, %s }]".formatted(fault);
+
+        assertThat(read(MetricId.OUTAGE, text).high()).isInfinite();
+    }
+
+    @Test
+    void polls_and_waits_are_no_requests() {
+        RunResult run = run(
+                        """
+                        world.standalone = yes, faults = [{ at = 5s, send = 7000, command = CONFIG SET maxmemory 1 }]
+                        workloads = [{ kind = streams, rate = 20, clients = 2, keys = 3, wait.replicas = 1 }]
+                        """);
+
+        assertThat(MetricId.OUTAGE.read(run.metrics()).isNever()).isTrue();
+        assertThat(MetricId.OPERATIONS.require(run.metrics())).isCloseTo(300, within(15.0));
+        assertThat(MetricId.AVAILABILITY.require(run.metrics())).isCloseTo(33, within(3.0));
+        assertThat(run.service().ranges().getFirst().errors()).containsOnlyKeys("OOM");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void full_coverage_shows_in_the_errors_of_other_shards(boolean isRequired) {
+        RunResult run = run("faults = [{ at = 1s, crash = master of slot 0 and its replicas }], world.redis-conf.cluster-require-full-coverage = " + (isRequired ? "yes" : "no"));
+
+        assertThat(run.service().ranges().getLast().errors().containsKey("CLUSTERDOWN")).isEqualTo(isRequired);
+        assertThat(MetricId.OTHER_SHARDS_OUTAGE.read(run.metrics()).isNever()).isEqualTo(isRequired);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock =
+                    """
+                    0 | faults = [{ at = 1s, pause = 7000 }]
+                    0 | faults = [{ at = 1s, isolate = 7000 }]
+                    1 | faults = [{ at = 1s, pause = 7000 }, { at = 6s, heal = all }]
+                    1 | world.managed.down-after = 2s, faults = [{ at = 1s, pause = 7000, for = 6s }]
+                    0 | world.managed.down-after = 2s, faults = [{ at = 1s, failover = 7000 }]
+                    """)
+    void failover_is_needless_if_the_master_would_have_returned(int count, String text) {
+        RunResult run = run(text);
+
+        assertThat(MetricId.FAILOVERS.require(run.metrics())).isOne();
+        assertThat(MetricId.NEEDLESS_FAILOVERS.require(run.metrics())).isEqualTo(count);
+    }
+
+    private static Reading read(MetricId metric, String text) {
+        return metric.read(run(text).metrics());
+    }
+
+    private static RunResult run(String text) {
+        var merged = ConfigFactory.parseString(text).withFallback(ConfigFactory.parseString(DEFAULTS));
+        String rendered = merged.root().render(ConfigRenderOptions.concise());
+        return ScenarioRun.of(ScenarioFile.read(rendered, "test.conf", new TreeMap<>()), 1);
+    }
+}

@@ -1,0 +1,77 @@
+package hearsay.simulations.shard;
+
+import java.util.ArrayList;
+import hearsay.simulations.check.ClientCall;
+import java.util.List;
+import hearsay.simulations.check.Operation;
+import hearsay.simulations.check.OperationOutcome;
+import hearsay.simulations.check.Reading;
+import hearsay.simulations.check.Request;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import hearsay.simulations.shard.ShardHistory.Vacancy;
+class DowntimeTest {
+
+    private static final long MILLI = 1_000_000;
+    private static final OperationOutcome OK = OperationOutcome.Ok.DONE;
+    private static final OperationOutcome REFUSED = new OperationOutcome.Refused("NOREPLICAS");
+    private static final OperationOutcome UNANSWERED = new OperationOutcome.Unknown("timed out");
+    private static final ShardHistory TWENTY_SECONDS = new ShardHistory(List.of(), List.of(), List.of(), 0, 20_000 * MILLI, 4_000 * MILLI);
+
+    private final List<Request> requests = new ArrayList<>();
+    private final List<Vacancy> vacancies = new ArrayList<>();
+
+    @Test
+    void outage_that_only_requests_show_lies_between_its_failures_and_the_successes_around_them() {
+        add(0, 1, OK);
+        add(1000, 1001, REFUSED);
+        add(2000, 2001, REFUSED);
+        add(4000, 4001, OK);
+
+        Reading outage = longest(ShardHistory.OPEN);
+
+        assertThat(outage.low()).isEqualTo(1002);
+        assertThat(outage.seen()).isEqualTo(3001);
+        assertThat(outage.high()).isBetween(3999.0, 4000.0);
+    }
+
+    @Test
+    void client_timeout_is_not_an_outage_while_shard_accepts_writes() {
+        add(1000, 1001, OK);
+        add(1000, 3000, UNANSWERED);
+        add(5000, 5001, OK);
+        assertThat(longest(ShardHistory.OPEN).high()).isLessThan(2);
+
+        add(6000, 8000, UNANSWERED);
+        assertThat(longest(ShardHistory.OPEN).isNever()).isTrue();
+    }
+
+    @Test
+    void rare_requests_do_not_join_two_vacancies() {
+        for (long from : List.of(1000, 9000)) {
+            vacancies.add(new Vacancy(0, "7000", LossCause.NOREPLICAS, from * MILLI, (from + 1000) * MILLI, false));
+            add(from + 500, from + 501, REFUSED);
+        }
+
+        assertThat(longest(ShardHistory.OPEN)).isEqualTo(Reading.exact(1000));
+    }
+
+    @Test
+    void real_server_may_have_refused_between_two_successes() {
+        add(1000, 1001, OK);
+        add(15_000, 15_001, OK);
+
+        assertThat(longest(0).high()).isBetween(13_999.0, 14_000.0);
+    }
+
+    private Reading longest(long unobservedSinceNanos) {
+        return new Downtime(TWENTY_SECONDS, vacancies, requests, unobservedSinceNanos).longest();
+    }
+
+    private void add(long sentMillis, long endMillis, OperationOutcome outcome) {
+        long sent = sentMillis * MILLI;
+        long completed = outcome.equals(UNANSWERED) ? Operation.NEVER : endMillis * MILLI;
+        var operation = new Operation(0, "key", ClientCall.INCR, 1, sent, completed, outcome, "7000");
+        requests.add(new Request(operation, sent, sent + 2000 * MILLI, endMillis * MILLI, outcome, 1));
+    }
+}
