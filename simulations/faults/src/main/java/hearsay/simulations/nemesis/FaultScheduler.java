@@ -52,8 +52,8 @@ public final class FaultScheduler {
     private final Map<ScheduledFault, List<Injection>> injections = new LinkedHashMap<>();
     private final List<ScheduledFault> injected = new ArrayList<>();
     private final Map<Injection, Long> endTimes = new LinkedHashMap<>();
-private final long originNanos;
-private List<Integer> lastTargets = List.of();
+    private final long originNanos;
+    private List<Integer> lastTargets = List.of();
     private Optional<Integer> lastWorker = Optional.empty();
     private long lastChangeNanos;
     private boolean isAbandoned;
@@ -66,7 +66,7 @@ private List<Integer> lastTargets = List.of();
         seed = rng.nextLong();
         nemesis = new Nemesis(testbed, () -> lastChangeNanos = testbed.nanos());
         originNanos = testbed.nanos();
-triggers = new Triggers(testbed);
+        triggers = new Triggers(testbed);
         testbed.roles().refresh();
     }
 

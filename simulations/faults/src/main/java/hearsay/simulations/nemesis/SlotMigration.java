@@ -121,7 +121,12 @@ abstract class SlotMigration {
     final void finish(int master) {
         result = Optional.of(OperationState.COMPLETED);
         movedCount = spec.last() - spec.first() + 1;
-        testbed.log(FaultEvent.of(destination, logType, "slots " + spec.slots() + " have been moved here").with(new Fact.SlotsMoved(spec.first(), spec.last())));
+        testbed.log(
+                FaultEvent.of(
+                                destination,
+                                logType,
+                                "slots " + spec.slots() + " have been moved here")
+                        .with(new Fact.SlotsMoved(spec.first(), spec.last())));
         session.close();
         steps.await(live -> {
             for (int slot = spec.first(); slot <= spec.last(); slot++)

@@ -1,8 +1,5 @@
 package hearsay.simulations.realtime;
 
-import hearsay.simulations.metric.ClientMetrics;
-import hearsay.simulations.metric.FailoverMetrics;
-import hearsay.simulations.shard.ServiceHistory;
 import hearsay.gossip.model.NodeId;
 import hearsay.simulations.check.CheckResults;
 import hearsay.simulations.check.History;
@@ -19,6 +16,8 @@ import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.eventlog.SentinelMilestoneEvent;
 import hearsay.simulations.memory.MemoryReport;
+import hearsay.simulations.metric.ClientMetrics;
+import hearsay.simulations.metric.FailoverMetrics;
 import hearsay.simulations.nemesis.FaultScheduler;
 import hearsay.simulations.process.BeliefLogConverter;
 import hearsay.simulations.process.ClusterOverview;
@@ -32,7 +31,7 @@ import hearsay.simulations.scenario.OperationResult;
 import hearsay.simulations.scenario.RunCoverageCheck;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.shard.ShardHistory;
+import hearsay.simulations.shard.ServiceHistory;
 import hearsay.simulations.status.Observer;
 import hearsay.simulations.step.StepReport;
 import hearsay.simulations.step.StepRunner;
@@ -188,7 +187,9 @@ public final class RealScenarioRun {
             EventLog eventLog = logs.mergeWith(faults);
             CheckResults findings =
                     invariants.check(polls, eventLog.entries(), healedNanos, history);
-            var service = ServiceHistory.of(eventLog.entries(), history, scenario.world(), scheduler, List.of());
+            var service =
+                    ServiceHistory.of(
+                            eventLog.entries(), history, scenario.world(), scheduler, List.of());
             var faultCheck = new FaultEffects(scenario, scheduler, eventLog.entries());
             var coverage = new RunCoverageCheck(scenario, history, findings, faultCheck);
             var result =
@@ -212,7 +213,8 @@ public final class RealScenarioRun {
                                     .toList(),
                             coverage.findUnobservedFault(),
                             doubtsOf(steps),
-                            steps, service,
+                            steps,
+                            service,
                             OperationResult.of(scheduler),
                             MemoryReport.NONE,
                             Optional.empty());
@@ -396,9 +398,8 @@ public final class RealScenarioRun {
             CheckResults findings,
             Optional<Recovery> recovery) {
         List<Metric> metrics =
-                new ArrayList<>(
-                        FailoverMetrics.of(service, history, eventLog.entries()));
-metrics.addAll(ClientMetrics.of(service, history, scenario.world()));
+                new ArrayList<>(FailoverMetrics.of(service, history, eventLog.entries()));
+        metrics.addAll(ClientMetrics.of(service, history, scenario.world()));
         metrics.addAll(findings.metrics());
         recovery.ifPresent(measured -> metrics.addAll(measured.metrics()));
         return metrics;

@@ -1,8 +1,8 @@
 package hearsay.simulations.answer;
 
 import hearsay.simulations.eventlog.WorldEvent;
-import hearsay.simulations.recovery.RecoverySummary;
 import hearsay.simulations.metric.FailoverTimeline;
+import hearsay.simulations.recovery.RecoverySummary;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.shard.LossCause;
 import hearsay.simulations.text.Durations;

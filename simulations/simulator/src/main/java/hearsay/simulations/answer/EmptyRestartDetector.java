@@ -3,18 +3,16 @@ package hearsay.simulations.answer;
 import hearsay.simulations.check.LostWrites;
 import hearsay.simulations.check.Operation;
 import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.EventNames;
-import hearsay.simulations.eventlog.SentinelMilestoneEvent;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.serverlog.ServerEvent;
+import hearsay.simulations.shard.ShardHistory;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
 
 /// Finds masters that lost their data in a crash and restarted before a replica took over. Their
 /// replicas then copy the empty data set.
@@ -33,7 +31,7 @@ final class EmptyRestartDetector {
 
     /// Returns the masters that restarted empty, and went on as masters.
     static List<EmptyRestart> of(RunResult result) {
-        List<Restart> restarts = findRestarts(result.eventLog().entries());
+        List<Restart> restarts = findRestarts(result.eventLog().entries(), result.shards());
         if (restarts.isEmpty()) return List.of();
         List<Operation> lostWrites = LostWrites.of(result.history());
         var emptiedNodes = new LinkedHashSet<EmptyRestart>();
@@ -67,30 +65,17 @@ final class EmptyRestartDetector {
                 || !directives.getOrDefault("save", "").isBlank();
     }
 
-    /// Returns the masters that restarted before any replica was elected after their crash.
-    private static List<Restart> findRestarts(List<EventLogEntry> entries) {
-        var masters = new TreeSet<String>();
+    /// Returns the masters that restarted before they were replaced.
+    private static List<Restart> findRestarts(List<EventLogEntry> entries, ShardHistory shards) {
         Map<String, Long> crashTimes = new LinkedHashMap<>();
         List<Restart> restarts = new ArrayList<>();
         for (EventLogEntry entry : entries) {
             String node = entry.source();
-            switch (entry.type()) {
-                case WorldEvent.BECOMES_MASTER -> {
-                    // A managed service promotes a replica some time before it moves the address.
-                    if (masters.add(node) && entry.isPromotion()) crashTimes.clear();
-                }
-                case WorldEvent.BECOMES_REPLICA -> masters.remove(node);
-                case WorldEvent.CRASH, WorldEvent.POWER_CUT, WorldEvent.EXITED -> {
-                    if (masters.contains(node)) crashTimes.put(node, entry.nanos());
-                }
-                case WorldEvent.START, WorldEvent.RESTART -> {
-                    Long crashTime = crashTimes.remove(node);
-                    if (crashTime != null) restarts.add(new Restart(node, crashTime));
-                }
-                case EventNames.ELECTED, SentinelMilestoneEvent.SEES_PROMOTION ->
-                        crashTimes.clear();
-                default -> {}
-            }
+            if (NodeStatuses.isExit(entry)) crashTimes.put(node, entry.nanos());
+            if (!entry.is(WorldEvent.START) && !entry.is(WorldEvent.RESTART)) continue;
+            Long crashTime = crashTimes.remove(node);
+            if (crashTime != null && shards.isMasterAt(node, entry.nanos()))
+                restarts.add(new Restart(node, crashTime));
         }
         return restarts;
     }

@@ -1,12 +1,8 @@
 package hearsay.simulations.answer;
 
-import java.util.List;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
-import hearsay.simulations.check.ClientCall;
-import hearsay.simulations.check.History;
-import hearsay.simulations.check.Operation;
-import hearsay.simulations.check.OperationOutcome;
+import java.util.List;
 import java.util.Locale;
 
 /// Counts the operations of a run that did not succeed.
@@ -17,7 +13,10 @@ import java.util.Locale;
 public record FailedOperations(int unanswered, int refused, int total) {
 
     static FailedOperations of(List<Metric> metrics) {
-        return new FailedOperations((int) MetricId.UNANSWERED_OPERATIONS.find(metrics).orElse(0), (int) MetricId.REFUSED_OPERATIONS.find(metrics).orElse(0), (int) MetricId.OPERATIONS.find(metrics).orElse(0));
+        return new FailedOperations(
+                (int) MetricId.UNANSWERED_OPERATIONS.find(metrics).orElse(0),
+                (int) MetricId.REFUSED_OPERATIONS.find(metrics).orElse(0),
+                (int) MetricId.OPERATIONS.find(metrics).orElse(0));
     }
 
     int count() {

@@ -21,7 +21,7 @@ public final class Mechanisms {
         }
         if (world.hasNames()) detectors.add(new StaleNameDetector(world, result.service(), nodes));
         detectors.add(new SyncLoopDetector(world, result.history()));
-        detectors.add(new StallFailoverDetector(world, nodes));
+        detectors.add(new StallFailoverDetector(world, result.shards()));
 
         for (var entry : result.eventLog().entries()) {
             for (var detector : detectors) detector.onEntry(entry);

@@ -33,12 +33,12 @@ record MissedFailover(String reason, String remedy) {
 
         private final RunResult result;
         private final Optional<ShardHistory.Vacancy> missed;
-        private final Set<String> masters = new LinkedHashSet<>();
+
         private final Map<String, Long> downSince = new LinkedHashMap<>();
         private final Set<String> stoppedNodes = new LinkedHashSet<>();
         private int maxMastersDown;
         private boolean isDetected;
-        private boolean isReplaced;
+
         private @Nullable EventLogEntry deniedVote;
         private @Nullable Restart firstRestart;
         private long servingNanos;
@@ -52,8 +52,7 @@ record MissedFailover(String reason, String remedy) {
             long untilNanos =
                     missed.map(lost -> Math.min(lost.untilNanos(), result.shards().endNanos()))
                             .orElse(ShardHistory.OPEN);
-            long failoverNanos =
-                    result.shards().failoverNanos();
+            long failoverNanos = result.shards().failoverNanos();
             for (EventLogEntry entry : result.eventLog().entries()) {
                 if (entry.nanos() >= untilNanos) break;
                 onEntry(entry);
@@ -85,19 +84,15 @@ record MissedFailover(String reason, String remedy) {
                             downSince.remove(failover.master());
                 }
                 case EventNames.ASKS_FOR_VOTES -> hasElection = true;
-                // Promoted without an election, possibly by an operator.
-                case WorldEvent.BECOMES_MASTER ->
-                        isReplaced |=
-                                masters.add(node) && entry.isPromotion() && !firstDown.isEmpty();
-                case WorldEvent.BECOMES_REPLICA -> masters.remove(node);
+
                 case WorldEvent.CRASH,
                         WorldEvent.POWER_CUT,
                         WorldEvent.EXITED,
                         WorldEvent.PAUSE -> {
                     stoppedNodes.add(node);
-                    if (masters.contains(node)) downSince.putIfAbsent(node, entry.nanos());
-                    if (firstDown.isEmpty() && masters.contains(node) && isDataNode(node))
-                        firstDown = node;
+                    if (!result.shards().isMasterAt(node, entry.nanos())) return;
+                    downSince.putIfAbsent(node, entry.nanos());
+                    if (firstDown.isEmpty()) firstDown = node;
                     maxMastersDown = Math.max(maxMastersDown, downSince.size());
                 }
                 case WorldEvent.START, WorldEvent.RESTART, WorldEvent.RESUME -> {
@@ -117,12 +112,6 @@ record MissedFailover(String reason, String remedy) {
                 }
                 default -> {}
             }
-        }
-
-        private boolean isDataNode(String node) {
-            var world = result.scenario().world();
-            int port = Integer.parseInt(node);
-            return port >= world.firstPort() && port <= world.lastPort();
         }
 
         private Optional<String> findObstacle(EventLogEntry entry) {
@@ -149,6 +138,10 @@ record MissedFailover(String reason, String remedy) {
         }
 
         private Optional<MissedFailover> conclude() {
+            boolean isReplaced =
+                    result.shards().tenures().stream()
+                            .anyMatch(each ->
+                                    each.master().equals(firstDown) && each.endedBy().isPresent());
             if ((isReplaced && missed.isEmpty()) || firstDown.isEmpty()) return Optional.empty();
             if (replicaPorts().isEmpty())
                 return explanation(

@@ -1,13 +1,12 @@
 package hearsay.simulations.answer;
 
-import hearsay.simulations.shard.RangeHistory;
 import hearsay.simulations.check.Request;
+import hearsay.simulations.shard.RangeHistory;
 import hearsay.simulations.shard.ServiceHistory;
-import java.util.stream.Stream;
-import hearsay.simulations.check.History;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// A period in which a shard accepted no writes.
 ///
@@ -23,13 +22,18 @@ public record Outage(int slot, long nanos, boolean isOngoing) {
     static List<Outage> of(ServiceHistory service) {
         List<Outage> longest = new ArrayList<>();
         for (List<RangeHistory> ranges : service.rangesByShard())
-            ranges.stream().flatMap(Outage::allOf).max(Comparator.comparingLong(Outage::nanos)).ifPresent(longest::add);
+            ranges.stream()
+                    .flatMap(Outage::allOf)
+                    .max(Comparator.comparingLong(Outage::nanos))
+                    .ifPresent(longest::add);
         longest.sort(Comparator.comparingLong(Outage::nanos).reversed());
         return longest;
     }
 
     private static Stream<Outage> allOf(RangeHistory range) {
-        return range.downtime().atLeast(MIN_OUTAGE_NANOS).stream().map(period -> new Outage(range.slots().next(0), period.nanos(), period.isOngoing()));
+        return range.downtime().atLeast(MIN_OUTAGE_NANOS).stream()
+                .map(period ->
+                        new Outage(range.slots().next(0), period.nanos(), period.isOngoing()));
     }
 
     /// Returns the latency of the slowest successful write, in nanoseconds.
@@ -37,7 +41,10 @@ public record Outage(int slot, long nanos, boolean isOngoing) {
         long slowest = 0;
         for (Request request : service.requests())
             if (request.writes() && request.operation().isOk())
-                slowest = Math.max(slowest, request.operation().completedNanos() - request.sentNanos());
+                slowest =
+                        Math.max(
+                                slowest,
+                                request.operation().completedNanos() - request.sentNanos());
         return slowest;
     }
 }

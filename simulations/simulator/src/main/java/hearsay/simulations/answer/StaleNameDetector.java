@@ -1,15 +1,12 @@
 package hearsay.simulations.answer;
 
-import hearsay.simulations.shard.Downtime;
-import hearsay.simulations.shard.RangeHistory;
-import hearsay.simulations.shard.ServiceHistory;
-import hearsay.gossip.routing.HashSlot;
-import hearsay.gossip.topology.ClusterPlan;
-import hearsay.simulations.check.History;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.eventlog.PlatformEvents.Cause;
 import hearsay.simulations.network.DnsPlan;
+import hearsay.simulations.shard.Downtime;
+import hearsay.simulations.shard.RangeHistory;
+import hearsay.simulations.shard.ServiceHistory;
 import hearsay.simulations.text.Durations;
 import hearsay.simulations.world.WorldPlan;
 import java.util.ArrayList;
@@ -62,8 +59,6 @@ final class StaleNameDetector implements MechanismDetector {
                 nodesByName.put(world.podName(Integer.parseInt(node.name)), node);
     }
 
-    
-
     @Override
     public void onEntry(EventLogEntry entry) {
         if (!entry.is(PlatformEvents.STALE_NAME)) return;
@@ -86,7 +81,9 @@ final class StaleNameDetector implements MechanismDetector {
     /// A node's name concerns its own shard; that of a Sentinel or an endpoint concerns all.
     private Optional<Downtime.Period> findOutage(String name, long nanos) {
         var node = nodesByName.get(name);
-        return ranges.stream().filter(range -> node == null || range.owner() == node.shard).flatMap(range -> range.downtime().atLeast(MIN_NANOS).stream())
+        return ranges.stream()
+                .filter(range -> node == null || range.owner() == node.shard)
+                .flatMap(range -> range.downtime().atLeast(MIN_NANOS).stream())
                 .filter(outage -> outage.fromNanos() <= nanos && nanos <= outage.untilNanos())
                 .findFirst();
     }

@@ -2,9 +2,7 @@ package hearsay.simulations.answer;
 
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.shard.ShardHistory;
 import java.util.Locale;
-import java.util.Optional;
 
 /// The part of a run's harm that its metrics cannot show.
 ///
@@ -48,8 +46,7 @@ public record Uncertainty(
     static Uncertainty of(RunResult run) {
         double unreplacedMillis =
                 run.shards().longestWithoutFailover().map(run.shards()::nanosOf).orElse(0L) / 1e6;
-        double atMostMillis =
-                MetricId.OUTAGE.read(run.metrics()).high();
+        double atMostMillis = MetricId.OUTAGE.read(run.metrics()).high();
         return new Uncertainty(
                 failoverStateOf(run),
                 atMostMillis,
@@ -67,6 +64,4 @@ public record Uncertainty(
                 ? FailoverState.MEASURED
                 : FailoverState.NOT_MEASURED;
     }
-
-    
 }

@@ -47,7 +47,7 @@ public final class History {
 
     private final Series dropped = new Series();
     private boolean modelsOverload;
-    
+
     private long hash = 0x9E3779B97F4A7C15L;
 
     /// Key indices in order of first appearance, covering the first `indexedCount` operations.
@@ -75,8 +75,6 @@ public final class History {
     public Series dropped() {
         return dropped;
     }
-
-    
 
     /// @param attempts null if the operation was not retried
     public void add(Operation operation, @Nullable Attempts attempts) {

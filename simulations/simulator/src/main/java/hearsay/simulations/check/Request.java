@@ -1,6 +1,7 @@
 package hearsay.simulations.check;
 
 import java.util.regex.Pattern;
+
 /// A request of the application, including its retries and its WAIT.
 ///
 /// @param operation the command as it was sent. If it never was, both its times are
@@ -9,13 +10,20 @@ import java.util.regex.Pattern;
 /// @param endNanos when the application got its result; [Operation#NEVER] if it was not sent
 /// @param outcome that of the operation, or the failure of its WAIT
 /// @param count the number of requests that this one stands for; 1 if it was sent
-public record Request(Operation operation, long dueNanos, long deadlineNanos, long endNanos, OperationOutcome outcome, long count) {
+public record Request(
+        Operation operation,
+        long dueNanos,
+        long deadlineNanos,
+        long endNanos,
+        OperationOutcome outcome,
+        long count) {
 
     /// The outcome of a request for which the application's queue had no room.
     public static final OperationOutcome DROPPED = new OperationOutcome.Refused("dropped");
 
     /// The client library wraps the last error reply in a message of its own.
-    private static final Pattern ERROR_CODE = Pattern.compile("(?:^|last error: |replied )([A-Z]{3,})\\b");
+    private static final Pattern ERROR_CODE =
+            Pattern.compile("(?:^|last error: |replied )([A-Z]{3,})\\b");
 
     public long sentNanos() {
         return operation.invokedNanos();

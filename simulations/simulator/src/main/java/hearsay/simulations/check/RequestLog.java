@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+
 /// The requests of a run. It stores only what the [History]'s operations lack, in columns, because
 /// a run may have millions.
 public final class RequestLog {
@@ -27,7 +28,12 @@ public final class RequestLog {
     }
 
     /// @param position that of the request's operation in the history
-    public void addSent(int position, long due, long deadline, long end, @Nullable OperationOutcome waitFailure) {
+    public void addSent(
+            int position,
+            long due,
+            long deadline,
+            long end,
+            @Nullable OperationOutcome waitFailure) {
         if (sentCount == positions.length) grow();
         positions[sentCount] = position;
         dueNanos[sentCount] = due;
@@ -49,7 +55,10 @@ public final class RequestLog {
     public Request get(int i) {
         if (i >= sentCount) return unsent.get(i - sentCount);
         Operation operation = operations.get(positions[i]);
-        var outcome = waitFailures.isEmpty() ? operation.outcome() : waitFailures.getOrDefault(i, operation.outcome());
+        var outcome =
+                waitFailures.isEmpty()
+                        ? operation.outcome()
+                        : waitFailures.getOrDefault(i, operation.outcome());
         return new Request(operation, dueNanos[i], deadlineNanos[i], endNanos[i], outcome, 1);
     }
 

@@ -1,21 +1,22 @@
 package hearsay.simulations.metric;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
+import hearsay.client.routing.Trouble;
 import hearsay.simulations.check.History;
-import java.util.List;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.OperationOutcome;
-import hearsay.simulations.shard.RangeHistory;
 import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Request;
-import hearsay.simulations.statistics.Sample;
+import hearsay.simulations.shard.RangeHistory;
 import hearsay.simulations.shard.ServiceHistory;
-import hearsay.client.routing.Trouble;
-import hearsay.simulations.world.WorldPlan;
 import hearsay.simulations.shard.ServiceHistory.Fate;
+import hearsay.simulations.statistics.Sample;
+import hearsay.simulations.world.WorldPlan;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+
 /// Measures the service that the application got: its requests, their latency, and the outages.
 public final class ClientMetrics {
 
@@ -36,7 +37,8 @@ public final class ClientMetrics {
     private ClientMetrics(ServiceHistory service) {
         this.service = service;
         latenciesNanos = new long[service.requests().size()];
-        for (int i = 0; i < latenciesNanos.length; i++) add(service.requests().get(i), service.fateOf(i));
+        for (int i = 0; i < latenciesNanos.length; i++)
+            add(service.requests().get(i), service.fateOf(i));
     }
 
     public static List<Metric> of(ServiceHistory service, History history, WorldPlan world) {
@@ -46,7 +48,8 @@ public final class ClientMetrics {
         metrics.add(MetricId.MOVED_REPLIES.of(history.handledErrorCount(Trouble.MOVED)));
         metrics.add(MetricId.ASK_REPLIES.of(history.handledErrorCount(Trouble.ASK)));
         metrics.add(MetricId.TRYAGAIN_REPLIES.of(history.handledErrorCount(Trouble.TRYAGAIN)));
-        metrics.add(MetricId.CLUSTERDOWN_REPLIES.of(history.handledErrorCount(Trouble.CLUSTERDOWN)));
+        metrics.add(
+                MetricId.CLUSTERDOWN_REPLIES.of(history.handledErrorCount(Trouble.CLUSTERDOWN)));
         return metrics;
     }
 
@@ -55,7 +58,8 @@ public final class ClientMetrics {
         if (fate == Fate.SUCCEEDED) succeededCount++;
         if (fate == Fate.WAITED) waitedCount += request.count();
         boolean isServed = request.outcome().isServed();
-        boolean wasOnlyHealed = fate == Fate.FAILED && request.endNanos() > service.shards().endNanos();
+        boolean wasOnlyHealed =
+                fate == Fate.FAILED && request.endNanos() > service.shards().endNanos();
         if (!isServed || wasOnlyHealed) cutOffCount += request.count();
         if (!request.wasSent()) return;
         latenciesNanos[sentCount++] = request.endNanos() - request.dueNanos();
@@ -78,7 +82,9 @@ public final class ClientMetrics {
             metrics.add(MetricId.MAX_LATENCY.of(latency(100)));
         }
         metrics.add(MetricId.WAITING_OPERATIONS.of(waitedCount));
-        if (outages.size() > 1) metrics.add(MetricId.OTHER_SHARDS_OUTAGE.of(longestOf(outages.subList(1, outages.size()))));
+        if (outages.size() > 1)
+            metrics.add(
+                    MetricId.OTHER_SHARDS_OUTAGE.of(longestOf(outages.subList(1, outages.size()))));
         return metrics;
     }
 
@@ -86,8 +92,12 @@ public final class ClientMetrics {
     private List<Reading> outagesByShard() {
         List<Reading> outages = new ArrayList<>();
         for (List<RangeHistory> ranges : service.rangesByShard())
-            outages.add(longestOf(ranges.stream().map(range -> range.downtime().longest()).toList()));
-        outages.sort(Comparator.comparingDouble(Reading::value).thenComparingDouble(Reading::seen).reversed());
+            outages.add(
+                    longestOf(ranges.stream().map(range -> range.downtime().longest()).toList()));
+        outages.sort(
+                Comparator.comparingDouble(Reading::value)
+                        .thenComparingDouble(Reading::seen)
+                        .reversed());
         return outages;
     }
 
@@ -96,20 +106,32 @@ public final class ClientMetrics {
         return Reading.between(
                 readings.stream().mapToDouble(Reading::seen).max().orElseThrow(),
                 readings.stream().mapToDouble(Reading::low).max().orElseThrow(),
-                highest.high(), highest.why());
+                highest.high(),
+                highest.why());
     }
 
     private Reading availability() {
         double succeeded = 100.0 * succeededCount / dueCount;
         double servable = 100.0 * (succeededCount + waitedCount) / dueCount;
         if (!service.limitsThroughput()) return Reading.exact(servable);
-        return Reading.between(succeeded, succeeded, servable, "waiting clients spared the nodes some of the load, so set arrivals = independent");
+        return Reading.between(
+                succeeded,
+                succeeded,
+                servable,
+                "waiting clients spared the nodes some of the load, so set arrivals = independent");
     }
 
     private Reading latency(int percent) {
-        double millis = Sample.percentile(percent, sentCount, index -> QuickSelect.select((int) index, latenciesNanos, sentCount)) / NANOS_PER_MILLI;
+        double millis =
+                Sample.percentile(
+                                percent,
+                                sentCount,
+                                index -> QuickSelect.select((int) index, latenciesNanos, sentCount))
+                        / NANOS_PER_MILLI;
         return 100 * cutOffCount > (100 - percent) * dueCount
-                ? Reading.atLeast(millis, "too many operations failed, and their latency ends with their error or timeout")
+                ? Reading.atLeast(
+                        millis,
+                        "too many operations failed, and their latency ends with their error or timeout")
                 : Reading.exact(millis);
     }
 }

@@ -1,20 +1,21 @@
 package hearsay.simulations.metric;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import hearsay.simulations.text.Durations;
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.check.History;
-import java.util.List;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Operation;
 import hearsay.simulations.check.Reading;
+import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.eventlog.SentinelMilestoneEvent;
 import hearsay.simulations.shard.ServiceHistory;
 import hearsay.simulations.shard.ShardHistory;
 import hearsay.simulations.shard.ShardHistory.Failover;
+import hearsay.simulations.text.Durations;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
 /// Measures the failovers and elections of a run.
 public final class FailoverMetrics {
 
@@ -22,20 +23,27 @@ public final class FailoverMetrics {
 
     private FailoverMetrics() {}
 
-    public static List<Metric> of(ServiceHistory service, History history, List<EventLogEntry> entries) {
+    public static List<Metric> of(
+            ServiceHistory service, History history, List<EventLogEntry> entries) {
         ShardHistory shards = service.shards();
         List<Double> durations = durationsMillis(shards);
         double first = durations.isEmpty() ? Double.NaN : durations.getFirst();
         List<Metric> metrics = new ArrayList<>();
-metrics.add(MetricId.FAILOVER.of(readTime(first, shards)));
-metrics.add(MetricId.TIME_TO_FIRST_WRITE.of(readFirstWrite(service, history)));
-if (durations.size() > 1) metrics.add(MetricId.LONGEST_FAILOVER.of(readTime(Collections.max(durations), shards)));
-metrics.add(MetricId.FAILOVERS.of(shards.failovers().size()));
-metrics.add(MetricId.NEEDLESS_FAILOVERS.of(shards.failovers().stream().filter(Failover::isNeedless).count()));
-metrics.add(MetricId.ELECTIONS.of(count(EventNames.ASKS_FOR_VOTES, entries) + count(SentinelMilestoneEvent.ELECTED, entries)));
-metrics.add(MetricId.REFUSED_VOTES.of(count(EventNames.REFUSES_VOTE, entries)));
-return metrics;
-}
+        metrics.add(MetricId.FAILOVER.of(readTime(first, shards)));
+        metrics.add(MetricId.TIME_TO_FIRST_WRITE.of(readFirstWrite(service, history)));
+        if (durations.size() > 1)
+            metrics.add(MetricId.LONGEST_FAILOVER.of(readTime(Collections.max(durations), shards)));
+        metrics.add(MetricId.FAILOVERS.of(shards.failovers().size()));
+        metrics.add(
+                MetricId.NEEDLESS_FAILOVERS.of(
+                        shards.failovers().stream().filter(Failover::isNeedless).count()));
+        metrics.add(
+                MetricId.ELECTIONS.of(
+                        count(EventNames.ASKS_FOR_VOTES, entries)
+                                + count(SentinelMilestoneEvent.ELECTED, entries)));
+        metrics.add(MetricId.REFUSED_VOTES.of(count(EventNames.REFUSES_VOTE, entries)));
+        return metrics;
+    }
 
     /// Returns the duration of each failover whose start is known, in order.
     public static List<Double> durationsMillis(ShardHistory shards) {
@@ -50,26 +58,39 @@ return metrics;
     /// @param millis NaN if there is no such time
     private static Reading readTime(double millis, ShardHistory shards) {
         if (shards.findMissedFailover().isPresent()) return Reading.never(millis);
-        double awayMillis = shards.longestWithoutFailover().map(shards::nanosOf).orElse(0L) / NANOS_PER_MILLI;
-        String away = "a master was away for %s without a failover".formatted(Durations.formatMillis(awayMillis));
+        double awayMillis =
+                shards.longestWithoutFailover().map(shards::nanosOf).orElse(0L) / NANOS_PER_MILLI;
+        String away =
+                "a master was away for %s without a failover"
+                        .formatted(Durations.formatMillis(awayMillis));
         if (shards.failovers().isEmpty()) return Reading.notNeeded(awayMillis, away);
         if (Double.isNaN(millis)) return Reading.unmeasured();
         if (shards.failovers().stream().anyMatch(each -> each.failedNanos().isEmpty()))
             return Reading.atLeast(millis, "the event log does not show when a failover began");
         if (shards.failovers().stream().anyMatch(each -> wasOnlyHealed(each, shards)))
-            return Reading.atLeast(millis, "a failover ended only after the final healing, so raise lasts");
+            return Reading.atLeast(
+                    millis, "a failover ended only after the final healing, so raise lasts");
         return Reading.between(millis, millis, Math.max(millis, awayMillis), away);
     }
 
     private static boolean wasOnlyHealed(Failover failover, ShardHistory shards) {
-        return failover.electedNanos() > shards.endNanos() && shards.endNanos() - failover.failedNanos().orElseThrow() > shards.failoverNanos();
+        return failover.electedNanos() > shards.endNanos()
+                && shards.endNanos() - failover.failedNanos().orElseThrow()
+                        > shards.failoverNanos();
     }
 
     private static Reading readFirstWrite(ServiceHistory service, History history) {
-        var first = service.shards().failovers().stream().filter(each -> each.failedNanos().isPresent()).findFirst();
-        double millis = first.map(failover -> firstWriteMillis(failover, history)).orElse(Double.NaN);
-        boolean neverCame = first.isPresent() && Double.isNaN(millis)
-                && service.ranges().stream().anyMatch(range -> range.downtime().longest().isNever());
+        var first =
+                service.shards().failovers().stream()
+                        .filter(each -> each.failedNanos().isPresent())
+                        .findFirst();
+        double millis =
+                first.map(failover -> firstWriteMillis(failover, history)).orElse(Double.NaN);
+        boolean neverCame =
+                first.isPresent()
+                        && Double.isNaN(millis)
+                        && service.ranges().stream()
+                                .anyMatch(range -> range.downtime().longest().isNever());
         return neverCame ? Reading.never(millis) : readTime(millis, service.shards());
     }
 
@@ -79,10 +100,13 @@ return metrics;
         for (int i = 0; i < history.requests().size(); i++) {
             Operation write = history.requests().get(i).operation();
             long completed = write.completedNanos();
-            if (completed < failedNanos || completed >= earliest || !write.call().writes()) continue;
+            if (completed < failedNanos || completed >= earliest || !write.call().writes())
+                continue;
             if (write.isOk() && write.node().equals(failover.successor())) earliest = completed;
         }
-        return earliest == ShardHistory.OPEN ? Double.NaN : (earliest - failedNanos) / NANOS_PER_MILLI;
+        return earliest == ShardHistory.OPEN
+                ? Double.NaN
+                : (earliest - failedNanos) / NANOS_PER_MILLI;
     }
 
     private static long count(String type, List<EventLogEntry> entries) {

@@ -1,10 +1,5 @@
 package hearsay.simulations.page;
 
-import hearsay.simulations.shard.Downtime;
-import java.util.LinkedHashSet;
-import hearsay.simulations.shard.RangeHistory;
-import hearsay.simulations.check.Request;
-import java.util.Set;
 import static hearsay.simulations.page.PageData.millis;
 
 import hearsay.gossip.model.Slot;
@@ -12,15 +7,19 @@ import hearsay.gossip.model.SlotSet;
 import hearsay.gossip.routing.HashSlot;
 import hearsay.simulations.belief.Belief;
 import hearsay.simulations.belief.BeliefLog;
-import hearsay.simulations.check.History;
 import hearsay.simulations.check.Operation;
+import hearsay.simulations.check.Request;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.shard.Downtime;
+import hearsay.simulations.shard.RangeHistory;
 import hearsay.simulations.text.SlotText;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// Writes the availability of each shard as seen by clients. A shard is the set of slots that a
 /// master served when it was first observed.
@@ -84,11 +83,11 @@ final class ShardRows {
     /// Counts operations per shard. Reads count only if the workload has no writes: for a workload
     /// that writes, a shard that serves only reads is not available.
     private void count(List<Request> requests) {
-boolean hasWrites = requests.stream().anyMatch(Request::writes);
+        boolean hasWrites = requests.stream().anyMatch(Request::writes);
         Map<String, Shard> byKey = new HashMap<>(); // never iterated
         for (Request request : requests) {
-if (!request.wasSent() || (hasWrites && !request.writes())) continue;
-Operation operation = request.operation();
+            if (!request.wasSent() || (hasWrites && !request.writes())) continue;
+            Operation operation = request.operation();
             Shard shard = byKey.computeIfAbsent(operation.key(), key -> bySlot[HashSlot.of(key)]);
             if (shard != null) count(operation, shard);
         }

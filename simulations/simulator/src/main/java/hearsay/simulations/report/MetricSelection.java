@@ -41,7 +41,10 @@ record MetricSelection(List<MetricId> shown, int omittedCount) {
     /// The metrics that describe the load and the checks rather than the outcome.
     private static final List<MetricId> BACKGROUND =
             List.of(
-                    MetricId.OPERATIONS, MetricId.WAITING_OPERATIONS, MetricId.OTHER_SHARDS_OUTAGE, MetricId.CLUSTERDOWN_REPLIES,
+                    MetricId.OPERATIONS,
+                    MetricId.WAITING_OPERATIONS,
+                    MetricId.OTHER_SHARDS_OUTAGE,
+                    MetricId.CLUSTERDOWN_REPLIES,
                     MetricId.ACKNOWLEDGED_WRITES,
                     MetricId.CONFIRMED_WRITES,
                     MetricId.LINEARIZABILITY_KEYS,

@@ -61,7 +61,8 @@ public final class OutputDirectory {
                     "diary.jsonl",
                     "shiviz.log",
                     "trace.json",
-                    "history.txt", RequestsCsv.FILE);
+                    "history.txt",
+                    RequestsCsv.FILE);
     private static final List<String> CAMPAIGN_FILES =
             List.of(SCENARIO_FILE, METRICS_FILE, "figures.txt", RunsCsv.FILE);
 
@@ -95,7 +96,8 @@ public final class OutputDirectory {
         return new OwnedFiles(
                 directory,
                 name ->
-                        !name.equals(RunsCsv.FILE) && !name.equals(RequestsCsv.FILE)
+                        !name.equals(RunsCsv.FILE)
+                                && !name.equals(RequestsCsv.FILE)
                                 && OwnedFiles.hasNearStart(
                                         directory.resolve(
                                                 name.equals(COMPARISON_FILE) ? name : METRICS_FILE),
@@ -154,7 +156,7 @@ public final class OutputDirectory {
                 failureTimes(result.history()),
                 result.nanos());
         writeHistory(result.history());
-RequestsCsv.write(result.service(), directory);
+        RequestsCsv.write(result.service(), directory);
         var commands = result.history().commands();
         if (commands.isPresent()) writeCommands(commands.get().log());
         json.writeTo(directory.resolve(METRICS_FILE));

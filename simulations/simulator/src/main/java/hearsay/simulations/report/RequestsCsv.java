@@ -1,12 +1,13 @@
 package hearsay.simulations.report;
 
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.Locale;
 import hearsay.simulations.check.Request;
 import hearsay.simulations.shard.ServiceHistory;
+import java.io.IOException;
 import java.io.Writer;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
+
 /// Writes the requests of a run, from which its client metrics can be recounted.
 final class RequestsCsv {
 
@@ -23,10 +24,17 @@ final class RequestsCsv {
     }
 
     private static String format(Request request, ServiceHistory.Fate fate) {
-        return String.join(",", Integer.toString(request.operation().client()), request.operation().key(),
-                request.writes() ? "write" : "read", Long.toString(request.count()), Long.toString(request.dueNanos()),
+        return String.join(
+                ",",
+                Integer.toString(request.operation().client()),
+                request.operation().key(),
+                request.writes() ? "write" : "read",
+                Long.toString(request.count()),
+                Long.toString(request.dueNanos()),
                 request.wasSent() ? Long.toString(request.sentNanos()) : "",
                 request.wasSent() ? Long.toString(request.endNanos()) : "",
-                Long.toString(request.deadlineNanos()), request.error(), fate.name().toLowerCase(Locale.ROOT));
+                Long.toString(request.deadlineNanos()),
+                request.error(),
+                fate.name().toLowerCase(Locale.ROOT));
     }
 }

@@ -50,7 +50,8 @@ public final class ResultJson {
                                 .toList())
                 .put("figures", of(result.metrics()))
                 .put("failoverState", Uncertainty.failoverStateOf(result).label())
-                .put("shards", result.shards().toJson()).put("service", result.service().toJson());
+                .put("shards", result.shards().toJson())
+                .put("service", result.service().toJson());
     }
 
     /// Converts the results of many seeds, each with only the invariants that did not hold.

@@ -35,7 +35,8 @@ public record SweepReport(
                     MetricId.LOST_WRITES,
                     MetricId.REFUSED_OPERATIONS,
                     MetricId.AVAILABILITY,
-                    MetricId.P99_LATENCY, MetricId.OTHER_SHARDS_OUTAGE);
+                    MetricId.P99_LATENCY,
+                    MetricId.OTHER_SHARDS_OUTAGE);
 
     @Override
     public String title() {

@@ -1,14 +1,9 @@
 package hearsay.simulations.scenario;
 
-import java.util.HashMap;
 import hearsay.gossip.routing.HashSlot;
-import java.util.Map;
-import hearsay.simulations.check.Request;
 import hearsay.gossip.topology.ClusterPlan;
-import hearsay.simulations.check.ClientCall;
 import hearsay.simulations.check.History;
-import hearsay.simulations.check.Operation;
-import hearsay.simulations.check.OperationOutcome;
+import hearsay.simulations.check.Request;
 import hearsay.simulations.recovery.Series;
 import hearsay.simulations.recovery.ShardLoad;
 import hearsay.simulations.world.Host;
@@ -17,9 +12,9 @@ import hearsay.simulations.world.World;
 import hearsay.simulations.world.WorldPlan;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
@@ -27,7 +22,6 @@ import java.util.function.LongSupplier;
 /// Collects the load on each shard from the nodes' queues and the clients' history. It only reads,
 /// so it does not change the run.
 final class LoadRecorder {
-    
 
     private final World world;
     private final SortedMap<Integer, ShardLoad> shards = new TreeMap<>();
@@ -60,7 +54,8 @@ final class LoadRecorder {
         Map<String, ShardLoad> byKey = new HashMap<>(); // never iterated
         for (int i = 0; i < history.requests().size(); i++) {
             Request request = history.requests().get(i);
-            if (request.wasSent()) add(request, byKey.computeIfAbsent(request.operation().key(), this::shardOfKey));
+            if (request.wasSent())
+                add(request, byKey.computeIfAbsent(request.operation().key(), this::shardOfKey));
         }
         List<ShardLoad> all = new ArrayList<>(shards.values());
         ShardLoad.spreadDropped(history.dropped(), all);
@@ -76,7 +71,8 @@ final class LoadRecorder {
 
     private ShardLoad shardOfKey(String key) {
         WorldPlan plan = world.plan();
-        return shardOf(plan.masters() == 1 || !plan.isCluster() ? 0 : plan.shardOf(HashSlot.of(key)));
+        return shardOf(
+                plan.masters() == 1 || !plan.isCluster() ? 0 : plan.shardOf(HashSlot.of(key)));
     }
 
     private void sampleNextTick(Host host, ShardLoad shard, NodeLoad before, int busyTicks) {

@@ -1,6 +1,5 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.shard.ServiceHistory;
 import hearsay.simulations.check.History;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
@@ -14,6 +13,7 @@ import hearsay.simulations.recovery.RecoverySummary;
 import hearsay.simulations.recovery.RecoverySummary.Reruns;
 import hearsay.simulations.recovery.Series;
 import hearsay.simulations.recovery.ShardLoad;
+import hearsay.simulations.shard.ServiceHistory;
 import hearsay.simulations.testbed.OperationState;
 import hearsay.simulations.workload.Program;
 import hearsay.simulations.workload.RateChange;
@@ -209,9 +209,7 @@ final class RecoveryWatch {
                         .filter(nanos -> nanos < endNanos)
                         .reduce(Math.max(startNanos, lastFaultNanos), Math::max);
         long failoverNanos = 2 * world.plan().detectionTimeout().toNanos() + ELECTION_NANOS;
-        for (var vacancy :
-                ServiceHistory.shardsOf(world, nemesis)
-                        .vacancies())
+        for (var vacancy : ServiceHistory.shardsOf(world, nemesis).vacancies())
             if (vacancy.cause().isPartOfFailover() && vacancy.fromNanos() <= lastFaultNanos) {
                 boolean hasEnded = vacancy.untilNanos() < endNanos;
                 calm =

@@ -1,8 +1,5 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.metric.ClientMetrics;
-import hearsay.simulations.metric.FailoverMetrics;
-import hearsay.simulations.shard.ServiceHistory;
 import hearsay.simulations.belief.BeliefLog;
 import hearsay.simulations.check.CheckResults;
 import hearsay.simulations.check.History;
@@ -15,9 +12,12 @@ import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.RecordedMessage;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.memory.MemoryReport;
+import hearsay.simulations.metric.ClientMetrics;
+import hearsay.simulations.metric.FailoverMetrics;
 import hearsay.simulations.nemesis.FaultScheduler;
 import hearsay.simulations.recovery.LoadReport;
 import hearsay.simulations.shard.LossCause;
+import hearsay.simulations.shard.ServiceHistory;
 import hearsay.simulations.shard.ShardHistory;
 import hearsay.simulations.simulated.SimulatedTestbed;
 import hearsay.simulations.step.StepReport;
@@ -61,7 +61,8 @@ public record RunResult(
         Optional<String> unobservedFault,
         List<Doubt> doubts,
         StepReport steps,
-        ServiceHistory service, List<OperationResult> operations,
+        ServiceHistory service,
+        List<OperationResult> operations,
         MemoryReport memory,
         Optional<LoadReport> load) {
 
@@ -115,7 +116,9 @@ public record RunResult(
                 });
         RunCoverageCheck.describeRejectedClientFaults(testbed).ifPresent(gaps::add);
         List<Doubt> doubts = new ArrayList<>(world.caveats());
-        describeBusyFailover(world, service.shards()).map(Kind.BUSY_NODE::of).ifPresent(doubts::add);
+        describeBusyFailover(world, service.shards())
+                .map(Kind.BUSY_NODE::of)
+                .ifPresent(doubts::add);
         doubts.addAll(Kind.WEAK_STEP.ofEach(steps.warnings()));
         if (load.isPresent()) doubts.addAll(RecoveryWatch.caveats(scenario, history));
         doubts.addAll(MemoryResults.caveats(scenario.world(), memory));
@@ -152,7 +155,8 @@ public record RunResult(
                 gaps,
                 coverage.findUnobservedFault(),
                 doubts,
-                steps, service,
+                steps,
+                service,
                 OperationResult.of(nemesis).stream().map(each -> each.withKillsOf(memory)).toList(),
                 memory,
                 load);
@@ -215,13 +219,14 @@ public record RunResult(
                 newGaps,
                 unobservedFault,
                 newDoubts,
-                steps, service,
+                steps,
+                service,
                 operations,
                 memory,
                 load);
     }
 
     public ShardHistory shards() {
-return service.shards();
-}
+        return service.shards();
+    }
 }

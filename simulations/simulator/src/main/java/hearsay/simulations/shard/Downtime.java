@@ -1,13 +1,14 @@
 package hearsay.simulations.shard;
 
-import java.util.ArrayList;
-import java.util.Comparator;
-import hearsay.simulations.text.Durations;
-import hearsay.simulations.console.JsonObject;
-import java.util.List;
 import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Request;
+import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.shard.ShardHistory.Vacancy;
+import hearsay.simulations.text.Durations;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
 /// The times within the scenario in which a range of slots could not be served. Its master's
 /// vacancies show them without a request. The gaps among its requests add what only clients can
 /// see, such as a stale address.
@@ -30,7 +31,10 @@ public final class Downtime {
         }
 
         JsonObject toJson() {
-            return new JsonObject().put("fromNanos", fromNanos).put("untilNanos", untilNanos).put("open", isOpen);
+            return new JsonObject()
+                    .put("fromNanos", fromNanos)
+                    .put("untilNanos", untilNanos)
+                    .put("open", isOpen);
         }
     }
 
@@ -48,18 +52,29 @@ public final class Downtime {
 
     /// @param requests either the writes or the reads that were sent to the range
     /// @param unobservedSinceNanos see [NodeObstacles#unobservedSinceNanos]
-    Downtime(ShardHistory shards, List<Vacancy> vacancies, List<Request> requests, long unobservedSinceNanos) {
+    Downtime(
+            ShardHistory shards,
+            List<Vacancy> vacancies,
+            List<Request> requests,
+            long unobservedSinceNanos) {
         this.shards = shards;
         horizonNanos = shards.endNanos();
-        for (Vacancy vacancy : vacancies) add(vacancy.fromNanos(), vacancy.untilNanos(), vacant, certain, seen, possible);
+        for (Vacancy vacancy : vacancies)
+            add(vacancy.fromNanos(), vacancy.untilNanos(), vacant, certain, seen, possible);
         long usualWaitNanos = 0;
         for (Gap gap : Gap.among(requests)) {
             if (gap.fromNanos() >= shards.endNanos()) break;
             addGap(gap, usualWaitNanos);
             usualWaitNanos = gap.failures().isEmpty() ? gap.untilNanos() - gap.fromNanos() : 0;
         }
-        lastSuccessNanos = requests.reversed().stream().filter(each -> each.outcome().isServed()).mapToLong(Gap::testedUntil).findFirst().orElse(-1);
-        if (unobservedSinceNanos < shards.endNanos()) addUntestedTimes(requests, unobservedSinceNanos);
+        lastSuccessNanos =
+                requests.reversed().stream()
+                        .filter(each -> each.outcome().isServed())
+                        .mapToLong(Gap::testedUntil)
+                        .findFirst()
+                        .orElse(-1);
+        if (unobservedSinceNanos < shards.endNanos())
+            addUntestedTimes(requests, unobservedSinceNanos);
     }
 
     /// Returns the outages of at least some length, in order.
@@ -69,7 +84,13 @@ public final class Downtime {
             long nanos = until - from;
             boolean isOpen = until >= horizonNanos;
             boolean persists = lastSuccessNanos < until || nanos > shards.failoverNanos();
-            if (nanos >= minNanos) periods.add(new Period(from, until, isOpen, isOpen && persists && nanos >= MIN_ONGOING_NANOS));
+            if (nanos >= minNanos)
+                periods.add(
+                        new Period(
+                                from,
+                                until,
+                                isOpen,
+                                isOpen && persists && nanos >= MIN_ONGOING_NANOS));
         });
         return periods;
     }
@@ -81,9 +102,18 @@ public final class Downtime {
         List<Period> periods = atLeast(0);
         if (periods.stream().anyMatch(Period::isOngoing)) return Reading.never(millis);
         if (mayBeOpen || periods.stream().anyMatch(Period::isOpen))
-            return Reading.between(millis, low, Double.POSITIVE_INFINITY, "the run ended in an outage, so raise lasts");
+            return Reading.between(
+                    millis,
+                    low,
+                    Double.POSITIVE_INFINITY,
+                    "the run ended in an outage, so raise lasts");
         double high = possible.longestNanos() / 1e6;
-        return Reading.between(millis, low, high, "the requests were too rare to rule out an outage of " + Durations.formatMillis(high));
+        return Reading.between(
+                millis,
+                low,
+                high,
+                "the requests were too rare to rule out an outage of "
+                        + Durations.formatMillis(high));
     }
 
     /// Returns whether one outage lasted from when a request was due until its deadline.
@@ -103,8 +133,15 @@ public final class Downtime {
         if (isOpen) horizonNanos = Math.min(horizonNanos, until);
         if (isOpen || (!isExplained && !gap.isLast())) add(from, until, seen, possible);
         if (!endsWithUnexplainedFailure(gap)) return;
-        add(isExplained ? from : gap.servedNanos() + 1, gap.isLast() ? until : gap.untilNanos(), possible);
-        mayBeOpen |= gap.isLast() && shards.endNanos() - from >= MIN_ONGOING_NANOS && !isOpen && until < latest - MIN_ONGOING_NANOS;
+        add(
+                isExplained ? from : gap.servedNanos() + 1,
+                gap.isLast() ? until : gap.untilNanos(),
+                possible);
+        mayBeOpen |=
+                gap.isLast()
+                        && shards.endNanos() - from >= MIN_ONGOING_NANOS
+                        && !isOpen
+                        && until < latest - MIN_ONGOING_NANOS;
     }
 
     /// Failures in two different vacancies say nothing about the time between them.
@@ -112,9 +149,14 @@ public final class Downtime {
         long from = gap.fromNanos();
         long tested = from;
         boolean wasExplained = false;
-        for (Request failure : gap.failures().stream().sorted(Comparator.comparingLong(Request::sentNanos)).toList()) {
+        for (Request failure :
+                gap.failures().stream()
+                        .sorted(Comparator.comparingLong(Request::sentNanos))
+                        .toList()) {
             boolean isExplained = isExplained(failure);
-            if (isExplained && wasExplained && tested < Math.min(failure.sentNanos(), gap.resumedNanos())) {
+            if (isExplained
+                    && wasExplained
+                    && tested < Math.min(failure.sentNanos(), gap.resumedNanos())) {
                 add(from, Math.min(tested, untilNanos), certain, seen, possible);
                 from = Math.min(failure.sentNanos(), gap.resumedNanos());
             }
@@ -128,19 +170,26 @@ public final class Downtime {
     /// slow network, some request is always waiting.
     private boolean isOpen(Gap gap, long usualWaitNanos) {
         long end = shards.endNanos();
-        if (endsWithUnexplainedFailure(gap)) return Math.min(end, gap.waitedUntilNanos()) - gap.fromNanos() >= MIN_ONGOING_NANOS;
-        long waitingSince = Math.max(Math.max(gap.fromNanos(), gap.resumedNanos()), vacant.lastEndAt(end));
+        if (endsWithUnexplainedFailure(gap))
+            return Math.min(end, gap.waitedUntilNanos()) - gap.fromNanos() >= MIN_ONGOING_NANOS;
+        long waitingSince =
+                Math.max(Math.max(gap.fromNanos(), gap.resumedNanos()), vacant.lastEndAt(end));
         return end - waitingSince >= Math.max(MIN_ONGOING_NANOS, 2 * usualWaitNanos);
     }
 
     private boolean endsWithUnexplainedFailure(Gap gap) {
-        return gap.failures().stream().max(Comparator.comparingLong(Gap::testedUntil)).filter(last -> !isExplained(last)).isPresent();
+        return gap.failures().stream()
+                .max(Comparator.comparingLong(Gap::testedUntil))
+                .filter(last -> !isExplained(last))
+                .isPresent();
     }
 
-    /// Returns whether a vacancy explains a failure. A request takes a moment to arrive, and its error to return.
-boolean isExplained(Request failure) {
+    /// Returns whether a vacancy explains a failure. A request takes a moment to arrive, and its
+    /// error to return.
+    boolean isExplained(Request failure) {
         long tested = Gap.testedUntil(failure);
-        return vacant.overlaps(Math.max(failure.sentNanos(), tested - MIN_ONGOING_NANOS), tested + Gap.MIN_NANOS);
+        return vacant.overlaps(
+                Math.max(failure.sentNanos(), tested - MIN_ONGOING_NANOS), tested + Gap.MIN_NANOS);
     }
 
     private void addUntestedTimes(List<Request> requests, long sinceNanos) {
@@ -154,6 +203,9 @@ boolean isExplained(Request failure) {
     }
 
     private void add(long fromNanos, long untilNanos, Spans... sets) {
-        for (Spans set : sets) set.add(Math.max(fromNanos, shards.startNanos()), Math.min(untilNanos, shards.endNanos()));
+        for (Spans set : sets)
+            set.add(
+                    Math.max(fromNanos, shards.startNanos()),
+                    Math.min(untilNanos, shards.endNanos()));
     }
 }

@@ -1,13 +1,14 @@
 package hearsay.simulations.shard;
 
+import hearsay.simulations.check.Operation;
+import hearsay.simulations.check.Request;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
-import java.util.stream.LongStream;
 import java.util.Map;
-import hearsay.simulations.check.Operation;
-import hearsay.simulations.check.Request;
+import java.util.stream.LongStream;
+
 /// A time in which requests were tried and none succeeded.
 ///
 /// ```
@@ -19,7 +20,12 @@ import hearsay.simulations.check.Request;
 /// @param resumedNanos when the oldest request was sent that was pending at its end
 /// @param untilNanos the success after it, or [ShardHistory#OPEN]
 /// @param failures in the order in which they ended
-record Gap(long servedNanos, long fromNanos, long resumedNanos, long untilNanos, List<Request> failures) {
+record Gap(
+        long servedNanos,
+        long fromNanos,
+        long resumedNanos,
+        long untilNanos,
+        List<Request> failures) {
 
     /// Shorter gaps are only slow replies.
     static final long MIN_NANOS = 50_000_000;
@@ -37,7 +43,8 @@ record Gap(long servedNanos, long fromNanos, long resumedNanos, long untilNanos,
         for (Request request : requests) {
             index = ceilingIndex(ends, testedUntil(request), index + 1);
             firstSent[index] = Math.min(firstSent[index], request.sentNanos());
-            if (isServed(request)) firstServedSent[index] = Math.min(firstServedSent[index], request.sentNanos());
+            if (isServed(request))
+                firstServedSent[index] = Math.min(firstServedSent[index], request.sentNanos());
             else failures.computeIfAbsent(index, unused -> new ArrayList<>()).add(request);
         }
         // A request that ends in a later gap may have been pending in this one.
@@ -52,7 +59,13 @@ record Gap(long servedNanos, long fromNanos, long resumedNanos, long untilNanos,
             long from = Math.max(served + 1, firstSent[i]);
             if (ends[i] - from <= threshold) continue;
             threshold = Math.min(MIN_NANOS, ends[i] - from);
-            gaps.add(new Gap(served, from, firstServedSent[i], ends[i], failures.getOrDefault(i, List.of())));
+            gaps.add(
+                    new Gap(
+                            served,
+                            from,
+                            firstServedSent[i],
+                            ends[i],
+                            failures.getOrDefault(i, List.of())));
         }
         return gaps;
     }
@@ -61,7 +74,8 @@ record Gap(long servedNanos, long fromNanos, long resumedNanos, long untilNanos,
     static long[] successTimes(List<Request> requests) {
         var times = new long[requests.size() + 1];
         int count = 0;
-        for (Request request : requests) if (isServed(request)) times[count++] = request.operation().completedNanos();
+        for (Request request : requests)
+            if (isServed(request)) times[count++] = request.operation().completedNanos();
         times[count++] = ShardHistory.OPEN;
         Arrays.sort(times, 0, count);
         return Arrays.copyOf(times, count);

@@ -22,10 +22,16 @@ public enum LossCause {
     /// It held back writes, as after CLIENT PAUSE or during a shutdown.
     WRITES_PAUSED,
     // It answered writes with the error of this name.
-    NOREPLICAS, OOM, MISCONF, READONLY, LOADING, BUSY,
+    NOREPLICAS,
+    OOM,
+    MISCONF,
+    READONLY,
+    LOADING,
+    BUSY,
     UNKNOWN;
 
-    /// Returns whether the other nodes have lost the master too, so that a failover is to be expected.
+    /// Returns whether the other nodes have lost the master too, so that a failover is to be
+    /// expected.
     public boolean callsForFailover() {
         return this == DOWN || this == PAUSED || this == CUT_OFF;
     }
@@ -39,7 +45,16 @@ public enum LossCause {
     boolean sparesReads() {
         return switch (this) {
             case ORDERED, WRITES_PAUSED, NOREPLICAS, OOM, MISCONF, READONLY -> true;
-            case DOWN, PAUSED, CUT_OFF, IMPAIRED, CLUSTER_DOWN, UNREACHABLE, LOADING, BUSY, UNKNOWN -> false;
+            case DOWN,
+                    PAUSED,
+                    CUT_OFF,
+                    IMPAIRED,
+                    CLUSTER_DOWN,
+                    UNREACHABLE,
+                    LOADING,
+                    BUSY,
+                    UNKNOWN ->
+                    false;
         };
     }
 

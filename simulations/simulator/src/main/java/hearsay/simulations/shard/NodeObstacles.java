@@ -1,23 +1,27 @@
 package hearsay.simulations.shard;
 
-import java.util.ArrayList;
 import hearsay.node.fault.ClientFaultRule;
 import hearsay.node.fault.CommandFilter;
+import hearsay.node.server.Conditions.Condition;
 import hearsay.simulations.fault.Fault;
+import hearsay.simulations.fault.Fault.Partition;
 import hearsay.simulations.nemesis.FaultScheduler;
+import hearsay.simulations.nemesis.FaultScheduler.Attempt;
 import hearsay.simulations.world.Host;
+import hearsay.simulations.world.WorldPlan;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import hearsay.simulations.world.WorldPlan;
-import hearsay.node.server.Conditions.Condition;
-import hearsay.simulations.nemesis.FaultScheduler.Attempt;
-import hearsay.simulations.fault.Fault.Partition;
+
 /// The obstacles to a node's service that the event log does not show. They follow from the
 /// injected faults, and from the state of modelled nodes.
 final class NodeObstacles {
 
-    private static final List<String> REFUSING_DIRECTIVES = List.of("min-replicas-to-write", "min-slaves-to-write", "maxmemory");
-    private static final Pattern REFUSING_COMMAND = Pattern.compile("(?i)config +set|client +pause|debug +sleep|replicaof|slaveof|failover");
+    private static final List<String> REFUSING_DIRECTIVES =
+            List.of("min-replicas-to-write", "min-slaves-to-write", "maxmemory");
+    private static final Pattern REFUSING_COMMAND =
+            Pattern.compile(
+                    "(?i)config +set|client +pause|debug +sleep|replicaof|slaveof|failover");
 
     record Obstacle(LossCause cause, long fromNanos, long untilNanos) {}
 
@@ -38,22 +42,36 @@ final class NodeObstacles {
         List<Obstacle> found = new ArrayList<>();
         for (Attempt attempt : attempts)
             if (keepsClientsFrom(port, attempt)) {
-                boolean isCutOff = attempt.injection().fault() instanceof Partition && isTarget(port, attempt);
-                found.add(new Obstacle(isCutOff ? LossCause.CUT_OFF : LossCause.UNREACHABLE, attempt.nanos(), faults.endNanosOf(attempt)));
+                boolean isCutOff =
+                        attempt.injection().fault() instanceof Partition && isTarget(port, attempt);
+                found.add(
+                        new Obstacle(
+                                isCutOff ? LossCause.CUT_OFF : LossCause.UNREACHABLE,
+                                attempt.nanos(),
+                                faults.endNanosOf(attempt)));
             }
         if (hosts.isEmpty()) return found;
         for (var refusal : hosts.get(port - world.firstPort()).refusals().all())
-            found.add(new Obstacle(causeOf(refusal.condition()), refusal.fromNanos(), refusal.untilNanos()));
+            found.add(
+                    new Obstacle(
+                            causeOf(refusal.condition()),
+                            refusal.fromNanos(),
+                            refusal.untilNanos()));
         return found;
     }
 
     /// Returns whether a fault without an end has taken a node from its peers by some time.
     boolean isLostForGood(int port, long nanos) {
         return attempts.stream()
-                .filter(each -> each.nanos() <= nanos && faults.endNanosOf(each) == ShardHistory.OPEN)
+                .filter(each ->
+                        each.nanos() <= nanos && faults.endNanosOf(each) == ShardHistory.OPEN)
                 .filter(each -> isTarget(port, each) && !each.injection().target().isLink())
                 .map(each -> each.injection().fault())
-                .anyMatch(fault -> fault instanceof Fault.Pause || fault instanceof Fault.Busy || isolatesTargets(fault) || stopsAllPackets(fault));
+                .anyMatch(fault ->
+                        fault instanceof Fault.Pause
+                                || fault instanceof Fault.Busy
+                                || isolatesTargets(fault)
+                                || stopsAllPackets(fault));
     }
 
     /// Returns the time from which a real server may have refused writes that no request tried;
@@ -62,13 +80,22 @@ final class NodeObstacles {
         if (!hosts.isEmpty() && !world.servers().hasRealServers()) return ShardHistory.OPEN;
         for (int port = world.firstPort(); port <= world.lastPort(); port++)
             for (String name : REFUSING_DIRECTIVES)
-                if (!world.directivesOf(port).getOrDefault(name, "0").equals("0")) return faults.startNanos();
-        return attempts.stream().filter(each -> mayCauseRefusals(each.injection().fault())).mapToLong(Attempt::nanos).min().orElse(ShardHistory.OPEN);
+                if (!world.directivesOf(port).getOrDefault(name, "0").equals("0"))
+                    return faults.startNanos();
+        return attempts.stream()
+                .filter(each -> mayCauseRefusals(each.injection().fault()))
+                .mapToLong(Attempt::nanos)
+                .min()
+                .orElse(ShardHistory.OPEN);
     }
 
     /// Returns whether a request can be slower because others are sent at the same time.
     boolean limitsThroughput() {
-        return world.hasCapacity() || attempts.stream().anyMatch(each -> each.injection().fault() instanceof Fault.Bandwidth && !each.injection().target().isLink());
+        return world.hasCapacity()
+                || attempts.stream()
+                        .anyMatch(each ->
+                                each.injection().fault() instanceof Fault.Bandwidth
+                                        && !each.injection().target().isLink());
     }
 
     private boolean keepsClientsFrom(int port, Attempt attempt) {
@@ -79,7 +106,8 @@ final class NodeObstacles {
         if (fault instanceof Partition cut && isolatesTargets(cut))
             return switch (cut.clients()) {
                 case WITH_OTHERS -> isTarget;
-                case WITH_TARGETS -> !isTarget && (!target.isLink() || target.others().contains(port));
+                case WITH_TARGETS ->
+                        !isTarget && (!target.isLink() || target.others().contains(port));
                 case EVERYWHERE, BOTH_SIDES -> false;
             };
         // Among real processes, the packets of clients bypass the faults of the network.
@@ -91,23 +119,31 @@ final class NodeObstacles {
     }
 
     private static boolean isolatesTargets(Fault fault) {
-        return fault instanceof Partition cut && cut.shape() != Partition.Shape.RING && cut.shape() != Partition.Shape.BRIDGE;
+        return fault instanceof Partition cut
+                && cut.shape() != Partition.Shape.RING
+                && cut.shape() != Partition.Shape.BRIDGE;
     }
 
     private static boolean stopsAllPackets(Fault fault) {
-        return fault instanceof Fault.Hold || (fault instanceof Fault.Loss(var probability) && probability == 1);
+        return fault instanceof Fault.Hold
+                || (fault instanceof Fault.Loss(var probability) && probability == 1);
     }
 
     private static boolean failsEveryCommand(ClientFaultRule rule) {
         var action = rule.action();
         return rule.equals(new ClientFaultRule(action, CommandFilter.ANY))
-                && (action instanceof ClientFaultRule.Silence || action instanceof ClientFaultRule.ErrorReply
-                        || action instanceof ClientFaultRule.ResetConnection || action instanceof ClientFaultRule.DropReply || action instanceof ClientFaultRule.CutReply);
+                && (action instanceof ClientFaultRule.Silence
+                        || action instanceof ClientFaultRule.ErrorReply
+                        || action instanceof ClientFaultRule.ResetConnection
+                        || action instanceof ClientFaultRule.DropReply
+                        || action instanceof ClientFaultRule.CutReply);
     }
 
     private static boolean mayCauseRefusals(Fault fault) {
-        return fault instanceof Fault.FullDisk || fault instanceof Fault.FailedSync
-                || (fault instanceof Fault.Order order && REFUSING_COMMAND.matcher(order.command()).lookingAt());
+        return fault instanceof Fault.FullDisk
+                || fault instanceof Fault.FailedSync
+                || (fault instanceof Fault.Order order
+                        && REFUSING_COMMAND.matcher(order.command()).lookingAt());
     }
 
     private static LossCause causeOf(Condition condition) {

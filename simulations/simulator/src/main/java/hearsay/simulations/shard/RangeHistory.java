@@ -1,18 +1,19 @@
 package hearsay.simulations.shard;
 
+import hearsay.gossip.model.SlotSet;
+import hearsay.simulations.check.Operation;
+import hearsay.simulations.check.Request;
+import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.shard.ShardHistory.Vacancy;
+import hearsay.simulations.text.SlotText;
 import java.util.ArrayList;
 import java.util.Collections;
-import hearsay.simulations.console.JsonObject;
 import java.util.List;
-import hearsay.simulations.check.Operation;
 import java.util.Optional;
-import hearsay.simulations.check.Request;
-import hearsay.gossip.model.SlotSet;
-import hearsay.simulations.text.SlotText;
 import java.util.SortedMap;
-import java.util.stream.Stream;
 import java.util.TreeMap;
-import hearsay.simulations.shard.ShardHistory.Vacancy;
+import java.util.stream.Stream;
+
 /// The service that one range of slots got within the scenario.
 public final class RangeHistory {
 
@@ -23,14 +24,23 @@ public final class RangeHistory {
     private final SortedMap<String, Long> errors = new TreeMap<>();
 
     /// @param writes the writes that were sent to it, or its reads if the application never writes
-    RangeHistory(ShardHistory shards, ShardHistory.Range range, List<Request> writes, List<Request> reads, long unobservedSinceNanos) {
+    RangeHistory(
+            ShardHistory shards,
+            ShardHistory.Range range,
+            List<Request> writes,
+            List<Request> reads,
+            long unobservedSinceNanos) {
         this.range = range;
         for (Vacancy vacancy : range.vacancies())
-            vacancy.within(shards.startNanos(), shards.endNanos()).flatMap(part -> confirm(part, writes)).ifPresent(vacancies::add);
+            vacancy.within(shards.startNanos(), shards.endNanos())
+                    .flatMap(part -> confirm(part, writes))
+                    .ifPresent(vacancies::add);
         downtime = new Downtime(shards, vacancies, writes, unobservedSinceNanos);
-        List<Vacancy> withoutReads = vacancies.stream()
-                .filter(each -> !each.cause().sparesReads())
-                .filter(each -> successesIn(each, reads).findFirst().isEmpty()).toList();
+        List<Vacancy> withoutReads =
+                vacancies.stream()
+                        .filter(each -> !each.cause().sparesReads())
+                        .filter(each -> successesIn(each, reads).findFirst().isEmpty())
+                        .toList();
         readDowntime = new Downtime(shards, withoutReads, reads, ShardHistory.OPEN);
     }
 
@@ -63,9 +73,14 @@ public final class RangeHistory {
     JsonObject toJson() {
         var counts = new JsonObject();
         errors.forEach(counts::put);
-        return new JsonObject().put("slots", SlotText.of(slots()))
+        return new JsonObject()
+                .put("slots", SlotText.of(slots()))
                 .put("vacancies", vacancies.stream().map(Vacancy::toJson).toList())
-                .put("outages", downtime.atLeast(Gap.MIN_NANOS).stream().map(Downtime.Period::toJson).toList())
+                .put(
+                        "outages",
+                        downtime.atLeast(Gap.MIN_NANOS).stream()
+                                .map(Downtime.Period::toJson)
+                                .toList())
                 .put("errors", counts);
     }
 
@@ -74,7 +89,9 @@ public final class RangeHistory {
     private static Optional<Vacancy> confirm(Vacancy vacancy, List<Request> writes) {
         return successesIn(vacancy, writes)
                 .filter(each -> each.call().writes())
-                .filter(each -> vacancy.cause() == LossCause.UNREACHABLE || each.node().equals(vacancy.master()))
+                .filter(each ->
+                        vacancy.cause() == LossCause.UNREACHABLE
+                                || each.node().equals(vacancy.master()))
                 .findFirst()
                 .map(write -> vacancy.within(0, write.completedNanos()))
                 .orElse(Optional.of(vacancy));
@@ -82,9 +99,14 @@ public final class RangeHistory {
 
     /// @param requests in the order of their ends
     private static Stream<Operation> successesIn(Vacancy vacancy, List<Request> requests) {
-        return requests.subList(countEndedBefore(vacancy.fromNanos(), requests), countEndedBefore(vacancy.untilNanos(), requests)).stream()
+        return requests
+                .subList(
+                        countEndedBefore(vacancy.fromNanos(), requests),
+                        countEndedBefore(vacancy.untilNanos(), requests))
+                .stream()
                 .map(Request::operation)
-                .filter(each -> each.isOk() && each.invokedNanos() > vacancy.fromNanos() + Gap.MIN_NANOS);
+                .filter(each ->
+                        each.isOk() && each.invokedNanos() > vacancy.fromNanos() + Gap.MIN_NANOS);
     }
 
     private static int countEndedBefore(long nanos, List<Request> requests) {

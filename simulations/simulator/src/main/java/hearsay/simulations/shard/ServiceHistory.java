@@ -1,28 +1,29 @@
 package hearsay.simulations.shard;
 
+import hearsay.gossip.routing.HashSlot;
+import hearsay.simulations.check.History;
+import hearsay.simulations.check.Request;
+import hearsay.simulations.check.RequestLog;
+import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.nemesis.FaultScheduler;
+import hearsay.simulations.world.Host;
+import hearsay.simulations.world.World;
+import hearsay.simulations.world.WorldPlan;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.stream.Collectors;
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.nemesis.FaultScheduler;
-import java.util.function.Function;
 import java.util.HashMap;
-import hearsay.gossip.routing.HashSlot;
-import hearsay.simulations.check.History;
-import hearsay.simulations.world.Host;
-import java.util.function.IntFunction;
-import java.util.stream.IntStream;
-import hearsay.simulations.console.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import hearsay.simulations.check.Request;
-import hearsay.simulations.check.RequestLog;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import hearsay.simulations.world.World;
-import hearsay.simulations.world.WorldPlan;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
 /// The one record of a run's service, which metrics, answers and pages read in every runtime.
 ///
 /// Its window lasts from time 0 of the scenario until the final healing.
@@ -61,7 +62,8 @@ public final class ServiceHistory {
         long unobservedSince = obstacles.unobservedSinceNanos();
         for (var range : shards.ranges()) {
             List<Request> reads = readsByRange.take(ranges.size());
-            List<Request> writes = writesByRange.isEmpty() ? reads : writesByRange.take(ranges.size());
+            List<Request> writes =
+                    writesByRange.isEmpty() ? reads : writesByRange.take(ranges.size());
             ranges.add(new RangeHistory(shards, range, writes, reads, unobservedSince));
         }
         requests = log.select(due.build().toArray());
@@ -69,9 +71,15 @@ public final class ServiceHistory {
     }
 
     /// @param hosts the nodes of a simulated world; empty for real processes
-    public static ServiceHistory of(List<EventLogEntry> entries, History history, WorldPlan world, FaultScheduler faults, List<Host> hosts) {
+    public static ServiceHistory of(
+            List<EventLogEntry> entries,
+            History history,
+            WorldPlan world,
+            FaultScheduler faults,
+            List<Host> hosts) {
         var obstacles = new NodeObstacles(world, faults, hosts);
-        return new ServiceHistory(ShardTracker.of(entries, world, obstacles, faults), history.requests(), obstacles);
+        return new ServiceHistory(
+                ShardTracker.of(entries, world, obstacles, faults), history.requests(), obstacles);
     }
 
     /// Returns only the masters' part of a world's history so far.
@@ -91,7 +99,11 @@ public final class ServiceHistory {
 
     /// Returns the ranges that belong to each shard at the end.
     public Collection<List<RangeHistory>> rangesByShard() {
-        return ranges().stream().collect(Collectors.groupingBy(RangeHistory::owner, LinkedHashMap::new, Collectors.toList())).values();
+        return ranges().stream()
+                .collect(
+                        Collectors.groupingBy(
+                                RangeHistory::owner, LinkedHashMap::new, Collectors.toList()))
+                .values();
     }
 
     /// Returns the requests that were due within the window.
@@ -112,22 +124,28 @@ public final class ServiceHistory {
 
     public JsonObject toJson() {
         SortedMap<String, Long> sums = new TreeMap<>();
-        for (RangeHistory range : ranges) range.errors().forEach((kind, count) -> sums.merge(kind, count, Long::sum));
+        for (RangeHistory range : ranges)
+            range.errors().forEach((kind, count) -> sums.merge(kind, count, Long::sum));
         var errors = new JsonObject();
         sums.forEach(errors::put);
-        return new JsonObject().put("fromNanos", shards.startNanos()).put("untilNanos", shards.endNanos())
-                .put("ranges", ranges.stream().map(RangeHistory::toJson).toList()).put("errors", errors);
+        return new JsonObject()
+                .put("fromNanos", shards.startNanos())
+                .put("untilNanos", shards.endNanos())
+                .put("ranges", ranges.stream().map(RangeHistory::toJson).toList())
+                .put("errors", errors);
     }
 
     private Fate[] judgeRequests(Groups byClient) {
         Map<Integer, ClientView> views = new HashMap<>(); // never iterated
-        Function<Integer, ClientView> newView = client -> new ClientView(byClient.take(client), this::rangeOf, shards.endNanos());
+        Function<Integer, ClientView> newView =
+                client -> new ClientView(byClient.take(client), this::rangeOf, shards.endNanos());
         IntFunction<ClientView> viewOf = client -> views.computeIfAbsent(client, newView);
         var judged = new Fate[requests.size()];
         for (int i = 0; i < judged.length; i++) {
             Request request = requests.get(i);
             judged[i] = judge(request, viewOf);
-            if (request.wasSent() && !request.outcome().isServed()) rangeOf(request).countError(request);
+            if (request.wasSent() && !request.outcome().isServed())
+                rangeOf(request).countError(request);
         }
         return judged;
     }
@@ -139,8 +157,14 @@ public final class ServiceHistory {
         if (isInTime && request.endNanos() <= shards.endNanos()) return Fate.SUCCEEDED;
         if (rangeOf(request).blocks(request)) return Fate.FAILED;
         if (isInTime) return Fate.SUCCEEDED;
-        boolean wasSlow = request.endNanos() - request.sentNanos() > request.deadlineNanos() - request.dueNanos();
-        return wasSlow || viewOf.apply(request.operation().client()).blocks(request, rangeOf(request)) ? Fate.FAILED : Fate.WAITED;
+        boolean wasSlow =
+                request.endNanos() - request.sentNanos()
+                        > request.deadlineNanos() - request.dueNanos();
+        return wasSlow
+                        || viewOf.apply(request.operation().client())
+                                .blocks(request, rangeOf(request))
+                ? Fate.FAILED
+                : Fate.WAITED;
     }
 
     private RangeHistory rangeOf(Request request) {
@@ -154,7 +178,10 @@ public final class ServiceHistory {
     /// Clients without cluster mode use only the first shard.
     private int findRange(String key) {
         int slot = HashSlot.of(key);
-        return IntStream.range(0, shards.ranges().size()).filter(i -> shards.ranges().get(i).slots().contains(slot)).findFirst().orElseThrow();
+        return IntStream.range(0, shards.ranges().size())
+                .filter(i -> shards.ranges().get(i).slots().contains(slot))
+                .findFirst()
+                .orElseThrow();
     }
 
     /// Numbered groups of requests. Each can be taken once.
@@ -176,7 +203,9 @@ public final class ServiceHistory {
         }
 
         List<Request> take(int group) {
-            return group < indices.size() ? log.select(indices.get(group).build().toArray()) : List.of();
+            return group < indices.size()
+                    ? log.select(indices.get(group).build().toArray())
+                    : List.of();
         }
     }
 }

@@ -15,7 +15,13 @@ import java.util.OptionalLong;
 /// @param startNanos time 0 of the scenario
 /// @param endNanos when the scenario ended, and all faults were healed
 /// @param failoverNanos the time within which a failover is normally over
-public record ShardHistory(List<Tenure> tenures, List<Failover> failovers, List<Range> ranges, long startNanos, long endNanos, long failoverNanos) {
+public record ShardHistory(
+        List<Tenure> tenures,
+        List<Failover> failovers,
+        List<Range> ranges,
+        long startNanos,
+        long endNanos,
+        long failoverNanos) {
 
     /// The end of something that has not ended.
     public static final long OPEN = Long.MAX_VALUE;
@@ -40,19 +46,18 @@ public record ShardHistory(List<Tenure> tenures, List<Failover> failovers, List<
 
     /// @param failedNanos when its cause began; empty if the event log does not show that
     /// @param isNeedless whether it was automatic, and the master would have served again by itself
-public record Failover(
+    public record Failover(
             int shard,
             String master,
             String successor,
             LossCause cause,
             OptionalLong failedNanos,
-            long electedNanos, boolean isNeedless) {
+            long electedNanos,
+            boolean isNeedless) {
 
         public OptionalLong durationNanos() {
             return failedNanos.stream().map(nanos -> electedNanos - nanos).findFirst();
         }
-
-        
 
         JsonObject toJson() {
             return new JsonObject()
@@ -61,7 +66,8 @@ public record Failover(
                     .put("successor", successor)
                     .put("cause", cause.label())
                     .put("failedNanos", failedNanos.isPresent() ? failedNanos.getAsLong() : null)
-                    .put("electedNanos", electedNanos).put("needless", isNeedless);
+                    .put("electedNanos", electedNanos)
+                    .put("needless", isNeedless);
         }
     }
 
@@ -80,11 +86,17 @@ public record Failover(
         Optional<Vacancy> within(long earliestNanos, long latestNanos) {
             long from = Math.max(fromNanos, earliestNanos);
             long until = Math.min(untilNanos, latestNanos);
-            return from < until ? Optional.of(new Vacancy(shard, master, cause, from, until, isReplaced)) : Optional.empty();
+            return from < until
+                    ? Optional.of(new Vacancy(shard, master, cause, from, until, isReplaced))
+                    : Optional.empty();
         }
 
         JsonObject toJson() {
-            return new JsonObject().put("master", master).put("cause", cause.label()).put("fromNanos", fromNanos).put("untilNanos", untilNanos);
+            return new JsonObject()
+                    .put("master", master)
+                    .put("cause", cause.label())
+                    .put("fromNanos", fromNanos)
+                    .put("untilNanos", untilNanos);
         }
     }
 
@@ -95,6 +107,15 @@ public record Failover(
     /// @param vacancies in the order of their starts
     public record Range(SlotSet slots, int owner, List<Vacancy> vacancies) {}
 
+    /// Returns whether a node was the master of its shard at some time, even if it did not serve.
+    public boolean isMasterAt(String node, long nanos) {
+        return tenures.stream()
+                .anyMatch(each ->
+                        each.master.equals(node)
+                                && each.fromNanos <= nanos
+                                && nanos < each.untilNanos);
+    }
+
     public List<Vacancy> vacancies() {
         return ranges.stream().flatMap(range -> range.vacancies.stream()).distinct().toList();
     }
@@ -102,12 +123,17 @@ public record Failover(
     /// Returns a loss of a master that outlasted a normal failover, or that ended a run without
     /// any.
     public Optional<Vacancy> findMissedFailover() {
-        return longestWithoutFailover().filter(lost -> nanosOf(lost) > failoverNanos || (failovers.isEmpty() && lost.untilNanos >= endNanos));
+        return longestWithoutFailover()
+                .filter(lost ->
+                        nanosOf(lost) > failoverNanos
+                                || (failovers.isEmpty() && lost.untilNanos >= endNanos));
     }
 
     /// Returns the longest time for which a master was lost and not replaced.
     public Optional<Vacancy> longestWithoutFailover() {
-        return vacancies().stream().filter(each -> each.cause.callsForFailover()
+        return vacancies().stream()
+                .filter(each ->
+                        each.cause.callsForFailover()
                                 && each.fromNanos < endNanos
                                 && !each.isReplaced)
                 .max(Comparator.comparingLong(this::nanosOf));

@@ -1,6 +1,5 @@
 package hearsay.simulations.shard;
 
-import hearsay.simulations.nemesis.FaultScheduler;
 import hearsay.gossip.model.SlotSet;
 import hearsay.gossip.topology.ClusterPlan;
 import hearsay.sentinel.model.Milestone;
@@ -10,6 +9,7 @@ import hearsay.simulations.eventlog.LogLine;
 import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.eventlog.SentinelMilestoneEvent;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.nemesis.FaultScheduler;
 import hearsay.simulations.serverlog.ServerEvent;
 import hearsay.simulations.shard.NodeTimeline.Onset;
 import hearsay.simulations.shard.ShardHistory.Failover;
@@ -25,7 +25,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.function.BiPredicate;
 
 /// Derives the [ShardHistory] from an event log, in any runtime.
 final class ShardTracker {
@@ -45,10 +44,8 @@ final class ShardTracker {
     private static final class Shard {
         final int firstSlot;
         final List<Vacancy> vacancies = new ArrayList<>();
-Node master;
+        Node master;
         long sinceNanos;
-
-        
 
         /// A change of master that the protocol has not yet reported as a failover.
         Optional<Failover> unconfirmed = Optional.empty();
@@ -57,10 +54,9 @@ Node master;
         long orderedNanos;
 
         Shard(SlotSet slots, Node master) {
-            
+
             this.master = master;
             firstSlot = slots.next(0);
-            
         }
     }
 
@@ -78,12 +74,11 @@ Node master;
 
     private final WorldPlan world;
     private final NodeObstacles obstacles;
-private final SlotOwners owners = new SlotOwners();
+    private final SlotOwners owners = new SlotOwners();
     private final Map<String, Node> nodes = new LinkedHashMap<>();
     private final Map<Integer, Shard> shards = new TreeMap<>();
     private final List<Tenure> tenures = new ArrayList<>();
     private final List<Failover> failovers = new ArrayList<>();
-    
 
     private ShardTracker(WorldPlan world, NodeObstacles obstacles) {
         this.world = world;
@@ -93,18 +88,29 @@ private final SlotOwners owners = new SlotOwners();
             var node = new Node(Integer.toString(port), world.shardIndexOf(port));
             nodes.put(node.name, node);
             if (node.shard != index) continue;
-SlotSet slots = initialSlots(index);
-shards.put(index, new Shard(slots, node));
-owners.assign(slots, index);
+            SlotSet slots = initialSlots(index);
+            shards.put(index, new Shard(slots, node));
+            owners.assign(slots, index);
         }
     }
 
-    static ShardHistory of(List<EventLogEntry> entries, WorldPlan world, NodeObstacles obstacles, FaultScheduler faults) {
-var tracker = new ShardTracker(world, obstacles);
+    static ShardHistory of(
+            List<EventLogEntry> entries,
+            WorldPlan world,
+            NodeObstacles obstacles,
+            FaultScheduler faults) {
+        var tracker = new ShardTracker(world, obstacles);
         entries.forEach(tracker::onEntry);
         for (Shard shard : tracker.shards.values())
             tracker.endTenure(shard, ShardHistory.OPEN, Optional.empty());
-        return new ShardHistory(tracker.tenures, tracker.failovers, tracker.owners.toRanges(index -> Objects.requireNonNull(tracker.shards.get(index)).vacancies), faults.startNanos(), faults.endNanos(), failoverNanos(world.detectionTimeout().toNanos()));
+        return new ShardHistory(
+                tracker.tenures,
+                tracker.failovers,
+                tracker.owners.toRanges(
+                        index -> Objects.requireNonNull(tracker.shards.get(index)).vacancies),
+                faults.startNanos(),
+                faults.endNanos(),
+                failoverNanos(world.detectionTimeout().toNanos()));
     }
 
     /// Returns the time within which a failover is normally over.
@@ -123,7 +129,6 @@ var tracker = new ShardTracker(world, obstacles);
         Node node = nodes.get(entry.source());
         if (entry.content() instanceof SentinelMilestoneEvent(Milestone milestone))
             onMilestone(milestone, entry.nanos());
-        
         else if (entry.isFrom(EventLogEntry.WORLD)) onNetworkEvent(entry);
         else if (node != null && shards.containsKey(node.shard)) {
             onProcessEvent(node.timeline, entry);
@@ -179,11 +184,7 @@ var tracker = new ShardTracker(world, obstacles);
             boolean isTarget = targets.contains(node.name);
             if (isEnd) node.timeline.end(key, entry.nanos());
             else if (isPartition && isTarget)
-                node.timeline.begin(
-                        key,
-                        LossCause.CUT_OFF,
-                        false,
-                        entry.nanos());
+                node.timeline.begin(key, LossCause.CUT_OFF, false, entry.nanos());
             else if (isPartition) node.timeline.beginPartitionOfOthers(key, entry.nanos());
             else if (isTarget) node.timeline.begin(key, LossCause.IMPAIRED, false, entry.nanos());
         }
@@ -194,14 +195,14 @@ var tracker = new ShardTracker(world, obstacles);
         Shard shard = shardOf(node);
         if (entry.fact() instanceof Fact.SlotsMoving(int first, int last))
             owners.beginMove(SlotSet.range(first, last), node.shard, nanos);
-if (entry.fact() instanceof Fact.SlotsMoved(int first, int last)) owners.finishMove(SlotSet.range(first, last), node.shard, nanos);
+        if (entry.fact() instanceof Fact.SlotsMoved(int first, int last))
+            owners.finishMove(SlotSet.range(first, last), node.shard, nanos);
         switch (entry.type()) {
-            case EventNames.HANDS_OVER, "forced-failover" ->
-                    order(shard, nanos);
+            case EventNames.HANDS_OVER, "forced-failover" -> order(shard, nanos);
             case EventNames.GIVES_UP -> {
-if (world.managed().isPresent()) shard.order = Optional.empty();
-}
-case EventNames.TAKEOVER -> {
+                if (world.managed().isPresent()) shard.order = Optional.empty();
+            }
+            case EventNames.TAKEOVER -> {
                 order(shard, nanos);
                 onElected(node, nanos);
             }
@@ -264,13 +265,16 @@ case EventNames.TAKEOVER -> {
                                 change.master(),
                                 change.successor(),
                                 change.cause(),
-                                change.failedNanos(), nanos, change.isNeedless())));
+                                change.failedNanos(),
+                                nanos,
+                                change.isNeedless())));
         // Sentinels name the new master to clients only when they have seen its promotion.
         shard.unconfirmed
                 .filter(change ->
                         change.electedNanos() < nanos
                                 && wasVacantAt(shard, change.master(), change.electedNanos()))
-                .ifPresent(change -> shard.vacancies.add(
+                .ifPresent(change ->
+                        shard.vacancies.add(
                                 new Vacancy(
                                         change.shard(),
                                         node.name,
@@ -282,7 +286,7 @@ case EventNames.TAKEOVER -> {
     }
 
     private static boolean wasVacantAt(Shard shard, String master, long nanos) {
-return shard.vacancies.stream()
+        return shard.vacancies.stream()
                 .anyMatch(vacancy ->
                         vacancy.master().equals(master) && vacancy.untilNanos() == nanos);
     }
@@ -290,12 +294,18 @@ return shard.vacancies.stream()
     private void replace(Shard shard, Node successor, long nanos) {
         if (shard.master == successor) return;
         // A managed service logs when it gives up.
-var order = shard.order.filter(unused -> world.managed().isPresent() || nanos - shard.orderedNanos <= ORDER_VALIDITY_NANOS);
+        var order =
+                shard.order.filter(unused ->
+                        world.managed().isPresent()
+                                || nanos - shard.orderedNanos <= ORDER_VALIDITY_NANOS);
         Onset onset =
                 shard.master.timeline.explain(
                         shard.sinceNanos, nanos, world.detectionTimeout().toNanos(), order);
-        boolean isNeedless = onset.cause() != LossCause.DOWN && onset.cause() != LossCause.ORDERED && !obstacles.isLostForGood(Integer.parseInt(shard.master.name), nanos);
-if (nanos > 0) endTenure(shard, nanos, Optional.of(onset));
+        boolean isNeedless =
+                onset.cause() != LossCause.DOWN
+                        && onset.cause() != LossCause.ORDERED
+                        && !obstacles.isLostForGood(Integer.parseInt(shard.master.name), nanos);
+        if (nanos > 0) endTenure(shard, nanos, Optional.of(onset));
         shard.unconfirmed =
                 Optional.of(
                         new Failover(
@@ -303,7 +313,9 @@ if (nanos > 0) endTenure(shard, nanos, Optional.of(onset));
                                 shard.master.name,
                                 successor.name,
                                 onset.cause(),
-                                onset.nanos(), nanos, isNeedless));
+                                onset.nanos(),
+                                nanos,
+                                isNeedless));
         shard.master = successor;
         shard.sinceNanos = nanos;
         shard.order = Optional.empty();
@@ -329,10 +341,19 @@ if (nanos > 0) endTenure(shard, nanos, Optional.of(onset));
         var all = new ArrayList<>(obstacles.of(Integer.parseInt(master.name)));
         for (var interval : master.timeline.since(shard.sinceNanos))
             if (interval.stopsServing())
-                all.add(new NodeObstacles.Obstacle(interval.cause(), interval.fromNanos(), interval.untilNanos()));
+                all.add(
+                        new NodeObstacles.Obstacle(
+                                interval.cause(), interval.fromNanos(), interval.untilNanos()));
         for (var each : all)
-            new Vacancy(shard.firstSlot, master.name, each.cause(), each.fromNanos(), each.untilNanos(), each.untilNanos() > onsetNanos)
-                .within(shard.sinceNanos, untilNanos).ifPresent(shard.vacancies::add);
+            new Vacancy(
+                            shard.firstSlot,
+                            master.name,
+                            each.cause(),
+                            each.fromNanos(),
+                            each.untilNanos(),
+                            each.untilNanos() > onsetNanos)
+                    .within(shard.sinceNanos, untilNanos)
+                    .ifPresent(shard.vacancies::add);
     }
 
     private Shard shardOf(Node node) {

@@ -1,11 +1,12 @@
 package hearsay.simulations.shard;
 
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.function.IntFunction;
-import java.util.List;
 import hearsay.gossip.model.SlotSet;
 import hearsay.simulations.shard.ShardHistory.Vacancy;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.IntFunction;
+
 /// Divides the slots into ranges that have belonged to the same shards at the same times. During a
 /// migration, a range depends on both its source and its destination.
 final class SlotOwners {
@@ -14,7 +15,8 @@ final class SlotOwners {
 
     private record Range(SlotSet slots, List<Ownership> owners) {
         boolean belongsTo(int shard) {
-            return owners.stream().anyMatch(each -> each.shard == shard && each.untilNanos == ShardHistory.OPEN);
+            return owners.stream()
+                    .anyMatch(each -> each.shard == shard && each.untilNanos == ShardHistory.OPEN);
         }
     }
 
@@ -23,22 +25,33 @@ final class SlotOwners {
     /// @param shard the index of the shard's initial master, as in all methods
     void assign(SlotSet slots, int shard) {
         if (!slots.isEmpty())
-            ranges.add(new Range(slots, new ArrayList<>(List.of(new Ownership(shard, 0, ShardHistory.OPEN)))));
+            ranges.add(
+                    new Range(
+                            slots,
+                            new ArrayList<>(List.of(new Ownership(shard, 0, ShardHistory.OPEN)))));
     }
 
     SlotSet slotsOf(int shard) {
-        return ranges.stream().filter(range -> range.belongsTo(shard)).map(Range::slots).reduce(SlotSet.EMPTY, SlotSet::union);
+        return ranges.stream()
+                .filter(range -> range.belongsTo(shard))
+                .map(Range::slots)
+                .reduce(SlotSet.EMPTY, SlotSet::union);
     }
 
     void beginMove(SlotSet slots, int destination, long nanos) {
         for (Range range : splitOff(slots))
-            if (!range.belongsTo(destination)) range.owners.add(new Ownership(destination, nanos, ShardHistory.OPEN));
+            if (!range.belongsTo(destination))
+                range.owners.add(new Ownership(destination, nanos, ShardHistory.OPEN));
     }
 
     void finishMove(SlotSet slots, int destination, long nanos) {
         beginMove(slots, destination, nanos);
         for (Range range : splitOff(slots))
-            range.owners.replaceAll(each -> each.shard == destination ? each : new Ownership(each.shard, each.fromNanos, Math.min(each.untilNanos, nanos)));
+            range.owners.replaceAll(each ->
+                    each.shard == destination
+                            ? each
+                            : new Ownership(
+                                    each.shard, each.fromNanos, Math.min(each.untilNanos, nanos)));
     }
 
     /// Returns the ranges, each with the vacancies of its shards while it belonged to them.
@@ -50,7 +63,8 @@ final class SlotOwners {
                 for (Vacancy vacancy : vacanciesOfShard.apply(owner.shard))
                     vacancy.within(owner.fromNanos, owner.untilNanos).ifPresent(vacancies::add);
             vacancies.sort(Comparator.comparingLong(Vacancy::fromNanos));
-            result.add(new ShardHistory.Range(range.slots, range.owners.getLast().shard, vacancies));
+            result.add(
+                    new ShardHistory.Range(range.slots, range.owners.getLast().shard, vacancies));
         }
         SlotSet unassigned = ranges.stream().map(Range::slots).reduce(SlotSet.ALL, SlotSet::minus);
         if (!unassigned.isEmpty()) result.add(new ShardHistory.Range(unassigned, -1, List.of()));

@@ -1,8 +1,9 @@
 package hearsay.simulations.shard;
 
-import java.util.function.BiConsumer;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
+
 /// A set of points in time. Spans that overlap or touch are merged.
 final class Spans {
 
@@ -11,9 +12,11 @@ final class Spans {
     void add(long fromNanos, long untilNanos) {
         if (fromNanos >= untilNanos) return;
         var earlier = endsByStart.floorEntry(fromNanos);
-        long from = earlier != null && earlier.getValue() >= fromNanos ? earlier.getKey() : fromNanos;
+        long from =
+                earlier != null && earlier.getValue() >= fromNanos ? earlier.getKey() : fromNanos;
         var merged = endsByStart.subMap(from, true, untilNanos, true);
-        long until = merged.isEmpty() ? untilNanos : Math.max(untilNanos, merged.lastEntry().getValue());
+        long until =
+                merged.isEmpty() ? untilNanos : Math.max(untilNanos, merged.lastEntry().getValue());
         merged.clear();
         endsByStart.put(from, until);
     }
@@ -33,7 +36,10 @@ final class Spans {
     }
 
     long longestNanos() {
-        return endsByStart.entrySet().stream().mapToLong(span -> span.getValue() - span.getKey()).max().orElse(0);
+        return endsByStart.entrySet().stream()
+                .mapToLong(span -> span.getValue() - span.getKey())
+                .max()
+                .orElse(0);
     }
 
     /// Passes on the start and the end of each span, in order.

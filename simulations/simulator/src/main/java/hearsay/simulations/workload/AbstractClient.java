@@ -15,7 +15,6 @@ import hearsay.simulations.check.Attempts;
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.Operation;
 import hearsay.simulations.check.OperationOutcome;
-import hearsay.simulations.recovery.Series;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -233,8 +232,6 @@ abstract class AbstractClient implements OperationExecutor {
     final int pendingCount() {
         return inFlight.size();
     }
-
-    
 
     @Override
     public void onCompleted(PendingOperation operation) {

@@ -16,8 +16,6 @@ import java.util.List;
 /// Source: Redis documentation, "Transactions", "Optimistic locking using check-and-set".
 final class CompareAndSet extends PendingOperation {
 
-    
-
     private static final byte[] GET = ValueCodec.ascii("GET");
     private static final byte[] WATCH = ValueCodec.ascii("WATCH");
     private static final byte[] SET = ValueCodec.ascii("SET");

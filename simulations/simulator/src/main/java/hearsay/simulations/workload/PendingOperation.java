@@ -1,6 +1,5 @@
 package hearsay.simulations.workload;
 
-import hearsay.simulations.check.RequestLog;
 import hearsay.client.connection.Answer;
 import hearsay.client.connection.Connection;
 import hearsay.client.connection.ConnectionFailure;
@@ -10,6 +9,7 @@ import hearsay.simulations.check.Attempts;
 import hearsay.simulations.check.ClientCall;
 import hearsay.simulations.check.Operation;
 import hearsay.simulations.check.OperationOutcome;
+import hearsay.simulations.check.RequestLog;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -149,7 +149,8 @@ class PendingOperation implements hearsay.client.routing.Outcome {
     /// @param lagNanos for how long it was due before it was sent
     final void addTo(RequestLog requests, long lagNanos, long timeLimitNanos) {
         long dueNanos = invokedNanos - lagNanos;
-        requests.addSent(position, dueNanos, dueNanos + timeLimitNanos, worker.nanos(), waitFailure);
+        requests.addSent(
+                position, dueNanos, dueNanos + timeLimitNanos, worker.nanos(), waitFailure);
     }
 
     private Operation toOperation(OperationOutcome outcome, long completedNanos, String node) {
@@ -207,7 +208,7 @@ class PendingOperation implements hearsay.client.routing.Outcome {
                             outcome,
                             node));
             if (!outcome.isServed()) pending.waitFailure = outcome;
-worker.onCompleted(pending);
+            worker.onCompleted(pending);
         }
     }
 }

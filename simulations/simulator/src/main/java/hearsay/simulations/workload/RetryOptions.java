@@ -1,10 +1,10 @@
 package hearsay.simulations.workload;
 
-import java.util.stream.IntStream;
 import hearsay.simulations.fault.ArgumentChecks;
 import hearsay.simulations.fault.Quantities;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /// The retries of a workload. They replace those of the client library, which then only follows
 /// redirections.

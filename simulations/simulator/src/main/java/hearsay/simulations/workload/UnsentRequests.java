@@ -4,10 +4,11 @@ import hearsay.simulations.check.ClientCall;
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.Operation;
 import hearsay.simulations.check.OperationOutcome;
-import java.util.random.RandomGenerator;
 import hearsay.simulations.check.Request;
 import hearsay.simulations.recovery.Series;
 import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+
 /// Records the requests of one workload that were due but never sent. Their keys come from a
 /// generator of their own, so that recording them does not change the run.
 final class UnsentRequests {
@@ -46,8 +47,18 @@ final class UnsentRequests {
 
     private void add(int client, long dueNanos, OperationOutcome outcome, long count) {
         String key = keys.name(keys.choose(rng));
-        var operation = new Operation(client, key, drawCall(), 0, Operation.NEVER, Operation.NEVER, outcome, "");
-        history.requests().addUnsent(new Request(operation, dueNanos, dueNanos + timeLimitNanos, Operation.NEVER, outcome, count));
+        var operation =
+                new Operation(
+                        client, key, drawCall(), 0, Operation.NEVER, Operation.NEVER, outcome, "");
+        history.requests()
+                .addUnsent(
+                        new Request(
+                                operation,
+                                dueNanos,
+                                dueNanos + timeLimitNanos,
+                                Operation.NEVER,
+                                outcome,
+                                count));
     }
 
     /// GET and SET stand for any read and write.
@@ -55,7 +66,8 @@ final class UnsentRequests {
         return switch (workload.kind()) {
             case PUBSUB -> ClientCall.PUBLISH;
             case STREAMS -> ClientCall.XADD;
-            case COUNTERS, REGISTERS, LISTS, SETS, TRANSFERS, SCRIPTS -> keys.shouldRead(rng) ? ClientCall.GET : ClientCall.SET;
+            case COUNTERS, REGISTERS, LISTS, SETS, TRANSFERS, SCRIPTS ->
+                    keys.shouldRead(rng) ? ClientCall.GET : ClientCall.SET;
         };
     }
 }

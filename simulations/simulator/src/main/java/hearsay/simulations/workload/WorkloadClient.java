@@ -22,8 +22,8 @@ final class WorkloadClient extends AbstractClient {
 
     private final Workload workload;
     private final OperationGenerator generator;
-private final UnsentRequests unsent;
-private final long timeLimitNanos;
+    private final UnsentRequests unsent;
+    private final long timeLimitNanos;
     private final Runnable sendTask = this::sendPipeline;
     private final byte[][] waitCommand;
     private long endNanos;
@@ -42,7 +42,9 @@ private final long timeLimitNanos;
     WorkloadClient(
             int number,
             Workload workload,
-            OperationGenerator generator, UnsentRequests unsent, @Nullable Runnable onSetupDone,
+            OperationGenerator generator,
+            UnsentRequests unsent,
+            @Nullable Runnable onSetupDone,
             long startNanos,
             long endNanos,
             ClientEnvironment environment,
@@ -52,8 +54,8 @@ private final long timeLimitNanos;
         super(number, environment, history, rng, clientRng);
         this.workload = workload;
         this.generator = generator;
-this.unsent = unsent;
-timeLimitNanos = workload.timeLimitNanos();
+        this.unsent = unsent;
+        timeLimitNanos = workload.timeLimitNanos();
         this.onSetupDone = onSetupDone;
         this.endNanos = endNanos;
         arrivals = new ArrivalSchedule(workload, startNanos);

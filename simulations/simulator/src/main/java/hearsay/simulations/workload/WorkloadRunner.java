@@ -59,8 +59,10 @@ public final class WorkloadRunner {
             if (workload.isUnthrottled()) history.setModelsOverload();
             long startNanos = now + workload.start().toNanos();
             long endNanos = now + workload.end().toNanos();
-            var unsent = new UnsentRequests(workload, OperationGenerators.names(workload, suffix), history);
-toOpen.add(addClients(workload, generator, unsent, startNanos, endNanos));
+            var unsent =
+                    new UnsentRequests(
+                            workload, OperationGenerators.names(workload, suffix), history);
+            toOpen.add(addClients(workload, generator, unsent, startNanos, endNanos));
             switch (workload.kind()) {
                 case PUBSUB -> addSubscribers(workload, suffix, endNanos);
                 case STREAMS -> toOpen.addAll(addReaders(workload, suffix, startNanos, endNanos));
@@ -124,12 +126,18 @@ toOpen.add(addClients(workload, generator, unsent, startNanos, endNanos));
     /// Creates a workload's clients and returns the first. It runs the setup; the others connect
     /// once that is done.
     private WorkloadClient addClients(
-            Workload workload, OperationGenerator generator, UnsentRequests unsent, long startNanos, long endNanos) {
+            Workload workload,
+            OperationGenerator generator,
+            UnsentRequests unsent,
+            long startNanos,
+            long endNanos) {
         var remainingClients = new ArrayList<WorkloadClient>();
         var setupClient =
                 client(
                         workload,
-                        generator, unsent, () -> remainingClients.forEach(WorkloadClient::open),
+                        generator,
+                        unsent,
+                        () -> remainingClients.forEach(WorkloadClient::open),
                         startNanos,
                         endNanos);
         for (int i = 1; i < workload.clients(); i++)
@@ -139,14 +147,18 @@ toOpen.add(addClients(workload, generator, unsent, startNanos, endNanos));
 
     private WorkloadClient client(
             Workload workload,
-            OperationGenerator generator, UnsentRequests unsent, @Nullable Runnable onSetupDone,
+            OperationGenerator generator,
+            UnsentRequests unsent,
+            @Nullable Runnable onSetupDone,
             long startNanos,
             long endNanos) {
         var client =
                 new WorkloadClient(
                         nextClientNumber++,
                         workload,
-                        generator, unsent, onSetupDone,
+                        generator,
+                        unsent,
+                        onSetupDone,
                         startNanos,
                         endNanos,
                         environment.with(workload.connection()),

@@ -94,7 +94,7 @@ public final class Host {
     private final Map<String, String> initialFiles = new TreeMap<>();
 
     private final SimulatedDisk disk;
-private final RefusalLog refusals;
+    private final RefusalLog refusals;
     private final Set<String> improvementNotices = new TreeSet<>();
     private Optional<ServerVersion> version = Optional.empty();
     private Optional<ServerProgram> program = Optional.empty();
@@ -113,7 +113,7 @@ private final RefusalLog refusals;
         this.eventLog = eventLog;
         this.launcher = launcher;
         clock = new VirtualClock(eventQueue);
-refusals = new RefusalLog(eventQueue);
+        refusals = new RefusalLog(eventQueue);
         disk =
                 new SimulatedDisk(eventQueue, diskRandom)
                         .withDirectory(SimulatedConfigFiles.DATA_DIR);
@@ -160,10 +160,10 @@ refusals = new RefusalLog(eventQueue);
     }
 
     public RefusalLog refusals() {
-return refusals;
-}
+        return refusals;
+    }
 
-public VirtualClock clock() {
+    public VirtualClock clock() {
         return clock;
     }
 

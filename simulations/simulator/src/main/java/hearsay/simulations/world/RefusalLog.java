@@ -1,19 +1,25 @@
 package hearsay.simulations.world;
 
-import java.util.ArrayList;
-import hearsay.simulations.runtime.EventQueue;
-import java.util.List;
 import hearsay.node.parts.NodeComponents;
-import org.jspecify.annotations.Nullable;
 import hearsay.node.server.Conditions.Condition;
+import hearsay.simulations.runtime.EventQueue;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /// The times in which the modelled processes of a host would not have executed a write. It only
 /// reads their state, so it does not change the run.
 public final class RefusalLog {
 
     /// The conditions that stop a write, in the order in which a node checks them.
     private static final Condition[] OBSTACLES = {
-        Condition.DISK_ERROR, Condition.TOO_FEW_REPLICAS, Condition.READ_ONLY, Condition.LOADING,
-        Condition.BUSY, Condition.ALL_PAUSED, Condition.WRITES_PAUSED
+        Condition.DISK_ERROR,
+        Condition.TOO_FEW_REPLICAS,
+        Condition.READ_ONLY,
+        Condition.LOADING,
+        Condition.BUSY,
+        Condition.ALL_PAUSED,
+        Condition.WRITES_PAUSED
     };
 
     /// @param condition [Condition#MEMORY_LIMITED] stands for a node that is above its limit
@@ -51,7 +57,8 @@ public final class RefusalLog {
 
     private void change(@Nullable Condition next) {
         if (next == current) return;
-        if (current != null) refusals.add(new Refusal(current, refusals.removeLast().fromNanos, clock.nanos()));
+        if (current != null)
+            refusals.add(new Refusal(current, refusals.removeLast().fromNanos, clock.nanos()));
         if (next != null) refusals.add(new Refusal(next, clock.nanos(), Long.MAX_VALUE));
         current = next;
     }

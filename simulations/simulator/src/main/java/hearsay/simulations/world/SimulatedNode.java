@@ -213,15 +213,16 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
                 bypassesMailbox
                         ? new MailboxBypass<>(
                                 simulation,
-                                pausableMailbox, message -> {
-handler.accept(message);
-observe();
-},
+                                pausableMailbox,
+                                message -> {
+                                    handler.accept(message);
+                                    observe();
+                                },
                                 () -> mailbox.tell(NodeActor.Signal.CRON))
                         : message -> {
-observe();
-mailbox.tell(message);
-};
+                            observe();
+                            mailbox.tell(message);
+                        };
         return sender;
     }
 
@@ -319,7 +320,7 @@ mailbox.tell(message);
         if (!exited) host.recordFinalLoad(load());
         exited = true;
         host.refusals().onExit();
-data.onKilled();
+        data.onKilled();
         loop.kill(abruptly);
         actor.tell(NodeActor.Signal.CRON); // Any message makes the killed actor stop.
     }
@@ -340,7 +341,7 @@ data.onKilled();
         if (parts == null || sender == null) return;
         var server = parts.server();
         server.conditions().set(Conditions.Condition.BUSY, isBusy);
-observe();
+        observe();
         if (!isBusy)
             sender.accept(new NodeActor.TaskCompleted(server.blockedClients()::releasePaused));
     }

@@ -2,21 +2,17 @@ package hearsay.simulations.answer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.check.ClientCall;
-import hearsay.simulations.check.History;
 import hearsay.simulations.check.Invariant;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.Metric;
-import hearsay.simulations.check.Operation;
-import hearsay.simulations.check.OperationOutcome;
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Reading;
 import hearsay.simulations.metric.FailoverTimeline;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
-import hearsay.simulations.shard.ShardHistory;
-import hearsay.simulations.world.WorldPlan;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -185,10 +181,9 @@ class OutcomeReportTest {
                 .isBetween(3 * SECOND_NANOS, 6 * SECOND_NANOS);
         assertThat(runSummary.outages()).noneMatch(Outage::isOngoing);
         assertThat(runSummary.lost()).hasValue(0);
-        assertThat(result.metrics())
+        assertThat(MetricId.OUTAGE.read(result.metrics()))
                 .as("the metric and the summary agree on the outage's length")
-                .contains(
-                        new Metric("outage", runSummary.outages().getFirst().nanos() / 1e6, "ms"));
+                .isEqualTo(Reading.exact(runSummary.outages().getFirst().nanos() / 1e6));
         FailoverTimeline timeline = runSummary.timeline().orElseThrow();
         assertThat((timeline.electedNanos() - timeline.failedNanos()) / 1e6)
                 .isEqualTo(runSummary.failoverMillis().orElseThrow());
@@ -283,8 +278,6 @@ class OutcomeReportTest {
     private static double lostWrites(RunResult result) {
         return RunSummary.of(result).lost().orElseThrow();
     }
-
-    
 
     @Test
     void explains_metric_that_seems_to_contradict_held_invariant() {

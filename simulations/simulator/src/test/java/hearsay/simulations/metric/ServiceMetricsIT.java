@@ -1,21 +1,23 @@
 package hearsay.simulations.metric;
 
-import hearsay.tiers.ComputeOnly;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
-import org.junit.jupiter.params.provider.CsvSource;
-import hearsay.simulations.shard.LossCause;
 import hearsay.simulations.check.MetricId;
-import org.junit.jupiter.params.ParameterizedTest;
 import hearsay.simulations.check.Reading;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
-import org.junit.jupiter.api.Test;
+import hearsay.simulations.shard.LossCause;
+import hearsay.tiers.ComputeOnly;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
+
 /// Checks that the metrics of clients and failovers describe the service, whatever the clients do.
 @ComputeOnly
 class ServiceMetricsIT {
@@ -28,14 +30,15 @@ class ServiceMetricsIT {
             """;
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "world { masters = 1, sentinels { count = 3, down-after = 5s } }, faults = [{ at = 2s, crash = master }]",
-        "world.redis-conf.cluster-require-full-coverage = no, faults = [{ at = 1s, crash = master of slot 0 and its replicas }]",
-        "world.redis-conf.cluster-allow-reads-when-down = yes, faults = [{ at = 1s, crash = master of slot 0 and its replicas }]",
-        "world.node-timeout = 15s, faults = [{ at = 1s, isolate = 7000, clients = both-sides, for = 10s }]",
-        "world.standalone = yes, faults = [{ at = 1s, send = 7000, command = CLIENT PAUSE 8000 }]",
-        "faults = [{ at = 1s, delay = 7000, latency = 200ms }]"
-    })
+    @ValueSource(
+            strings = {
+                "world { masters = 1, sentinels { count = 3, down-after = 5s } }, faults = [{ at = 2s, crash = master }]",
+                "world.redis-conf.cluster-require-full-coverage = no, faults = [{ at = 1s, crash = master of slot 0 and its replicas }]",
+                "world.redis-conf.cluster-allow-reads-when-down = yes, faults = [{ at = 1s, crash = master of slot 0 and its replicas }]",
+                "world.node-timeout = 15s, faults = [{ at = 1s, isolate = 7000, clients = both-sides, for = 10s }]",
+                "world.standalone = yes, faults = [{ at = 1s, send = 7000, command = CLIENT PAUSE 8000 }]",
+                "faults = [{ at = 1s, delay = 7000, latency = 200ms }]"
+            })
     void waiting_clients_have_the_availability_of_independent_ones(String text) {
         String load = ", workloads = [{ kind = counters, reads = 0.5, arrivals = %s }]";
 
@@ -58,7 +61,9 @@ class ServiceMetricsIT {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock =
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
                     """
                     NOREPLICAS    | world.redis-conf.min-replicas-to-write = 1, faults = [{ at = 2s, crash = 7001, for = 3s }]
                     OOM           | faults = [{ at = 2s, send = 7000, command = CONFIG SET maxmemory 1 }, { at = 5s, send = 7000, command = CONFIG SET maxmemory 0 }]
@@ -67,7 +72,10 @@ class ServiceMetricsIT {
                     UNREACHABLE   | faults = [{ at = 2s, hold = 7000, for = 3s }]
                     """)
     void outage_needs_no_request(LossCause cause, String text) {
-        RunResult run = run(text + ", world.standalone = yes, workloads = [{ kind = counters, rate = 5, from = 10s }]");
+        RunResult run =
+                run(
+                        text
+                                + ", world.standalone = yes, workloads = [{ kind = counters, rate = 5, from = 10s }]");
 
         assertThat(MetricId.OUTAGE.read(run.metrics()).low()).isBetween(2900.0, 4500.0);
         assertThat(run.shards().vacancies()).anyMatch(vacancy -> vacancy.cause() == cause);
@@ -75,7 +83,8 @@ class ServiceMetricsIT {
 
     @Test
     void outage_follows_slots_to_an_added_shard() {
-        RunResult run = run(
+        RunResult run =
+                run(
                         """
                         world.redis-conf { min-replicas-to-write = 1, cluster-allow-replica-migration = no }
                         world.nodes { 7006 {}, 7007 { replica-of = 7006 } }
@@ -96,7 +105,8 @@ class ServiceMetricsIT {
 
     @Test
     void polls_and_waits_are_no_requests() {
-        RunResult run = run(
+        RunResult run =
+                run(
                         """
                         world.standalone = yes, faults = [{ at = 5s, send = 7000, command = CONFIG SET maxmemory 1 }]
                         workloads = [{ kind = streams, rate = 20, clients = 2, keys = 3, wait.replicas = 1 }]
@@ -111,14 +121,21 @@ class ServiceMetricsIT {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void full_coverage_shows_in_the_errors_of_other_shards(boolean isRequired) {
-        RunResult run = run("faults = [{ at = 1s, crash = master of slot 0 and its replicas }], world.redis-conf.cluster-require-full-coverage = " + (isRequired ? "yes" : "no"));
+        RunResult run =
+                run(
+                        "faults = [{ at = 1s, crash = master of slot 0 and its replicas }], world.redis-conf.cluster-require-full-coverage = "
+                                + (isRequired ? "yes" : "no"));
 
-        assertThat(run.service().ranges().getLast().errors().containsKey("CLUSTERDOWN")).isEqualTo(isRequired);
-        assertThat(MetricId.OTHER_SHARDS_OUTAGE.read(run.metrics()).isNever()).isEqualTo(isRequired);
+        assertThat(run.service().ranges().getLast().errors().containsKey("CLUSTERDOWN"))
+                .isEqualTo(isRequired);
+        assertThat(MetricId.OTHER_SHARDS_OUTAGE.read(run.metrics()).isNever())
+                .isEqualTo(isRequired);
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock =
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
                     """
                     0 | faults = [{ at = 1s, pause = 7000 }]
                     0 | faults = [{ at = 1s, isolate = 7000 }]
@@ -138,7 +155,8 @@ class ServiceMetricsIT {
     }
 
     private static RunResult run(String text) {
-        var merged = ConfigFactory.parseString(text).withFallback(ConfigFactory.parseString(DEFAULTS));
+        var merged =
+                ConfigFactory.parseString(text).withFallback(ConfigFactory.parseString(DEFAULTS));
         String rendered = merged.root().render(ConfigRenderOptions.concise());
         return ScenarioRun.of(ScenarioFile.read(rendered, "test.conf", new TreeMap<>()), 1);
     }

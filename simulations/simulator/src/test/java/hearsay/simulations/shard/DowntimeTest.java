@@ -1,22 +1,25 @@
 package hearsay.simulations.shard;
 
-import java.util.ArrayList;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import hearsay.simulations.check.ClientCall;
-import java.util.List;
 import hearsay.simulations.check.Operation;
 import hearsay.simulations.check.OperationOutcome;
 import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Request;
-import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.simulations.shard.ShardHistory.Vacancy;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
 class DowntimeTest {
 
     private static final long MILLI = 1_000_000;
     private static final OperationOutcome OK = OperationOutcome.Ok.DONE;
     private static final OperationOutcome REFUSED = new OperationOutcome.Refused("NOREPLICAS");
     private static final OperationOutcome UNANSWERED = new OperationOutcome.Unknown("timed out");
-    private static final ShardHistory TWENTY_SECONDS = new ShardHistory(List.of(), List.of(), List.of(), 0, 20_000 * MILLI, 4_000 * MILLI);
+    private static final ShardHistory TWENTY_SECONDS =
+            new ShardHistory(List.of(), List.of(), List.of(), 0, 20_000 * MILLI, 4_000 * MILLI);
 
     private final List<Request> requests = new ArrayList<>();
     private final List<Vacancy> vacancies = new ArrayList<>();
@@ -40,7 +43,7 @@ class DowntimeTest {
         add(1000, 1001, OK);
         add(1000, 3000, UNANSWERED);
         add(5000, 5001, OK);
-        assertThat(longest(ShardHistory.OPEN).high()).isLessThan(2);
+        assertThat(longest(ShardHistory.OPEN).seen()).isLessThan(2);
 
         add(6000, 8000, UNANSWERED);
         assertThat(longest(ShardHistory.OPEN).isNever()).isTrue();
@@ -49,7 +52,14 @@ class DowntimeTest {
     @Test
     void rare_requests_do_not_join_two_vacancies() {
         for (long from : List.of(1000, 9000)) {
-            vacancies.add(new Vacancy(0, "7000", LossCause.NOREPLICAS, from * MILLI, (from + 1000) * MILLI, false));
+            vacancies.add(
+                    new Vacancy(
+                            0,
+                            "7000",
+                            LossCause.NOREPLICAS,
+                            from * MILLI,
+                            (from + 1000) * MILLI,
+                            false));
             add(from + 500, from + 501, REFUSED);
         }
 
@@ -71,7 +81,9 @@ class DowntimeTest {
     private void add(long sentMillis, long endMillis, OperationOutcome outcome) {
         long sent = sentMillis * MILLI;
         long completed = outcome.equals(UNANSWERED) ? Operation.NEVER : endMillis * MILLI;
-        var operation = new Operation(0, "key", ClientCall.INCR, 1, sent, completed, outcome, "7000");
-        requests.add(new Request(operation, sent, sent + 2000 * MILLI, endMillis * MILLI, outcome, 1));
+        var operation =
+                new Operation(0, "key", ClientCall.INCR, 1, sent, completed, outcome, "7000");
+        requests.add(
+                new Request(operation, sent, sent + 2000 * MILLI, endMillis * MILLI, outcome, 1));
     }
 }

@@ -1,6 +1,5 @@
 package hearsay.simulations.experiment.compare;
 
-import hearsay.simulations.metric.FailoverMetrics;
 import static hearsay.simulations.run.option.NumberOption.AT_ONCE;
 import static hearsay.simulations.run.option.NumberOption.PORT;
 import static hearsay.simulations.run.option.NumberOption.RUNS;
@@ -9,6 +8,7 @@ import static hearsay.simulations.run.option.NumberOption.TIMEOUT;
 
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.experiment.compare.FailoverRunner.Job;
+import hearsay.simulations.metric.FailoverMetrics;
 import hearsay.simulations.realtime.WorldKind;
 import hearsay.simulations.run.option.ExperimentOptions;
 import hearsay.simulations.runner.SeedRange;
