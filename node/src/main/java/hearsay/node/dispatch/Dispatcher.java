@@ -65,6 +65,7 @@ public final class Dispatcher implements RequestRunner {
     private long lastAttackLogMillis;
 
     private @Nullable HiddenCommand hiddenCommand;
+    private Command.@Nullable Handler writeInterceptor;
 
     private record HiddenCommand(String name, Function<Arguments, byte[]> handler) {}
 
@@ -135,6 +136,12 @@ public final class Dispatcher implements RequestRunner {
         hiddenCommand = new HiddenCommand(name, handler);
     }
 
+    /// Lets a simulation inspect the data before and after each write command, also in transactions
+    /// and scripts. The interceptor must call the command's own handler.
+    public void interceptWrites(Command.Handler interceptor) {
+        writeInterceptor = interceptor;
+    }
+
     /// Serves every complete request that the session has sent, until it blocks or is closed.
     public void serve(Session session) {
         if (session.isClosed()) return;
@@ -191,7 +198,8 @@ public final class Dispatcher implements RequestRunner {
         long before = server.changes().count();
         server.propagation().begin();
         try {
-            command.handler().handle(call);
+            if (writeInterceptor != null && command.is(Flag.WRITE)) writeInterceptor.handle(call);
+            else command.handler().handle(call);
             call.applyChangeCount(before);
         } catch (CommandError error) {
             session.replies().truncate(mark);

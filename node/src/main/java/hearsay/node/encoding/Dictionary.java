@@ -135,6 +135,14 @@ public final class Dictionary<N extends Dictionary.Node> {
         return match == null ? null : cast(match);
     }
 
+    /// Returns the node with this key, or null, without advancing a rehash.
+    public @Nullable N observe(byte[] key) {
+        int hash = hash(key, 0, key.length);
+        var match = oldTable == null ? null : find(oldTable, key, 0, key.length, hash);
+        if (match == null) match = find(table, key, 0, key.length, hash);
+        return match == null ? null : cast(match);
+    }
+
     /// Returns the bucket index for a hash.
     public int bucketIndex(int hash) {
         return hash & (table.length() - 1);

@@ -187,6 +187,12 @@ public final class Keyspace {
         return dictionary.bucketIndex(dictionary.hash(key, 0, key.length));
     }
 
+    /// Returns a key's value, or null, for an observer that must not affect the node in any way.
+    public @Nullable Value observe(byte[] key) {
+        var entry = dictionary.observe(key);
+        return entry == null ? null : entry.value();
+    }
+
     /// Returns a key's entry even if it [#isExpired], without removing anything.
     public @Nullable Entry find(byte[] key) {
         return dictionary.find(key, 0, key.length, dictionary.hash(key, 0, key.length));

@@ -176,6 +176,11 @@ public final class Replication implements TurnComponent.Sending {
         return stream.offset();
     }
 
+    /// Returns the IDs of the replication stream and of the one that it continues.
+    public ReplicationHistory history() {
+        return stream.history();
+    }
+
     /// Returns the ID of the replication stream.
     public String id() {
         return stream.history().id();

@@ -3,6 +3,7 @@ package hearsay.simulations.nemesis;
 import hearsay.gossip.model.NodeId;
 import hearsay.simulations.testbed.Fact;
 import hearsay.simulations.testbed.Operator;
+import hearsay.simulations.text.CommandRedactor;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -34,6 +35,8 @@ final class CommandFacts {
         Matcher forget = FORGET.matcher(line);
         return outcome.isSuccess() && forget.matches()
                 ? new Fact.NodeForgotten(new NodeId(forget.group(1)))
-                : Fact.Kind.NONE;
+                : new Fact.CommandAccepted(
+                        CommandRedactor.ofLine(line),
+                        outcome.isSuccess() && !outcome.text().contains("QUEUED"));
     }
 }

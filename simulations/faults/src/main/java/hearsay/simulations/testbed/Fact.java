@@ -32,6 +32,12 @@ public sealed interface Fact {
     /// The node has accepted CLUSTER FORGET.
     record NodeForgotten(NodeId id) implements Fact {}
 
+    /// The node has accepted any other command of the scenario, or may have.
+    ///
+    /// @param line the command, without its secrets
+    /// @param isDone false if the node may still execute it later
+    record CommandAccepted(String line, boolean isDone) implements Fact {}
+
     /// An operator begins to move a range of slots.
     record SlotsMoving(int first, int last) implements Fact {}
 

@@ -3,8 +3,10 @@ package hearsay.simulations.status;
 import hearsay.node.keyspace.Keyspace;
 import hearsay.node.keyspace.ListValue;
 import hearsay.node.keyspace.SetValue;
+import hearsay.node.keyspace.StreamValue;
 import hearsay.node.keyspace.StringValue;
 import hearsay.node.keyspace.Value;
+import hearsay.node.stream.StreamId;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -29,7 +31,16 @@ public final class KeyspaceView {
 
     /// Returns the number that a string value starts with, or null if there is none.
     public @Nullable Long numericValue(String key) {
-        return value(key) instanceof StringValue string ? parseNumber(string.bytes()) : null;
+        return numberIn(value(key));
+    }
+
+    /// Returns the number that a string starts with, or null for any other value.
+    public static @Nullable Long numberIn(@Nullable Value value) {
+        return switch (value) {
+            case StringValue.Int integer -> Long.valueOf(integer.number());
+            case StringValue string -> parseNumber(string.bytes());
+            case null, default -> null;
+        };
     }
 
     /// Returns whether a list or set contains this element.
@@ -41,7 +52,8 @@ public final class KeyspaceView {
         };
     }
 
-    /// Returns the number in a string, or the numbers in a list or set; empty for any other type.
+    /// Returns the number in a string, or the numbers in a list, set or stream; empty for any other
+    /// type.
     public static Optional<List<Long>> numbersIn(Value value) {
         List<Long> numbers = new ArrayList<>();
         Consumer<byte[]> collector =
@@ -56,6 +68,11 @@ public final class KeyspaceView {
             case ListValue list -> {
                 for (var cursor = list.cursorFromEnd(false); cursor.isOnElement(); cursor.advance())
                     collector.accept(cursor.pack().text(cursor.position()));
+            }
+            case StreamValue stream -> {
+                for (var entries = stream.entries().forward(StreamId.MIN, StreamId.MAX);
+                        entries.next(); )
+                    entries.visit((pack, position) -> collector.accept(pack.text(position)));
             }
             default -> {
                 return Optional.empty();
@@ -97,6 +114,7 @@ public final class KeyspaceView {
     private static @Nullable Long parseNumber(byte[] text) {
         int end = text.length > 0 && text[0] == '-' ? 1 : 0;
         while (end < text.length && text[end] >= '0' && text[end] <= '9') end++;
+        if (end == 0) return null;
         try {
             return Long.valueOf(new String(text, 0, end, StandardCharsets.US_ASCII));
         } catch (NumberFormatException e) {

@@ -36,8 +36,12 @@ class EvictionIT {
             limits = ["worst lost acknowledged writes = 0"]
             """;
 
-    private static final String FLUSH =
-            "faults = [{ at = 1s, send = 7000, command = FLUSHALL }], lasts = 6s";
+    /// The master goes back to an empty snapshot, which no crash or failover explains.
+    private static final String ROLLBACK =
+            """
+            faults = [{ at = 0s, send = 7000, command = SAVE }, { at = 1s, send = 7000, command = DEBUG RELOAD NOSAVE }]
+            lasts = 6s, world.redis-conf.enable-debug-command = yes
+            """;
 
     @Test
     void eviction_in_the_model_is_not_a_loss() {
@@ -73,19 +77,19 @@ class EvictionIT {
 
     @Test
     void loss_beside_eviction_is_a_violation_in_the_model() {
-        RunResult result = ScenarioRun.of(cache(FLUSH), 1);
+        RunResult result = ScenarioRun.of(cache(ROLLBACK), 1);
         assertThat(result.history().evictions().count()).isPositive();
         assertThat(Verdict.of(result).violated()).contains("acknowledged-writes");
     }
 
     @Test
     void loss_beside_eviction_is_never_held_on_a_real_server() {
-        assertCannotTell(simulateOnRedis(cache(FLUSH)));
+        assertCannotTell(simulateOnRedis(cache(ROLLBACK)));
     }
 
     @Test
     void policy_that_has_evicted_nothing_excuses_nothing() {
-        RunResult result = simulateOnRedis(cache("1gb", "allkeys-lru", FLUSH, ""));
+        RunResult result = simulateOnRedis(cache("1gb", "allkeys-lru", ROLLBACK, ""));
         assertThat(Verdict.of(result).violated()).contains("acknowledged-writes");
     }
 

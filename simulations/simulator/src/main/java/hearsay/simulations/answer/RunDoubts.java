@@ -13,7 +13,7 @@ import java.util.List;
 final class RunDoubts {
     static final Doubt UNANSWERED_ATTEMPTS =
             Kind.HIDDEN_LOSS.of(
-                    "Unanswered attempts may hide lost writes on counters and registers. To count losses exactly, use kind = sets.");
+                    "Later writes to the same keys may hide lost writes. To count losses exactly, use kind = sets.");
 
     static final Doubt NOT_RECORDED =
             Kind.EARLIER_RELEASE.of(

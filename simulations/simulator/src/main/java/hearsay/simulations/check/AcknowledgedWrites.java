@@ -2,14 +2,11 @@ package hearsay.simulations.check;
 
 import hearsay.simulations.check.Incidents.Incident;
 import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.statistics.Sample;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +26,8 @@ final class AcknowledgedWrites extends InvariantCheck {
     private final MigratedWrites migratedWrites;
     private final AffectedShards affectedShards;
     private final WriteCustody custody;
+    private final HiddenLosses hiddenLosses = new HiddenLosses();
+    private final InvariantContext context;
 
     /// Counters that have lost an increment however their replies are read.
     private final Set<String> unexplainedKeys = new HashSet<>(); // never iterated
@@ -40,6 +39,7 @@ final class AcknowledgedWrites extends InvariantCheck {
 
     AcknowledgedWrites(InvariantContext context) {
         super(INVARIANT, EventKind.EVENT_LOG, EventKind.TIME);
+        this.context = context;
         migratedWrites = new MigratedWrites(context);
         affectedShards = new AffectedShards(context.nodes());
         custody = new WriteCustody(context, affectedShards);
@@ -55,73 +55,125 @@ final class AcknowledgedWrites extends InvariantCheck {
         migratedWrites.onLogEntry(entry);
         affectedShards.onLogEntry(entry);
         custody.onLogEntry(entry);
+        hiddenLosses.onLogEntry(entry);
     }
 
     @Override
     void onEnd(History history, Incidents incidents) {
         var accounting = WriteAccounting.of(history);
-        examined(accounting.acknowledgedCount());
+        examined(accounting.verifiedWrites().size());
         unreadKeyCount = accounting.unreadKeyCount();
-        var causes = new TreeMap<String, Integer>();
-        var lostWriteAgesMillis = new ArrayList<Double>();
-        int confirmedCount = 0;
-        int staleMasterWriteCount = 0;
+        var losses = new LossMetrics(accounting.acknowledgedCount(), accounting.unreadWriteCount());
         for (var lostWrite : accounting.lostWrites()) {
             var write = selectLostWrite(lostWrite, accounting, history, incidents);
-            if (accounting.isConfirmed(write)) confirmedCount++;
-            var masterLoss = findMasterLoss(write, history, incidents);
-            Optional<String> objection =
-                    masterLoss == null && incidents.findMasterLoss(write, affectedShards) != null
-                            ? custody.findObjection(write, history, incidents)
-                            : Optional.empty();
-            if (masterLoss == null
-                    && objection.isEmpty()
-                    && migratedWrites.mayHaveCrashedWith(write)) {
-                if (undecidedWrite == null) undecidedWrite = write;
-                continue;
-            }
-            if (masterLoss == null) {
-                reportViolation(
-                        write.completedNanos(),
-                        write.key(),
-                        describeUnexplainedLoss(write, objection));
-                continue;
-            }
+            losses.addLost(accounting.isConfirmed(write));
+            explainLoss(write, losses, history, incidents);
+        }
+        int evictedOrLostCount = accounting.evictedOrLostWrites().size();
+        losses.addPossible(evictedOrLostCount, "a lost write cannot be told from an evicted one");
+        Set<String> hidingKeys = countCoveredWrites(accounting, losses, history, incidents);
+        for (String key : accounting.untracedKeys()) {
+            var operations = history.of(key);
+            if (!attemptsMayHideLoss(operations, history, incidents)) continue;
+            ambiguousKeyCount++;
+            hidingKeys.add(key);
+            losses.addPossible(
+                    UnansweredAttempts.mostHiddenLosses(operations),
+                    "unanswered attempts may hide a loss");
+        }
+
+        losses.toList().forEach(this::addMetric);
+        if (evictedOrLostCount > 0) {
+            reportHiddenByEviction();
+            addMetric(MetricId.EVICTED_OR_LOST.of(evictedOrLostCount));
+        }
+        if (unreadKeyCount > 0) addMetric(MetricId.UNREADABLE_KEYS.of(unreadKeyCount));
+        if (!hidingKeys.isEmpty()) addMetric(MetricId.AMBIGUOUS_KEYS.of(hidingKeys.size()));
+    }
+
+    /// Attributes a lost write to its cause, or reports that it has none.
+    private void explainLoss(
+            Operation write, LossMetrics losses, History history, Incidents incidents) {
+        var masterLoss = findMasterLoss(write, history, incidents);
+        if (masterLoss != null) {
             if (!hasUntracedLoss
                     && custody.hasLostTrackOf(write, history, incidents)
                     && migratedWrites.findCrash(write, history) == null) hasUntracedLoss = true;
-            causes.merge(findCause(incidents, write, masterLoss), 1, Integer::sum);
-            long leadNanos = incidents.replacementNanos(masterLoss) - write.completedNanos();
-            if (leadNanos >= 0) lostWriteAgesMillis.add(leadNanos / 1e6);
-            else staleMasterWriteCount++;
+            losses.addCause(
+                    findCause(incidents, write, masterLoss),
+                    incidents.replacementNanos(masterLoss) - write.completedNanos());
+            return;
         }
-        addMetric(MetricId.ACKNOWLEDGED_WRITES.of(accounting.acknowledgedCount()));
-        addMetric(MetricId.LOST_WRITES.of(accounting.lostWrites().size()));
-        if (accounting.acknowledgedCount() > 0) {
-            double percent =
-                    100.0 * accounting.lostWrites().size() / accounting.acknowledgedCount();
-            addMetric(MetricId.LOST_WRITES_PERCENT.of(percent));
+        Optional<String> objection =
+                incidents.findMasterLoss(write, affectedShards) != null
+                        ? custody.findObjection(write, history, incidents)
+                        : Optional.empty();
+        if (objection.isPresent() || !migratedWrites.mayHaveCrashedWith(write))
+            reportViolation(
+                    write.completedNanos(), write.key(), describeUnexplainedLoss(write, objection));
+        else if (undecidedWrite == null) undecidedWrite = write;
+    }
+
+    /// Counts the covered writes that a fault has lost or may have lost, and returns the keys of
+    /// the latter.
+    private Set<String> countCoveredWrites(
+            WriteAccounting accounting, LossMetrics losses, History history, Incidents incidents) {
+        Set<String> hidingKeys = new HashSet<>(); // never iterated
+        if (accounting.coveredWrites().isEmpty() || incidents.isEmpty()) return hidingKeys;
+        hiddenLosses.examine(history, incidents);
+        for (var write : accounting.coveredWrites()) {
+            var fate = hiddenLosses.fateOf(write);
+            if (fate == HiddenLosses.Fate.SURVIVED) continue;
+            if (fate == HiddenLosses.Fate.LOST
+                    && findMasterLoss(write, history, incidents) != null) {
+                losses.addLost(accounting.isConfirmed(write));
+                explainLoss(write, losses, history, incidents);
+            } else if (fate == HiddenLosses.Fate.LOST || isAtRisk(write, history, incidents)) {
+                losses.addPossible(1, "later writes to the same keys may hide a loss");
+                hidingKeys.add(write.key());
+            }
         }
-        causes.forEach((cause, n) -> addMetric(MetricId.lostBy(cause).of(n)));
-        if (!lostWriteAgesMillis.isEmpty()) {
-            Sample ages = Sample.of(lostWriteAgesMillis);
-            addMetric(MetricId.MEDIAN_LOST_WRITE_AGE.of(ages.median()));
-            addMetric(MetricId.MAX_LOST_WRITE_AGE.of(ages.max()));
-        }
-        if (staleMasterWriteCount > 0)
-            addMetric(MetricId.STALE_MASTER_WRITES.of(staleMasterWriteCount));
-        if (confirmedCount > 0) addMetric(MetricId.LOST_CONFIRMED_WRITES.of(confirmedCount));
-        if (!accounting.evictedOrLostWrites().isEmpty()) {
-            reportHiddenByEviction();
-            addMetric(MetricId.EVICTED_OR_LOST.of(accounting.evictedOrLostWrites().size()));
-        }
-        if (accounting.unreadKeyCount() > 0) {
-            addMetric(MetricId.UNREADABLE_KEYS.of(accounting.unreadKeyCount()));
-        }
-        ambiguousKeyCount =
-                HiddenLosses.countKeys(
-                        history, (write, next) -> mayBeLostBefore(write, next, history, incidents));
-        if (ambiguousKeyCount > 0) addMetric(MetricId.AMBIGUOUS_KEYS.of(ambiguousKeyCount));
+        return hidingKeys;
+    }
+
+    /// Returns whether a crash or a failover came before a write was known to be safe from it.
+    private boolean isAtRisk(Operation write, History history, Incidents incidents) {
+        if (incidents.mayHaveBeenMoved(write.key()) && migratedWrites.mayHaveCrashedWith(write))
+            return true;
+        return findMasterLoss(write, history, incidents) != null
+                && !custody.wasPassedOn(write, history, incidents)
+                && !wasSyncedAtOnce(write, history, incidents);
+    }
+
+    private boolean wasSyncedAtOnce(Operation write, History history, Incidents incidents) {
+        var durability = context.durabilityOf(write.node());
+        return durability.maxLossWindowNanos(0) == 0
+                && !durability.pauses()
+                && incidents.crashBeforeReload(write, durability, history) != null;
+    }
+
+    /// In an overload, any unanswered attempt may be executed late. Otherwise an increment can hide
+    /// a loss only if it was sent when the new master had taken over.
+    private boolean attemptsMayHideLoss(
+            List<Operation> operations, History history, Incidents incidents) {
+        if (history.modelsOverload())
+            return UnansweredAttempts.mayHideLoss(
+                    operations, (write, next) -> mayBeLostBefore(write, next, history, incidents));
+        return operations.stream().anyMatch(each -> each.call() == ClientCall.INCR)
+                && UnansweredAttempts.mayHideLoss(
+                        operations,
+                        (write, next) ->
+                                mayBeLostBefore(write, next, history, incidents)
+                                        && followsUnanswered(next, operations));
+    }
+
+    private boolean followsUnanswered(Operation reply, List<Operation> operations) {
+        long termNanos = hiddenLosses.lastChangeNanos(reply.node(), reply.completedNanos());
+        return operations.stream()
+                .filter(each -> each.call().writes() && UnansweredAttempts.isUnanswered(each))
+                .anyMatch(each ->
+                        each.invokedNanos() >= termNanos
+                                && each.invokedNanos() <= reply.completedNanos());
     }
 
     private boolean mayBeLostBefore(

@@ -24,7 +24,8 @@ final class AtMostOnceExecution extends InvariantCheck {
 
     @Override
     void onEnd(History history, Incidents incidents) {
-        for (var key : history.keys()) checkKey(key, history.of(key));
+        for (var key : history.keys())
+            if (!history.operatorWrites().mayHaveAddedTo(key)) checkKey(key, history.of(key));
     }
 
     private void checkKey(String key, List<Operation> operations) {

@@ -34,11 +34,11 @@ final class BalancesPreserved extends InvariantCheck {
     @Override
     void onEnd(History history, Incidents incidents) {
         if (!history.containsCall(ClientCall.MSET)) return;
-        for (var key : history.keys()) checkKey(history.of(key), incidents, history.evictions());
+        for (var key : history.keys()) checkKey(history.of(key), incidents, history);
         if (lostAccountSetCount > 0) addMetric(MetricId.LOST_ACCOUNT_SETS.of(lostAccountSetCount));
     }
 
-    private void checkKey(List<Operation> operations, Incidents incidents, Evictions evictions) {
+    private void checkKey(List<Operation> operations, Incidents incidents, History history) {
         var initialSums = new TreeSet<Long>();
         long createdNanos = Long.MAX_VALUE;
         for (var operation : operations) {
@@ -55,8 +55,9 @@ final class BalancesPreserved extends InvariantCheck {
             }
             long sum = Arrays.stream(numbers.values()).sum();
             if (sum != 0) examined();
-            if (initialSums.contains(sum)) continue;
-            if (evictions.mayPrecede(operation)) {
+            if (initialSums.contains(sum) || history.operatorWrites().mayPrecede(operation))
+                continue;
+            if (history.evictions().mayPrecede(operation)) {
                 reportHiddenByEviction();
                 continue;
             }

@@ -1,57 +1,131 @@
 package hearsay.simulations.check;
 
 import hearsay.simulations.check.RedisReply.Number;
-import java.util.List;
-import java.util.function.BiPredicate;
+import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.eventlog.WorldEvent;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
-/// Finds the keys on which unanswered attempts may hide the loss of an acknowledged write.
+/// Decides from the replies of real servers what became of a write that later writes have covered.
 ///
-/// A counter is acknowledged up to 10, a failover sets it back to 7, and the new master executes
-/// five increments whose clients have given up. The next reply is 13, as if nothing had been lost
-/// and only two of the five had run. Likewise, a register that ends with an old value has either
-/// lost the newer ones or executed an attempt late. The elements of lists, sets and streams are
-/// unique, so nothing hides their loss.
+/// The node that answers the final read of a key has been its master since its last change of role.
+/// In that *final term* it has neither received nor dropped the writes of another master, so its
+/// replies show which of those have survived.
 final class HiddenLosses {
 
-    private HiddenLosses() {}
-
-    /// @param mayBeLostBefore whether a fault can have lost a write before a later operation
-    static long countKeys(History history, BiPredicate<Operation, Operation> mayBeLostBefore) {
-        if (!history.modelsOverload()) return 0;
-        return history.keys().stream()
-                .filter(key -> mayHideLoss(history.of(key), mayBeLostBefore))
-                .count();
+    enum Fate {
+        SURVIVED,
+        LOST,
+        UNKNOWN
     }
 
-    private static boolean mayHideLoss(
-            List<Operation> operations, BiPredicate<Operation, Operation> mayBeLostBefore) {
-        if (!(WriteAccounting.finalRead(operations) instanceof Number(long last))) return false;
-        var writes = operations.stream().filter(each -> each.call().writes()).toList();
-        if (writes.stream().noneMatch(HiddenLosses::isUnanswered)) return false;
-        if (writes.getFirst().call() != ClientCall.INCR) return mayBeOverwrittenLate(writes, last);
-        // A counter that includes every attempt has lost none.
-        if (writes.stream().filter(each -> each.isOk() || isUnanswered(each)).count() <= last)
-            return false;
-        Operation previous = null;
-        for (var operation : operations) {
-            boolean isIncrement = operation.call() == ClientCall.INCR;
-            if (!operation.isOk() || !(isIncrement || operation.client() == Operation.READ_BACK))
-                continue;
-            if (previous != null && mayBeLostBefore.test(previous, operation)) return true;
-            if (isIncrement) previous = operation;
+    /// The log of a real process has only milliseconds, and is aligned with the clients' clock.
+    private static final long LOG_PRECISION_NANOS = 5_000_000;
+
+    /// @param firstRead the earliest reply in the term that shows the value of a register
+    /// @param valueNanos when the write of that value was acknowledged
+    private record FinalTerm(
+            String master, long sinceNanos, Optional<Operation> firstRead, long valueNanos) {}
+
+    private final Map<String, TreeSet<Long>> roleChanges = new HashMap<>(); // never iterated
+    private final Map<String, FinalTerm> finalTerms = new HashMap<>(); // never iterated
+
+    /// The writes whose values were read in a final term, by node and by the time of their
+    /// invocation.
+    private final Map<String, TreeMap<Long, Operation>> survivors =
+            new HashMap<>(); // never iterated
+
+    void onLogEntry(EventLogEntry entry) {
+        var incident = new Incidents.Incident(entry.nanos(), entry.type(), entry.source());
+        if (incident.isRoleChangeOrCrash()
+                || entry.is(WorldEvent.BECOMES_MASTER)
+                || entry.is(WorldEvent.BECOMES_REPLICA))
+            changesOf(entry.source()).add(entry.nanos());
+    }
+
+    /// Collects the evidence for [#fateOf].
+    void examine(History history, Incidents incidents) {
+        for (String key : history.keys())
+            if (!incidents.mayHaveBeenMoved(key)) examineKey(key, history);
+    }
+
+    private void examineKey(String key, History history) {
+        var operations = history.of(key);
+        if (WriteAccounting.finalRead(operations) == null) return;
+        String master = WriteAccounting.finalReaderOf(key, history);
+        long sinceNanos = lastChangeNanos(master, Operation.NEVER) + LOG_PRECISION_NANOS;
+        var firstRead =
+                operations.stream()
+                        .filter(read ->
+                                read.call() == ClientCall.GET || read.call() == ClientCall.GETSET)
+                        .filter(read ->
+                                read.isOk()
+                                        && read.node().equals(master)
+                                        && read.invokedNanos() > sinceNanos)
+                        .findFirst()
+                        .filter(read ->
+                                !history.evictions().mayPrecede(read)
+                                        && !history.operatorWrites().mayPrecede(read));
+        long valueNanos = Long.MIN_VALUE;
+        if (firstRead.isPresent()
+                && firstRead.get().outcome() instanceof OperationOutcome.Ok(Number(long value))) {
+            valueNanos = WriteAccounting.acknowledgementOf(value, operations);
+            var attempts =
+                    operations.stream()
+                            .filter(write -> isRegisterWrite(write) && write.argument() == value)
+                            .toList();
+            if (attempts.size() == 1 && attempts.getFirst().isOk())
+                addSurvivor(attempts.getFirst());
         }
-        return false;
+        finalTerms.put(key, new FinalTerm(master, sinceNanos, firstRead, valueNanos));
     }
 
-    private static boolean mayBeOverwrittenLate(List<Operation> writes, long last) {
-        var attempts = writes.stream().filter(each -> each.argument() == last).toList();
-        if (attempts.stream().noneMatch(HiddenLosses::isUnanswered)) return false;
-        Operation latest = attempts.getLast();
-        long sinceNanos = latest.isOk() ? latest.completedNanos() : latest.invokedNanos();
-        return writes.stream().anyMatch(each -> each.isOk() && each.invokedNanos() >= sinceNanos);
+    private void addSurvivor(Operation write) {
+        survivorsOf(write.node()).put(write.invokedNanos(), write);
     }
 
-    private static boolean isUnanswered(Operation operation) {
-        return operation.outcome() instanceof OperationOutcome.Unknown;
+    Fate fateOf(Operation write) {
+        FinalTerm term = finalTerms.get(write.key());
+        if (term == null) return Fate.UNKNOWN;
+        if (write.invokedNanos() > term.sinceNanos)
+            return write.node().equals(term.master) ? Fate.SURVIVED : Fate.LOST;
+        boolean isReadLater =
+                term.firstRead
+                        .filter(read -> read.invokedNanos() >= write.completedNanos())
+                        .isPresent();
+        if (isRegisterWrite(write) && isReadLater && term.valueNanos <= write.invokedNanos())
+            return Fate.LOST;
+        boolean wasRead = write.equals(survivorsOf(write.node()).get(write.invokedNanos()));
+        return wasRead || precedesSurvivor(write) ? Fate.SURVIVED : Fate.UNKNOWN;
+    }
+
+    /// Replicas and files have a prefix of the writes in a master's term.
+    private boolean precedesSurvivor(Operation write) {
+        var survivor = survivorsOf(write.node()).ceilingEntry(write.completedNanos());
+        return survivor != null
+                && lastChangeNanos(write.node(), survivor.getValue().completedNanos())
+                                + LOG_PRECISION_NANOS
+                        < write.invokedNanos();
+    }
+
+    /// Returns when a node last exited or changed its role, up to that time.
+    long lastChangeNanos(String node, long untilNanos) {
+        Long nanos = changesOf(node).floor(untilNanos);
+        return nanos == null ? Long.MIN_VALUE : nanos;
+    }
+
+    private static boolean isRegisterWrite(Operation write) {
+        return write.call() == ClientCall.SET || write.call() == ClientCall.GETSET;
+    }
+
+    private TreeSet<Long> changesOf(String node) {
+        return roleChanges.computeIfAbsent(node, unused -> new TreeSet<>());
+    }
+
+    private TreeMap<Long, Operation> survivorsOf(String node) {
+        return survivors.computeIfAbsent(node, unused -> new TreeMap<>());
     }
 }

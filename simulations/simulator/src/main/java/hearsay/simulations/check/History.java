@@ -60,6 +60,8 @@ public final class History {
 
     private final WorkerRecords workerRecords = new WorkerRecords();
     private final Evictions evictions = new Evictions();
+    private final ValueLineage lineage = new ValueLineage();
+    private final OperatorWrites operatorWrites = new OperatorWrites();
     private Optional<RecordedCommands> commands = Optional.empty();
 
     public void add(Operation operation) {
@@ -153,6 +155,16 @@ public final class History {
     /// Returns what the nodes have evicted. It is not part of the hash.
     public Evictions evictions() {
         return evictions;
+    }
+
+    /// Returns the versions of the strings on modelled nodes. They are not part of the hash.
+    public ValueLineage lineage() {
+        return lineage;
+    }
+
+    /// Returns what the scenario itself has done to the keys. It is not part of the hash.
+    public OperatorWrites operatorWrites() {
+        return operatorWrites;
     }
 
     /// Returns the command log, if the run has one. It is not part of the hash.

@@ -248,18 +248,17 @@ final class Incidents {
     }
 
     /// Returns the crash after which a write had to come back from its master's files; null if
-    /// there is none. With replicas, those files matter only if the master has kept them and its
-    /// role.
+    /// there is none. The master must have kept those files and, if it has replicas, its role.
     @Nullable Incident crashBeforeReload(Operation write, Durability durability, History history) {
         Incident crash = firstCrashAfter(write);
+        if (damagedNodes.contains(write.node())) return null;
         if (crash == null || !durability.hasReplicas()) return crash;
         boolean hasChangedRole =
                 incidents.stream()
                         .filter(incident -> incident.subject.equals(write.node()))
                         .anyMatch(incident ->
                                 incident.isPromotion() || incident.type.equals(FOLLOWS));
-        if (hasChangedRole || damagedNodes.contains(write.node()) || mayHaveBeenMoved(write.key()))
-            return null;
+        if (hasChangedRole || mayHaveBeenMoved(write.key())) return null;
         return WriteAccounting.finalReaderOf(write.key(), history).equals(write.node())
                 ? crash
                 : null;

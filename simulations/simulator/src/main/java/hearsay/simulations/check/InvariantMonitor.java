@@ -6,6 +6,7 @@ import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.network.Tap;
 import hearsay.simulations.status.Observation;
 import hearsay.simulations.status.Observer;
+import hearsay.simulations.testbed.Fact;
 import hearsay.simulations.world.World;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,6 +29,7 @@ public final class InvariantMonitor implements RunMonitor {
     private final InvariantContext context;
     private final Incidents incidents = new Incidents();
     private final List<InvariantResult> unobservable = new ArrayList<>();
+    private final List<EventLogEntry> commands = new ArrayList<>();
     private boolean finished;
 
     /// Creates a monitor to which the caller feeds all events itself.
@@ -123,6 +125,7 @@ public final class InvariantMonitor implements RunMonitor {
     public void onLogEntry(EventLogEntry entry) {
         if (finished) return;
         incidents.onLogEntry(entry);
+        if (entry.fact() instanceof Fact.CommandAccepted) commands.add(entry);
         for (var check : eventLogChecks) check.onLogEntry(entry);
     }
 
@@ -165,6 +168,8 @@ public final class InvariantMonitor implements RunMonitor {
     @Override
     public CheckResults finish(History history) {
         finished = true;
+        for (var entry : commands)
+            history.operatorWrites().addCommand((Fact.CommandAccepted) entry.fact(), entry.nanos());
         var verdicts = new ArrayList<InvariantResult>();
         var metrics = new ArrayList<Metric>();
         for (var check : checks) {

@@ -3,7 +3,7 @@ package hearsay.simulations.check;
 import java.util.Comparator;
 import java.util.List;
 
-/// Lists the acknowledged writes that are missing at the end of a run.
+/// Lists the acknowledged writes that a run is known to have discarded.
 public final class LostWrites {
 
     private LostWrites() {}

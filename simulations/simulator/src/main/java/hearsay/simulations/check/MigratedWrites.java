@@ -67,7 +67,7 @@ final class MigratedWrites {
                             && stored >= WriteAccounting.sum(write)
                             && !wasCountedAgain(write, crash.incident, history);
             case SET, GETSET -> stored != null && !isOlderValue(stored, write, history);
-            default -> crash.data.exists(write.key());
+            default -> StoredKeys.of(write).stream().anyMatch(crash.data::exists);
         };
     }
 

@@ -45,8 +45,7 @@ final class MonotonicCounters extends InvariantCheck {
                     operations.stream()
                             .filter(each -> each.call() != ClientCall.WAIT && value(each) > 0)
                             .count());
-            if (!isGloballyMonotonic(operations))
-                checkKey(operations, incidents, history.evictions());
+            if (!isGloballyMonotonic(operations)) checkKey(operations, incidents, history);
         }
         addMetric(MetricId.COUNTER_REGRESSIONS.of(regressionCount));
     }
@@ -71,7 +70,8 @@ final class MonotonicCounters extends InvariantCheck {
 
     /// Checks one key. Operations are in completion order, and concurrent ones do not constrain
     /// each other.
-    private void checkKey(List<Operation> operations, Incidents incidents, Evictions evictions) {
+    private void checkKey(List<Operation> operations, Incidents incidents, History history) {
+        Evictions evictions = history.evictions();
         Map<Reader, Operation> highestRead = new HashMap<>(); // never iterated
         for (var operation : operations) {
             if (operation.call() == ClientCall.WAIT || !operation.isOk()) continue;
@@ -88,7 +88,8 @@ final class MonotonicCounters extends InvariantCheck {
             if (incidents.hasChangeInShard(previous.invokedNanos(), operation, affectedShards)
                     || hasResynced(previous, operation)) regressionCount++;
             else if (evictions.mayPrecede(operation)) reportHiddenByEviction();
-            else reportRegression(operation, previous);
+            else if (!history.operatorWrites().mayPrecede(operation))
+                reportRegression(operation, previous);
         }
     }
 

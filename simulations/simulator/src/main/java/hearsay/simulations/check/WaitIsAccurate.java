@@ -122,6 +122,7 @@ final class WaitIsAccurate extends InvariantCheck {
     @Override
     void onEnd(History history, Incidents incidents) {
         for (var shortfall : shortfalls) {
+            if (history.operatorWrites().mayPrecede(shortfall.confirmation)) continue;
             Operation write = shortfall.write;
             long nanos = shortfall.confirmation.completedNanos();
             if (history.evictions().mayHaveEvicted(write.key(), write.invokedNanos(), nanos))

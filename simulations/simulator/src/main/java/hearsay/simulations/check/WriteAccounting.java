@@ -13,16 +13,19 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Determines which acknowledged writes were lost, based on the final reads.
+/// Determines which acknowledged writes were discarded.
+///
+/// The final read of a list, set or stream shows that for each element. For strings, the
+/// [ValueLineage] of a modelled world shows it. Without one, the replies prove only these losses:
 ///
 /// ```
-///   RPUSH, SADD   the element is missing
 ///   SET, GETSET   the final value was definitely written earlier
 ///   INCR          later replies do not include it
-///   XADD          no consumer ever received it, and the stream does not hold it
+///   TRANSFER      none
 /// ```
 ///
-/// A write is not lost if its key still held it when it was evicted; see [Evictions].
+/// A write is not lost if its key still held it when it was evicted or when the scenario deleted
+/// it; see [Evictions] and [OperatorWrites].
 final class WriteAccounting {
 
     private final History history;
@@ -32,6 +35,10 @@ final class WriteAccounting {
     private final List<Operation> verifiedWrites = new ArrayList<>();
     private final List<Operation> evictedOrLost = new ArrayList<>();
     private final Set<Operation> evictedIncrements = new HashSet<>(); // never iterated
+    private final List<Operation> coveredWrites = new ArrayList<>();
+    private final List<String> untracedKeys = new ArrayList<>();
+    private long acknowledgedCount;
+    private long unreadWriteCount;
     private int unreadKeyCount;
 
     private WriteAccounting(History history) {
@@ -66,12 +73,28 @@ final class WriteAccounting {
         return duplicates.get(write);
     }
 
-    /// Returns the number of acknowledged writes that the final reads can verify.
+    /// Returns the number of acknowledged writes to the keys that were read back.
     long acknowledgedCount() {
-        return verifiedWrites.size();
+        return acknowledgedCount;
     }
 
-    /// Returns those writes, lost or not.
+    /// Returns the writes whose fate a later write or a deletion has covered up; see
+    /// [HiddenLosses].
+    List<Operation> coveredWrites() {
+        return coveredWrites;
+    }
+
+    /// Returns the registers and counters that were judged by their replies alone.
+    List<String> untracedKeys() {
+        return untracedKeys;
+    }
+
+    /// Returns the number of acknowledged writes to the keys that were not read back.
+    long unreadWriteCount() {
+        return unreadWriteCount;
+    }
+
+    /// Returns the writes that were checked, lost or not.
     List<Operation> verifiedWrites() {
         return verifiedWrites;
     }
@@ -86,28 +109,41 @@ final class WriteAccounting {
         for (var operation : operations)
             if (operation.isOk() && isAccountable(operation.call())) writes.add(operation);
         if (writes.isEmpty()) return;
-        var call = writes.getFirst().call();
-        if (call == ClientCall.XADD) {
-            accountStream(operations, writes);
-            return;
-        }
         var finalValue = finalRead(operations);
         if (finalValue == null) {
             unreadKeyCount++;
+            unreadWriteCount += writes.size();
             return;
         }
-        verifiedWrites.addAll(writes);
-        switch (call) {
-            case RPUSH, SADD -> accountElements(operations, writes, finalValue);
-            case INCR -> accountCounter(operations, writes, finalValue);
-            default -> accountRegister(operations, writes, finalValue);
+        acknowledgedCount += writes.size();
+        switch (writes.getFirst().call()) {
+            case RPUSH, SADD, XADD -> accountElements(operations, writes, finalValue);
+            default -> accountString(operations, writes, finalValue);
+        }
+    }
+
+    private void accountString(
+            List<Operation> operations, List<Operation> writes, RedisReply finalValue) {
+        Operation first = writes.getFirst();
+        var discarded = history.lineage().findDiscarded(writes);
+        if (discarded.isPresent()) {
+            verifiedWrites.addAll(writes);
+            for (var write : discarded.get()) addMissing(write, mayBeEvicted(write));
+        } else if (first.call() == ClientCall.TRANSFER
+                || history.operatorWrites().mayPrecede(operations.getLast())) {
+            coveredWrites.addAll(writes);
+        } else {
+            verifiedWrites.addAll(writes);
+            untracedKeys.add(first.key());
+            if (first.call() == ClientCall.INCR) accountCounter(operations, writes, finalValue);
+            else accountRegister(operations, writes, finalValue);
         }
     }
 
     private static boolean isAccountable(ClientCall call) {
         return switch (call) {
-            case SET, GETSET, INCR, RPUSH, SADD, XADD -> true;
-            case GET, LRANGE, SREM, SMEMBERS, MSET, TRANSFER, MGET -> false;
+            case SET, GETSET, INCR, RPUSH, SADD, XADD, TRANSFER -> true;
+            case GET, LRANGE, SREM, SMEMBERS, MSET, MGET -> false;
             case XREADGROUP, XAUTOCLAIM, XACK, XRANGE, PUBLISH, MESSAGE, WAIT -> false;
         };
     }
@@ -126,7 +162,9 @@ final class WriteAccounting {
         var present =
                 finalValue instanceof Numbers numbers ? numbers.values().clone() : new long[0];
         Arrays.sort(present);
+        verifiedWrites.addAll(writes);
         var removed = argumentsOf(operations, ClientCall.SREM);
+        removed.addAll(history.operatorWrites().removedFrom(writes.getFirst().key()));
         for (var evicted : history.evictions().valuesOf(writes.getFirst().key()))
             removed.addAll(evicted.numbers());
         // An eviction takes the whole key, so it cannot have spared an older element.
@@ -134,7 +172,7 @@ final class WriteAccounting {
         for (var write : writes) {
             boolean isPresent = Arrays.binarySearch(present, write.argument()) >= 0;
             if (isPresent) {
-                kept.add(write);
+                if (write.call() != ClientCall.XADD) kept.add(write);
                 oldestKeptNanos = Math.min(oldestKeptNanos, write.completedNanos());
             } else if (!removed.contains(write.argument())) {
                 addMissing(write, write.invokedNanos() < oldestKeptNanos && mayBeEvicted(write));
@@ -147,7 +185,8 @@ final class WriteAccounting {
     }
 
     private void addMissing(Operation write, boolean mayBeEvicted) {
-        (mayBeEvicted ? evictedOrLost : lostWrites).add(write);
+        if (history.operatorWrites().mayHaveRemoved(write)) coveredWrites.add(write);
+        else (mayBeEvicted ? evictedOrLost : lostWrites).add(write);
     }
 
     private static Set<Long> argumentsOf(List<Operation> operations, ClientCall call) {
@@ -166,14 +205,16 @@ final class WriteAccounting {
                         : evictedUntilNanos(operations);
         // An eviction cannot bring back an older value.
         boolean isAbsent = !(finalValue instanceof Number);
-        for (var write : writes)
+        for (var write : writes) {
             if (write.invokedNanos() >= survivorCompletedNanos)
                 addMissing(write, isAbsent && mayBeEvicted(write));
+            else if (!finalValue.equals(new Number(write.argument()))) coveredWrites.add(write);
+        }
     }
 
     /// Returns when the write of a register's value was acknowledged; `Long.MIN_VALUE` if no client
     /// wrote it. An unanswered attempt may be executed at any time, whatever became of its retry.
-    private static long acknowledgementOf(long value, List<Operation> operations) {
+    static long acknowledgementOf(long value, List<Operation> operations) {
         long nanos = Long.MIN_VALUE;
         for (var operation : operations)
             if ((operation.call() == ClientCall.SET || operation.call() == ClientCall.GETSET)
@@ -332,28 +373,6 @@ final class WriteAccounting {
         var kept = new boolean[numbers.length];
         for (int i = longest == 0 ? -1 : tails[longest - 1]; i >= 0; i = next[i]) kept[i] = true;
         return kept;
-    }
-
-    private void accountStream(List<Operation> operations, List<Operation> writes) {
-        boolean isRead = false;
-        var deliveredMessages = new LinkedHashSet<Long>();
-        for (var operation : operations) {
-            boolean isStreamRead =
-                    switch (operation.call()) {
-                        case XREADGROUP, XAUTOCLAIM, XRANGE -> true;
-                        default -> false;
-                    };
-            if (!isStreamRead) continue;
-            isRead = true;
-            // A read without a reply may have consumed any message.
-            if (!(operation.outcome() instanceof OperationOutcome.Ok(Numbers numbers))) continue;
-            for (long value : numbers.values()) deliveredMessages.add(value);
-        }
-        if (!isRead) return;
-        verifiedWrites.addAll(writes);
-        for (var write : writes)
-            if (!deliveredMessages.contains(write.argument()))
-                addMissing(write, mayBeEvicted(write));
     }
 
     /// Returns whether WAIT confirmed to the client that a replica has this write.

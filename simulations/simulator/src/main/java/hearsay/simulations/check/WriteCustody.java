@@ -10,9 +10,11 @@ import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.status.ReplicationPosition;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 
 /// Follows a write from its master through each failover, to tell whether one of them can have lost
@@ -31,10 +33,12 @@ final class WriteCustody {
 
     /// @param position how far the replica is known to have come
     /// @param formerMaster the node that it replicated, if that is known
+    /// @param isHandover whether it had caught up with that master, which had paused its clients
     private record Promotion(
             Incident incident,
             Optional<ReplicationPosition> position,
-            Optional<String> formerMaster) {}
+            Optional<String> formerMaster,
+            boolean isHandover) {}
 
     /// The times at which one kind of event has happened to each node.
     private static final class Times {
@@ -55,6 +59,8 @@ final class WriteCustody {
     private final AffectedShards shards;
     private final ReplicationProgress progress;
     private final List<Promotion> promotions = new ArrayList<>();
+    private final Set<String> caughtUp = new HashSet<>(); // never iterated
+    private final Map<String, String> finalReaders = new HashMap<>(); // never iterated
     private final Times exits = new Times();
     private final Times demotions = new Times();
     private final Times newIdentities = new Times();
@@ -92,30 +98,43 @@ final class WriteCustody {
                 && (event instanceof ClusterLogEvent.IdentityCreated
                         || event instanceof ClusterLogEvent.IdentityReset))
             newIdentities.add(entry);
+        if (entry.content() instanceof MemberEvent(ClusterLogEvent.CaughtUp unused))
+            caughtUp.add(entry.source());
+        // A master that gives up a handover takes writes again.
+        if (entry.is(EventNames.GIVES_UP) || incident.isTermination()) caughtUp.clear();
         if (isCluster() ? incident.isPromotion() : entry.isPromotion())
             promotions.add(
                     new Promotion(
                             incident,
                             progress.positionOf(entry.source()),
                             Optional.ofNullable(lastMasters.get(entry.source()))
-                                    .map(namesById::get)));
+                                    .map(namesById::get),
+                            caughtUp.remove(entry.source())));
     }
 
     /// Returns why the failovers and crashes after a write cannot have lost it; empty if one can.
     Optional<String> findObjection(Operation write, History history, Incidents incidents) {
         return incidents.mayHaveBeenMoved(write.key())
                 ? Optional.empty()
-                : follow(write, history, incidents);
+                : follow(write, history, false, incidents);
+    }
+
+    /// Returns whether each failover after a write is known to have passed it on. Unlike
+    /// [#findObjection], this relies on a replica's own report that it had caught up.
+    boolean wasPassedOn(Operation write, History history, Incidents incidents) {
+        return !incidents.mayHaveBeenMoved(write.key())
+                && follow(write, history, true, incidents).isPresent();
     }
 
     /// Returns whether only a move of the write's slot, which this class does not follow, could
     /// explain its loss.
     boolean hasLostTrackOf(Operation write, History history, Incidents incidents) {
         return incidents.mayHaveBeenMoved(write.key())
-                && follow(write, history, incidents).isPresent();
+                && follow(write, history, false, incidents).isPresent();
     }
 
-    private Optional<String> follow(Operation write, History history, Incidents incidents) {
+    private Optional<String> follow(
+            Operation write, History history, boolean trustsHandovers, Incidents incidents) {
         String holder = write.node();
         long sinceNanos = write.invokedNanos();
         for (Promotion promotion : promotions) {
@@ -123,12 +142,19 @@ final class WriteCustody {
             if (incident.nanos() < write.invokedNanos() || !concerns(promotion, write)) continue;
             // A later election does not excuse a demotion that has already dropped the write.
             if (incident.nanos() > demotions.next(holder, sinceNanos)) break;
-            if (promotion.position.isEmpty()
-                    || !progress.includes(
-                            promotion.position.get(),
-                            holder,
-                            Math.max(sinceNanos, write.completedNanos()),
-                            endOfTerm(holder, sinceNanos))) return Optional.empty();
+            boolean isHandedOver =
+                    trustsHandovers
+                            && promotion.isHandover
+                            && promotion.formerMaster.equals(Optional.of(holder))
+                            && write.completedNanos() <= incident.nanos()
+                            && endOfTerm(holder, sinceNanos) >= incident.nanos();
+            if (!isHandedOver
+                    && (promotion.position.isEmpty()
+                            || !progress.includes(
+                                    promotion.position.get(),
+                                    holder,
+                                    Math.max(sinceNanos, write.completedNanos()),
+                                    endOfTerm(holder, sinceNanos)))) return Optional.empty();
             holder = incident.subject();
             sinceNanos = incident.nanos();
         }
@@ -136,7 +162,10 @@ final class WriteCustody {
         // The invariants about persistence judge what a restart may lose.
         if (exits.next(holder, sinceNanos) < demotedNanos) return Optional.empty();
         if (demotedNanos == Operation.NEVER
-                && WriteAccounting.finalReaderOf(write.key(), history).equals(holder))
+                && finalReaders
+                        .computeIfAbsent(
+                                write.key(), key -> WriteAccounting.finalReaderOf(key, history))
+                        .equals(holder))
             return Optional.of(
                     "%s had received it before its promotion, and has been the master since"
                             .formatted(holder));

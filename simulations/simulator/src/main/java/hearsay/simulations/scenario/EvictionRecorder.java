@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import hearsay.node.keyspace.Value;
 import hearsay.simulations.check.Evictions;
+import hearsay.simulations.check.StoredKeys;
+import hearsay.simulations.check.WriteRecorder;
 import hearsay.simulations.status.KeyspaceView;
 import hearsay.simulations.world.Host;
 import hearsay.simulations.world.World;
@@ -17,9 +19,11 @@ final class EvictionRecorder {
 
     private final World world;
     private final Evictions evictions;
+    private final WriteRecorder writes;
     private final EvictionCounters counters;
 
-    EvictionRecorder(Scenario scenario, World world, Evictions evictions) {
+    EvictionRecorder(Scenario scenario, World world, Evictions evictions, WriteRecorder writes) {
+        this.writes = writes;
         this.world = world;
         this.evictions = evictions;
         counters = new EvictionCounters(scenario, evictions);
@@ -35,12 +39,12 @@ final class EvictionRecorder {
     private void onEviction(Host host, String key, Value value) {
         long nanos = world.nanos();
         evictions.addCount(1);
-        // The history lists the accounts of the transfers workload under their hash tag.
-        int tagEnd = key.startsWith("{") ? key.indexOf('}') : -1;
-        String name = tagEnd < 0 ? key : key.substring(1, tagEnd);
+        if (host.isMaster()) writes.onEviction(host, key, value);
+        String name = StoredKeys.historyKeyOf(key);
         var numbers = KeyspaceView.numbersIn(value);
         if (!host.isMaster()) evictions.addOnReplica(name, nanos);
-        else if (tagEnd < 0 && numbers.isPresent()) evictions.addValue(name, nanos, numbers.get());
+        else if (name.equals(key) && numbers.isPresent())
+            evictions.addValue(name, nanos, numbers.get());
         else evictions.addUntraced(name, nanos);
     }
 

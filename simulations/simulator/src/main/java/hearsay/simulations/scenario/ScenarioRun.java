@@ -16,6 +16,7 @@ import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.RecordedCommands;
 import hearsay.simulations.check.RunMonitor;
+import hearsay.simulations.check.WriteRecorder;
 import hearsay.simulations.eventlog.RecordedMessage;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.nemesis.FaultScheduler;
@@ -132,8 +133,14 @@ public final class ScenarioRun {
         monitor = monitors.create(context, scenario.invariants(), world.plan().observations());
         monitor.attach(world);
         world.network().setTap(monitor.tap());
-        history.setListener(monitor::onOperation);
-        evictionRecorder = new EvictionRecorder(scenario, world, history.evictions());
+        var writeRecorder = new WriteRecorder(world, history);
+        if (hasClients()) writeRecorder.begin();
+        history.setListener(operation -> {
+            writeRecorder.onOperation(operation);
+            monitor.onOperation(operation);
+        });
+        evictionRecorder =
+                new EvictionRecorder(scenario, world, history.evictions(), writeRecorder);
         evictionRecorder.begin();
         recoveryWatch =
                 world.plan().hasCapacity()

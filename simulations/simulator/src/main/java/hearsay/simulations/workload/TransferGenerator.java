@@ -7,6 +7,7 @@ import hearsay.client.routing.Script;
 import hearsay.simulations.check.ClientCall;
 import hearsay.simulations.check.OperationOutcome;
 import hearsay.simulations.check.RedisReply;
+import hearsay.simulations.check.StoredKeys;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// The history uses the tag as the key; the accounts are `{accounts:3}0` to `{accounts:3}3`.
 final class TransferGenerator implements OperationGenerator {
 
-    private static final int ACCOUNT_COUNT = 4;
+    private static final int ACCOUNT_COUNT = StoredKeys.ACCOUNT_COUNT;
     private static final long INITIAL_BALANCE = 1_000;
     private static final int MAX_AMOUNT = 100;
 
@@ -80,7 +81,7 @@ final class TransferGenerator implements OperationGenerator {
     }
 
     private static byte[] accountKey(String tag, int number) {
-        return ValueCodec.ascii("{" + tag + "}" + number);
+        return ValueCodec.ascii(StoredKeys.account(tag, number));
     }
 
     /// Initializes the accounts. Idempotent as long as no client has started transferring.
@@ -105,7 +106,7 @@ final class TransferGenerator implements OperationGenerator {
 
         ScriptedTransfer(OperationExecutor worker, String name, int from, int to, long amount) {
             super(worker, name, ClientCall.TRANSFER, amount);
-            accounts = List.of("{" + name + "}" + from, "{" + name + "}" + to);
+            accounts = List.of(StoredKeys.account(name, from), StoredKeys.account(name, to));
         }
 
         @Override

@@ -13,7 +13,7 @@ public final class ClientAddresses {
 
     /// Returns whether a connection from this address carries an application's commands, rather
     /// than those of a node, Sentinel, monitor or operator.
-    static boolean isClientAddress(String address) {
+    public static boolean isClientAddress(String address) {
         return address.startsWith(CLIENT_IP_PREFIX) || address.startsWith(RELAY_IP + ":");
     }
 }

@@ -7,6 +7,8 @@ import hearsay.gossip.member.NodesConf;
 import hearsay.gossip.model.Address;
 import hearsay.gossip.model.NodeId;
 import hearsay.node.disk.AtomicFile;
+import hearsay.node.dispatch.Call;
+import hearsay.node.dispatch.Command;
 import hearsay.node.keyspace.Value;
 import hearsay.node.parts.NodeComponents;
 import hearsay.node.port.Log;
@@ -100,6 +102,7 @@ public final class Host {
     private Optional<ServerProgram> program = Optional.empty();
     private Runnable beforeNextStart = () -> {};
     private BiConsumer<byte[], Value> evictionListener = (key, value) -> {};
+    private Command.Handler writeInterceptor = call -> call.command().handler().handle(call);
 
     Host(
             Address address,
@@ -226,6 +229,16 @@ public final class Host {
 
     void onEviction(byte[] key, Value value) {
         evictionListener.accept(key, value);
+    }
+
+    /// Sets the interceptor for the write commands of this host's modelled processes. It must call
+    /// the command's own handler.
+    public void interceptWrites(Command.Handler interceptor) {
+        writeInterceptor = interceptor;
+    }
+
+    void executeWrite(Call call) {
+        writeInterceptor.handle(call);
     }
 
     /// Returns the number of times a process was started on this host.

@@ -21,6 +21,7 @@ import hearsay.node.config.CommandLine;
 import hearsay.node.config.LoadedConfig;
 import hearsay.node.config.RedisConf;
 import hearsay.node.disk.AtomicFile;
+import hearsay.node.dispatch.Dispatcher;
 import hearsay.node.durable.ConfigWriter;
 import hearsay.node.fault.ClientFaults;
 import hearsay.node.link.LinkListener;
@@ -283,6 +284,8 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
     @Override
     public void onReady(LinkListener clients) {
         if (exited) return;
+        if (parts != null && parts.server().runner() instanceof Dispatcher dispatcher)
+            dispatcher.interceptWrites(host::executeWrite);
         endpoint.listen(
                 host.port(),
                 clientGate.intercept(host.port(), Objects.requireNonNull(parts), clients));

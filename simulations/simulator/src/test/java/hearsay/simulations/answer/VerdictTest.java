@@ -98,7 +98,7 @@ class VerdictTest {
     void failover_does_not_excuse_a_write_that_the_replica_had(String world) {
         String text =
                 """
-                world { %s }
+                world { %s }, world.redis-conf.enable-debug-command = yes
                 workloads = [{ kind = lists, until = 1s }]
                 lasts = 12s, faults = [{ at = 2s, crash = 7000 }%s]
                 invariants.acknowledged-writes = on
@@ -110,7 +110,7 @@ class VerdictTest {
                                         run(
                                                 text.formatted(
                                                         world,
-                                                        ", { at = 11s, send = master of slot 0, command = FLUSHALL }")))
+                                                        ", { at = 11s, send = master of slot 0, command = DEBUG RELOAD NOSAVE }")))
                                 .failures())
                 .singleElement()
                 .asString()

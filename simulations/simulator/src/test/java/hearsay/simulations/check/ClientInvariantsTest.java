@@ -31,6 +31,7 @@ class ClientInvariantsTest {
                     .request(1, "register", ClientCall.SET, 5, Ok.DONE)
                     .request(1, "stream", ClientCall.XADD, 6, Ok.DONE)
                     .request(2, "stream", ClientCall.XREADGROUP, 0, Ok.numbers(6))
+                    .readBack("stream", ClientCall.XRANGE, Ok.numbers(6))
                     .readBack("list", ClientCall.LRANGE, Ok.numbers(1))
                     .readBack("set", ClientCall.SMEMBERS, Ok.numbers(2))
                     .readBack("counter", ClientCall.GET, Ok.number(1))
@@ -144,9 +145,10 @@ class ClientInvariantsTest {
         }
 
         @Test
-        void fails_when_stream_message_is_never_delivered() {
+        void fails_when_stream_message_is_gone_although_it_was_delivered() {
             run.request(1, "stream", ClientCall.XADD, 6, Ok.DONE)
-                    .request(2, "stream", ClientCall.XREADGROUP, 0, Ok.numbers())
+                    .request(2, "stream", ClientCall.XREADGROUP, 0, Ok.numbers(6))
+                    .readBack("stream", ClientCall.XRANGE, Ok.numbers())
                     .assertViolated(
                             "XADD stream 6 → OK by 7000 at 1.001000 s was lost, although that master neither failed nor was replaced afterwards");
         }

@@ -13,6 +13,7 @@ import hearsay.simulations.eventlog.MemberEvent;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.network.Tap;
 import hearsay.simulations.status.Durability;
+import hearsay.simulations.testbed.Fact;
 import hearsay.simulations.world.SentinelPlan;
 import java.util.List;
 import java.util.Objects;
@@ -106,6 +107,13 @@ final class InvariantFixture {
         return this;
     }
 
+    InvariantFixture logCommand(String source, String line) {
+        var event =
+                WorldEvent.of(WorldEvent.FAULT, line).with(new Fact.CommandAccepted(line, true));
+        monitor.onLogEntry(new EventLogEntry(nanos, source, Log.Level.NOTICE, event));
+        return this;
+    }
+
     InvariantFixture heal() {
         monitor.onHealed();
         return this;
@@ -154,6 +162,12 @@ final class InvariantFixture {
                 assertInstanceOf(InvariantResult.Violated.class, finish().verdicts().getFirst());
         assertEquals(invariant, verdict.invariant());
         assertEquals(text, verdict.text());
+        return this;
+    }
+
+    InvariantFixture assertRange(MetricId id, double low, double high) {
+        Reading reading = id.read(finish().metrics());
+        assertThat(List.of(reading.low(), reading.high())).containsExactly(low, high);
         return this;
     }
 

@@ -28,7 +28,7 @@ class MigratedWritesTest {
                   { at = 3s, crash = 7001, for = 100ms }
                   %4$s
                 ]
-                lasts = 4s
+                lasts = 4s, world.redis-conf.enable-debug-command = yes
                 """;
         int slot = HashSlot.of(kind.substring(0, kind.length() - 1) + ":0");
         return ScenarioRun.of(
@@ -67,9 +67,9 @@ class MigratedWritesTest {
                   { at = 500ms, reshard = 7001, slots = %s }
                   { at = 1500ms, failover = best replica of slot 0, kind = normal }
                   { at = 3s, crash = 7001, for = 100ms }
-                  { at = 3500ms, send = master of slot 0, command = FLUSHALL }
+                  { at = 3500ms, send = master of slot 0, command = "DEBUG RELOAD NOSAVE" }
                 ]
-                lasts = 4s
+                lasts = 4s, world.redis-conf.enable-debug-command = yes
                 """
                         .formatted(HashSlot.of("set:0"));
 
@@ -81,7 +81,11 @@ class MigratedWritesTest {
     @ParameterizedTest
     @CsvSource({"counters, 600ms", "counters, 2900ms", "registers, 600ms", "lists, 2s", "sets, 2s"})
     void later_crash_does_not_explain_writes_that_were_already_gone(String kind, String until) {
-        var result = run(kind, until, "{ at = 700ms, send = 7001, command = FLUSHALL }");
+        var result =
+                run(
+                        kind,
+                        until,
+                        "{ at = 0s, send = 7001, command = SAVE }, { at = 700ms, send = 7001, command = DEBUG RELOAD NOSAVE }");
 
         assertThat(verdict(result)).isInstanceOf(InvariantResult.Violated.class);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Metric;
+import hearsay.simulations.check.MetricId;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.tiers.Randomized;
 import java.util.List;
@@ -165,7 +166,7 @@ class PersistenceScenariosTest {
     }
 
     @Test
-    void detects_loss_of_synced_writes() {
+    void loss_of_the_aof_loses_writes_and_breaks_no_promise_of_fsync() {
         var scenario =
                 """
                 about = "The append-only file is gone when its node comes back."
@@ -178,7 +179,8 @@ class PersistenceScenariosTest {
                 ]
                 """;
         var result = ScenarioRun.of(ScenarioFile.read(scenario, "lost.conf", new TreeMap<>()), 1);
-        assertThat(violatedInvariants(result)).containsExactly("synced-writes");
+        assertThat(violatedInvariants(result)).isEmpty();
+        assertThat(MetricId.LOST_WRITES.require(result.metrics())).isPositive();
     }
 
     @Test

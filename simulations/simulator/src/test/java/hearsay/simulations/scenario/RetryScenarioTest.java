@@ -144,14 +144,16 @@ class RetryScenarioTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"sets, acknowledged writes", "counters, may hide lost writes"})
-    void retries_do_not_conceal_an_empty_restart(String kind, String text) {
+    @CsvSource({"sets", "counters"})
+    void retries_do_not_conceal_an_empty_restart(String kind) {
         var result =
                 run(
                         scenario("retry {}, kind = " + kind)
                                 + "faults = [{ at = 100ms, crash = 7000, for = 100ms }, { at = 100ms, drop-reply = all, for = 1s }]");
 
-        assertThat(answer(result)).contains(text).doesNotContain("Nothing that was acknowledged");
+        assertThat(answer(result))
+                .contains("acknowledged writes")
+                .doesNotContain("may hide", "Nothing that was acknowledged");
     }
 
     @Test

@@ -56,7 +56,7 @@ class ExperimentContractIT {
         VIOLATING(
                 Outcome.VIOLATED,
                 "acknowledged-writes",
-                "steps = [{ wait = 1s }, { send = 7000, command = FLUSHALL, reply = OK }, { wait = 1s }]"),
+                "world.redis-conf.enable-debug-command = yes, steps = [{ send = 7000, command = SAVE }, { wait = 1s }, { send = 7000, command = DEBUG RELOAD NOSAVE, reply = OK }, { wait = 1s }]"),
         OVER_LIMIT(
                 Outcome.VIOLATED,
                 "LIMIT EXCEEDED",

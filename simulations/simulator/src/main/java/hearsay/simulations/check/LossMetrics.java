@@ -1,0 +1,89 @@
+package hearsay.simulations.check;
+
+import hearsay.simulations.statistics.Sample;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// Counts the lost writes of a run and those that may be lost, and gives each metric its range.
+final class LossMetrics {
+
+    private final long acknowledgedCount;
+    private final long unreadCount;
+    private final Map<String, Integer> countsByCause = new TreeMap<>();
+    private final List<Double> agesMillis = new ArrayList<>();
+    private long lostCount;
+    private long confirmedCount;
+    private long staleMasterCount;
+    private long possibleCount;
+    private String doubt = "";
+
+    /// @param unreadCount further acknowledged writes, whose keys could not be read back
+    LossMetrics(long acknowledgedCount, long unreadCount) {
+        this.acknowledgedCount = acknowledgedCount;
+        this.unreadCount = unreadCount;
+        addPossible(unreadCount, "some keys could not be read back");
+    }
+
+    /// @param isConfirmed whether WAIT had confirmed the write
+    void addLost(boolean isConfirmed) {
+        lostCount++;
+        if (isConfirmed) confirmedCount++;
+    }
+
+    /// @param leadNanos the time from the acknowledgement of a lost write until its master was
+    ///   replaced; negative for a stale master
+    void addCause(String cause, long leadNanos) {
+        countsByCause.merge(cause, 1, Integer::sum);
+        if (leadNanos >= 0) agesMillis.add(leadNanos / 1e6);
+        else staleMasterCount++;
+    }
+
+    /// Counts writes whose loss the run can neither show nor rule out.
+    void addPossible(long count, String why) {
+        if (possibleCount == 0) doubt = why;
+        possibleCount += count;
+    }
+
+    List<Metric> toList() {
+        List<Metric> metrics = new ArrayList<>();
+        metrics.add(MetricId.ACKNOWLEDGED_WRITES.of(acknowledgedCount));
+        metrics.add(MetricId.LOST_WRITES.of(count(lostCount)));
+        if (acknowledgedCount > 0) metrics.add(MetricId.LOST_WRITES_PERCENT.of(percent()));
+        countsByCause.forEach((cause, lost) -> metrics.add(MetricId.lostBy(cause).of(count(lost))));
+        if (!agesMillis.isEmpty()) {
+            Sample ages = Sample.of(agesMillis);
+            metrics.add(MetricId.MEDIAN_LOST_WRITE_AGE.of(age(ages.median(), 0)));
+            metrics.add(MetricId.MAX_LOST_WRITE_AGE.of(age(ages.max(), ages.max())));
+        }
+        if (staleMasterCount > 0)
+            metrics.add(MetricId.STALE_MASTER_WRITES.of(count(staleMasterCount)));
+        if (confirmedCount > 0)
+            metrics.add(MetricId.LOST_CONFIRMED_WRITES.of(count(confirmedCount)));
+        return metrics;
+    }
+
+    private Reading count(double seen) {
+        long total = acknowledgedCount + unreadCount;
+        return total == 0
+                ? Reading.atLeast(0, "no write was acknowledged")
+                : Reading.between(seen, seen, Math.min(total, seen + possibleCount), doubt);
+    }
+
+    private Reading percent() {
+        Reading lost = count(lostCount);
+        long total = acknowledgedCount + unreadCount;
+        return Reading.between(
+                100.0 * lostCount / acknowledgedCount,
+                100 * lost.low() / total,
+                100 * lost.high() / total,
+                doubt);
+    }
+
+    private Reading age(double seen, double low) {
+        return possibleCount == 0
+                ? Reading.exact(seen)
+                : Reading.between(seen, low, Double.POSITIVE_INFINITY, doubt);
+    }
+}

@@ -1,0 +1,168 @@
+package hearsay.simulations.check;
+
+import hearsay.node.dispatch.Call;
+import hearsay.node.dispatch.Flag;
+import hearsay.node.keyspace.Keyspace;
+import hearsay.node.keyspace.Value;
+import hearsay.node.replication.ReplicationHistory;
+import hearsay.simulations.check.ValueLineage.Origin;
+import hearsay.simulations.status.KeyspaceView;
+import hearsay.simulations.status.Observation;
+import hearsay.simulations.world.ClientAddresses;
+import hearsay.simulations.world.Host;
+import hearsay.simulations.world.World;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Watches the write commands of modelled nodes, for the [ValueLineage] and the [OperatorWrites] of
+/// a history. It does not affect the run.
+public final class WriteRecorder {
+
+    private static final ReplicationHistory NO_STREAM =
+            ReplicationHistory.of(ReplicationHistory.NO_ID);
+
+    private final Map<String, Host> hostsByName = new HashMap<>(); // never iterated
+    private final World world;
+    private final History history;
+
+    public WriteRecorder(World world, History history) {
+        this.world = world;
+        this.history = history;
+    }
+
+    /// Starts to record, unless a real server would leave gaps in the record.
+    public void begin() {
+        if (!world.plan().observations().contains(Observation.KEYS)) return;
+        history.operatorWrites().setTraced();
+        for (Host host : world.hosts()) {
+            String name = host.name();
+            hostsByName.put(name, host);
+            host.interceptWrites(call -> onWrite(host, name, call));
+        }
+    }
+
+    public void onEviction(Host master, String key, Value value) {
+        Long number = KeyspaceView.numberIn(value);
+        if (number != null)
+            history.lineage().addSurvivor(key, number, originAt(master, master.name()));
+    }
+
+    /// Records the values that the final reads have found.
+    public void onOperation(Operation read) {
+        if (read.client() != Operation.READ_BACK) return;
+        long[] values =
+                switch (read.outcome()) {
+                    case OperationOutcome.Ok(RedisReply.Number(long value)) -> new long[] {value};
+                    case OperationOutcome.Ok(RedisReply.Numbers accounts)
+                            when read.call() == ClientCall.MGET ->
+                            accounts.values();
+                    default -> new long[0];
+                };
+        var keys = StoredKeys.of(read);
+        for (int i = 0; i < values.length; i++)
+            history.lineage()
+                    .addSurvivor(
+                            keys.get(i),
+                            values[i],
+                            originAt(hostsByName.get(read.node()), read.node()));
+    }
+
+    private void onWrite(Host host, String name, Call call) {
+        var session = call.server().currentRequest().session();
+        if (session == null || session.mustObey() || session.isReplicated() || isMigration(call))
+            execute(call);
+        else if (ClientAddresses.isClientAddress(session.link().remoteAddress()))
+            onClientWrite(call, originAt(host, name));
+        else onOperatorWrite(call, originAt(host, name));
+    }
+
+    private static boolean isMigration(Call call) {
+        return call.command().is(Flag.ASKING) || call.command().name().equals("migrate");
+    }
+
+    private void onClientWrite(Call call, Origin origin) {
+        List<byte[]> keys = keysOf(call);
+        @Nullable Long[] before = new Long[keys.size()];
+        for (int i = 0; i < before.length; i++) before[i] = numberAt(keys.get(i), call);
+        execute(call);
+        for (int i = 0; i < before.length; i++) {
+            Long after = numberAt(keys.get(i), call);
+            if (after != null)
+                history.lineage().addWrite(textOf(keys.get(i)), before[i], after, origin);
+        }
+    }
+
+    /// Compares the keys that the command names, or all keys if it names none.
+    private void onOperatorWrite(Call call, Origin origin) {
+        List<byte[]> keys = keysOf(call);
+        boolean namesKeys = !keys.isEmpty();
+        if (!namesKeys) databaseOf(call).forEach(entry -> keys.add(entry.key()));
+        List<Content> contents = keys.stream().map(key -> contentOf(textOf(key), call)).toList();
+        int expiringCount = databaseOf(call).expiringKeyCount();
+        execute(call);
+        for (Content before : contents) {
+            Content after = contentOf(before.key, call);
+            if (namesKeys || !after.equals(before)) addChange(before, after, origin);
+            if (databaseOf(call).expiringKeyCount() > expiringCount)
+                history.operatorWrites().addUntraced(StoredKeys.historyKeyOf(before.key));
+        }
+    }
+
+    private void addChange(Content before, Content after, Origin origin) {
+        history.operatorWrites()
+                .addChange(
+                        StoredKeys.historyKeyOf(before.key),
+                        origin.nanos(),
+                        before.numbers,
+                        after.numbers);
+        if (after.string != null)
+            history.lineage().addWrite(before.key, before.string, after.string, origin);
+        else if (before.string != null)
+            history.lineage().addSurvivor(before.key, before.string, origin);
+    }
+
+    /// @param string the number in the key, if that is a string
+    private record Content(String key, @Nullable Long string, List<Long> numbers) {}
+
+    private static Content contentOf(String key, Call call) {
+        Value value = databaseOf(call).observe(key.getBytes(StandardCharsets.UTF_8));
+        return new Content(
+                key,
+                KeyspaceView.numberIn(value),
+                value == null ? List.of() : KeyspaceView.numbersIn(value).orElse(List.of()));
+    }
+
+    private Origin originAt(@Nullable Host host, String name) {
+        var components = host == null ? null : host.components();
+        if (components == null) return new Origin(name, world.nanos(), NO_STREAM, 0);
+        var replication = components.replication();
+        return new Origin(name, world.nanos(), replication.history(), replication.offset());
+    }
+
+    private static void execute(Call call) {
+        call.command().handler().handle(call);
+    }
+
+    private static List<byte[]> keysOf(Call call) {
+        List<byte[]> keys = new ArrayList<>(1);
+        call.command().forEachKey(call.args(), index -> keys.add(call.args().bytes(index)));
+        return keys;
+    }
+
+    private static @Nullable Long numberAt(byte[] key, Call call) {
+        return KeyspaceView.numberIn(databaseOf(call).observe(key));
+    }
+
+    /// Returns the database of the workloads.
+    private static Keyspace databaseOf(Call call) {
+        return call.server().keyspaces().get(0);
+    }
+
+    private static String textOf(byte[] key) {
+        return new String(key, StandardCharsets.UTF_8);
+    }
+}
