@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,13 +29,13 @@ public final class ProtocolEvents {
 
     /// @param lastObserver it and all before it see the event
     /// @param topology empty if it occurs in all
-    /// @param fields for an entry of the event log, the names of its first details
+    /// @param fields the name of each field, with that of the detail which holds its value
     private record Definition(
-            Observer lastObserver, Optional<Topology.Kind> topology, List<String> fields) {}
+            Observer lastObserver, Optional<Topology.Kind> topology, Map<String, String> fields) {}
 
     private static final SortedMap<String, Definition> DEFINITIONS = new TreeMap<>();
 
-    /// The events of Kubernetes, with the names of their first details.
+    /// The events of Kubernetes, with the names of their fields and details.
     private static final SortedMap<String, List<String>> POD_EVENTS = new TreeMap<>();
 
     static {
@@ -58,17 +58,17 @@ public final class ProtocolEvents {
                 Observer.REAL_SERVERS,
                 cluster,
                 """
-                failed about, hears-fail reporter about, clears-fail about, state-ok, state-fail,
-                plans-election delay rank offset, asks-for-votes epoch, votes candidate epoch,
+                failed about=node, hears-fail reporter=from about, clears-fail about=node, state-ok, state-fail,
+                plans-election delay=delayMillis rank offset, asks-for-votes epoch, votes candidate epoch,
                 refuses-vote candidate reason, elected, takes-epoch epoch, raises-epoch epoch,
                 follows master, migrates master, manual-failover, forced-failover, takeover,
-                hands-over candidate, hears-offset offset, caught-up, gives-up\
+                hands-over candidate=replica, hears-offset offset, caught-up, gives-up\
                 """);
-        define(Observer.SIMULATED_SERVERS, cluster, "suspects about, epoch-collision about epoch");
+        define(Observer.SIMULATED_SERVERS, cluster, "suspects about=node, epoch-collision about=with epoch=newEpoch");
         define(
                 Observer.MODEL,
                 cluster,
-                "trusts-again about, takes-slots slots epoch, ranks-lower rank delay, is-overtaken epoch, waits reason");
+                "trusts-again about=node, takes-slots slots epoch, ranks-lower rank delay=addedMillis, is-overtaken epoch, waits reason");
         define(
                 Observer.REAL_SERVERS,
                 Optional.empty(),
@@ -85,23 +85,28 @@ public final class ProtocolEvents {
                 -failover-abort-not-elected about, -failover-abort-no-good-slave about,
                 -failover-abort-slave-timeout about, +switch-master master, +config-update-from about,
                 +convert-to-slave about, +fix-slave-config about, +reset-master about, +reboot about,
-                +slave about, +sentinel about, sentinel-elected name epoch, sentinel-gives-up name epoch,
-                sentinel-orders-promotion name epoch, sentinel-sees-promotion name epoch,
-                sentinel-switches name\
+                +slave about, +sentinel about, sentinel-elected name=master epoch, sentinel-gives-up name=master epoch,
+                sentinel-orders-promotion name=master epoch, sentinel-sees-promotion name=master epoch,
+                sentinel-switches name=master\
                 """);
-        define(Observer.MODEL, sentinel, "sentinel-votes name epoch");
+        define(Observer.MODEL, sentinel, "sentinel-votes name=master epoch");
     }
 
     private ProtocolEvents() {}
 
-    /// @param events separated by commas, each followed by the names of its fields
-    private static void define(
+    /// @param events separated by commas, each followed by the names of its fields, as
+///   `field=detail` where the event log has another name
+private static void define(
             Observer lastObserver, Optional<Topology.Kind> topology, String events) {
         for (String event : events.split(",", -1)) {
             List<String> words = List.of(event.strip().split(" "));
-            DEFINITIONS.put(
-                    words.getFirst(),
-                    new Definition(lastObserver, topology, words.subList(1, words.size())));
+            Map<String, String> fields = new LinkedHashMap<>();
+for (String field : words.subList(1, words.size())) {
+List<String> names = List.of(field.split("="));
+fields.put(names.getFirst(), names.getLast());
+}
+DEFINITIONS.put(words.getFirst(),
+                    new Definition(lastObserver, topology, fields));
         }
     }
 
@@ -130,7 +135,7 @@ public final class ProtocolEvents {
 
     public static List<String> fieldsOf(String name) {
         List<String> fields = POD_EVENTS.get(name);
-        return fields != null ? fields : Objects.requireNonNull(DEFINITIONS.get(name)).fields;
+        return fields != null ? fields : List.copyOf(Objects.requireNonNull(DEFINITIONS.get(name)).fields.keySet());
     }
 
     /// Returns the event of a log entry, and then the line that the server has logged for it.
@@ -139,7 +144,7 @@ public final class ProtocolEvents {
         Optional<String> line = serverLineOf(entry);
         return Stream.concat(
                         of(entry).filter(event -> !event.name().equals(LOG)).stream(),
-                        line.map(text -> create(entry, LOG, (field, index) -> text)).stream())
+                        line.map(text -> create(entry, LOG, field -> text)).stream())
                 .toList();
     }
 
@@ -149,24 +154,30 @@ public final class ProtocolEvents {
                 || entry.is(Fact.Kind.INITIAL_ROLE)
                 || !entry.source().matches("\\d{1,5}")) return Optional.empty();
         // A managed service logs events of the cluster's names, but without their details.
-        if (!entry.is(LOG) && entry.details().size() < fieldsOf(entry.type()).size())
+        if (!entry.is(LOG) && fieldsOf(entry.type()).stream().anyMatch(field -> valueOf(field, entry).isEmpty()))
             return Optional.empty();
         if (!entry.is(LOG))
             return Optional.of(
                     create(
                             entry,
                             entry.type(),
-                            (field, index) -> entry.details().get(index).value()));
+                            field -> valueOf(field, entry).orElseThrow()));
         return SentinelLine.read(entry.text(), line -> ofSentinel(entry, line))
-                .or(() -> Optional.of(create(entry, LOG, (field, index) -> entry.text())));
+                .or(() -> Optional.of(create(entry, LOG, field -> entry.text())));
     }
 
-    private static @Nullable Occurrence ofSentinel(EventLogEntry entry, SentinelLine line) {
+    private static Optional<Object> valueOf(String field, EventLogEntry entry) {
+var definition = DEFINITIONS.get(entry.type());
+String detail = definition == null ? field : definition.fields.getOrDefault(field, field);
+return PlatformEvents.detail(entry, detail, Object.class);
+}
+
+private static @Nullable Occurrence ofSentinel(EventLogEntry entry, SentinelLine line) {
         if (!DEFINITIONS.containsKey(line.type())) return null;
         return create(
                 entry,
                 line.type(),
-                (field, index) ->
+                field ->
                         switch (field) {
                             case "epoch" -> line.epoch();
                             case "leader" -> line.leader();
@@ -175,10 +186,10 @@ public final class ProtocolEvents {
     }
 
     private static Occurrence create(
-            EventLogEntry entry, String name, BiFunction<String, Integer, Object> valueOf) {
+            EventLogEntry entry, String name, Function<String, Object> valueOf) {
         Map<String, String> fields = new LinkedHashMap<>();
         for (String field : fieldsOf(name))
-            fields.put(field, valueOf.apply(field, fields.size()).toString());
+            fields.put(field, valueOf.apply(field).toString());
         return new Occurrence(entry.nanos(), name, Integer.parseInt(entry.source()), 0, fields);
     }
 
