@@ -6,7 +6,7 @@ import hearsay.simulations.eventlog.PlatformEvents.Cause;
 import hearsay.simulations.kubernetes.DisruptionBudget;
 import hearsay.simulations.kubernetes.KubernetesPlan;
 import hearsay.simulations.kubernetes.Probe;
-import hearsay.simulations.scenario.Rollout;
+import hearsay.simulations.metric.Rollout;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.text.Durations;
 import hearsay.simulations.world.WorldPlan;

@@ -7,7 +7,7 @@ import java.util.List;
 interface MechanismDetector {
 
     /// Called before the entry has changed the [NodeStatuses].
-    void onEntry(EventLogEntry entry);
+    default void onEntry(EventLogEntry entry) {}
 
     /// Called after the last entry.
     List<Mechanism> mechanisms();

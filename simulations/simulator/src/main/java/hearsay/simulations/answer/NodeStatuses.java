@@ -21,9 +21,6 @@ import org.jspecify.annotations.Nullable;
 /// The status of each node at one point of a replay of the event log.
 final class NodeStatuses {
 
-    private static final String FULL_SYNC_ENDS = "MASTER <-> REPLICA sync: Finished with success";
-    private static final String PARTIAL_SYNC_ENDS = "Successful partial resynchronization";
-
     static final class Status {
 
         final String name;
@@ -107,11 +104,11 @@ final class NodeStatuses {
     }
 
     static boolean isEndOfFullSync(EventLogEntry entry) {
-        return entry.is(LogLine.TYPE) && entry.text().equals(FULL_SYNC_ENDS);
+        return entry.serverEvent() == ServerEvent.FULL_SYNC_LOADED;
     }
 
     static boolean isEndOfPartialSync(EventLogEntry entry) {
-        return entry.is(LogLine.TYPE) && entry.text().startsWith(PARTIAL_SYNC_ENDS);
+        return entry.serverEvent() == ServerEvent.PARTIAL_SYNC_ACCEPTED;
     }
 
     static boolean isEndOfSync(EventLogEntry entry) {

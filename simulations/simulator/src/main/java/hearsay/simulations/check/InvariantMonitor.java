@@ -29,7 +29,8 @@ public final class InvariantMonitor implements RunMonitor {
     private final InvariantContext context;
     private final Incidents incidents = new Incidents();
     private final List<InvariantResult> unobservable = new ArrayList<>();
-    private final List<EventLogEntry> commands = new ArrayList<>();
+    private final List<EventLogEntry> entries = new ArrayList<>();
+private long healedNanos;
     private boolean finished;
 
     /// Creates a monitor to which the caller feeds all events itself.
@@ -125,7 +126,7 @@ public final class InvariantMonitor implements RunMonitor {
     public void onLogEntry(EventLogEntry entry) {
         if (finished) return;
         incidents.onLogEntry(entry);
-        if (entry.fact() instanceof Fact.CommandAccepted) commands.add(entry);
+        entries.add(entry);
         for (var check : eventLogChecks) check.onLogEntry(entry);
     }
 
@@ -149,6 +150,7 @@ public final class InvariantMonitor implements RunMonitor {
     /// Reports that the last fault has healed. May be called again after a further fault.
     @Override
     public void onHealed() {
+healedNanos = context.nanos();
         for (var check : checks) check.onHealed(context.nanos());
     }
 
@@ -168,8 +170,8 @@ public final class InvariantMonitor implements RunMonitor {
     @Override
     public CheckResults finish(History history) {
         finished = true;
-        for (var entry : commands)
-            history.operatorWrites().addCommand((Fact.CommandAccepted) entry.fact(), entry.nanos());
+        for (var entry : entries) if (entry.fact() instanceof Fact.CommandAccepted command) history.operatorWrites().addCommand(command, entry.nanos());
+var recovery = new UnfinishedRecovery(context, entries, healedNanos);
         var verdicts = new ArrayList<InvariantResult>();
         var metrics = new ArrayList<Metric>();
         for (var check : checks) {
@@ -181,7 +183,7 @@ public final class InvariantMonitor implements RunMonitor {
             if (check.isViolated() && isExcused) {
                 metrics.add(MetricId.violationsOf(check.invariant()).of(check.violationCount()));
                 verdicts.add(new InvariantResult.NotExercised(check.invariant()));
-            } else verdicts.add(check.verdict());
+            } else verdicts.add(recovery.judge(check.verdict()));
         }
         verdicts.addAll(unobservable);
         long evictedCount = history.evictions().count();

@@ -33,7 +33,7 @@ final class MonotonicCounters extends InvariantCheck {
     @Override
     void onLogEntry(EventLogEntry entry) {
         affectedShards.onLogEntry(entry);
-        if (entry.serverEvent() == ServerEvent.FULL_SYNC_STARTED) fullSyncs.add(entry);
+        if (entry.serverEvent().replacesData()) fullSyncs.add(entry);
     }
 
     @Override

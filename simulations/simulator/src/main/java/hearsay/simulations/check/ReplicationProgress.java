@@ -50,7 +50,7 @@ final class ReplicationProgress {
 
     void onLogEntry(EventLogEntry entry) {
         if (Incidents.isTermination(entry.type())
-                || entry.serverEvent() == ServerEvent.FULL_SYNC_STARTED)
+                || entry.serverEvent().replacesData())
             dataDroppedNanos.put(entry.source(), entry.nanos());
     }
 

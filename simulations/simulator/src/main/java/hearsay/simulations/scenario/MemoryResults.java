@@ -49,33 +49,6 @@ public final class MemoryResults {
         return metrics;
     }
 
-    /// Some invariants are about a time without faults. A kill in that time is a fault, and a node
-    /// that was killed earlier needs the time of a full sync.
-    static InvariantResult excuse(
-            InvariantResult result,
-            MemoryReport memory,
-            WorldPlan world,
-            long healedNanos,
-            long endNanos) {
-        if (!result.isFailure()
-                || !Invariants.needsSettling(result.invariant().name())
-                || memory.kills().isEmpty()) return result;
-        if (memory.kills().getLast().nanos() > healedNanos)
-            return new InvariantResult.NotObservable(
-                    result.invariant(), "a node ran out of memory after the faults had healed");
-        // A kubelet restarts a killed node at once. Otherwise the node returns when the faults
-        // heal.
-        boolean returnsLate =
-                world.platform().kubernetes().isEmpty()
-                        && memory.kills().stream()
-                                .anyMatch(kill -> kill.victim() == MemoryPlan.Victim.CONTAINER);
-        return returnsLate && endNanos - healedNanos < FullSyncTime.of(world).toNanos()
-                ? new InvariantResult.NotObservable(
-                        result.invariant(),
-                        "a node ran out of memory, and settles is shorter than its full sync")
-                : result;
-    }
-
     /// Declared writes do not grow the AOF, so a run lacks the rewrites that they would cause.
     /// Returns a sentence if the run had no other fork, and a rewrite may not fit.
     static Optional<String> findMissingRewrite(WorldPlan world, MemoryReport memory) {

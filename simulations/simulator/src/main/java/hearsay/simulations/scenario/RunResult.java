@@ -1,5 +1,7 @@
 package hearsay.simulations.scenario;
 
+import hearsay.simulations.replica.ReplicaHistory;
+import hearsay.simulations.metric.PlatformMetrics;
 import hearsay.simulations.belief.BeliefLog;
 import hearsay.simulations.check.CheckResults;
 import hearsay.simulations.check.History;
@@ -92,7 +94,7 @@ public record RunResult(
         var service = ServiceHistory.of(entries, history, scenario.world(), nemesis, world.hosts());
         List<Metric> metrics = new ArrayList<>(FailoverMetrics.of(service, history, entries));
         metrics.addAll(ClientMetrics.of(service, history, scenario.world()));
-        metrics.addAll(PlatformMetrics.of(world));
+        metrics.addAll(PlatformMetrics.of(world, nemesis.endNanos()));
         MemoryReport memory = world.memoryReport();
         metrics.addAll(MemoryResults.metrics(memory));
         load.map(LoadMetrics::of).ifPresent(metrics::addAll);
@@ -134,16 +136,8 @@ public record RunResult(
         return new RunResult(
                 scenario,
                 seed,
-                steps.addTo(findings).verdicts().stream()
-                        .map(each ->
-                                MemoryResults.excuse(
-                                        each,
-                                        memory,
-                                        scenario.world(),
-                                        nemesis.endNanos(),
-                                        world.nanos()))
-                        .toList(),
-                metrics,
+                steps.addTo(findings).verdicts(),
+metrics,
                 world.eventLog(),
                 history,
                 hash(world, history),
@@ -179,7 +173,9 @@ public record RunResult(
         return Long.rotateLeft(hash, 21) ^ world.network().fingerprint();
     }
 
-    /// Returns the texts of the doubts.
+    public ReplicaHistory replicas() { return ReplicaHistory.of(eventLog.entries()); }
+
+/// Returns the texts of the doubts.
     public List<String> caveats() {
         return doubts.stream().map(Doubt::text).toList();
     }

@@ -11,7 +11,10 @@ import java.util.TreeMap;
 
 /// Samples the lag of modelled replicas: the time from the oldest to the newest write that a
 /// connected replica lacks. A failover at that moment would lose those writes.
-final class ReplicationLag {
+public final class ReplicationLag {
+
+/// @param atNanos when the lag first reached this length
+public record Peak(long lagNanos, long atNanos) {}
 
     private static final long PERIOD_NANOS = 100_000_000;
 
@@ -24,7 +27,7 @@ final class ReplicationLag {
     /// The time at which each offset was first seen at a master, by replication ID.
     private final Map<String, NavigableMap<Long, Long>> streams = new HashMap<>(); // never iterated
 
-    private long peakNanos = -1;
+    private Peak peak = new Peak(-1, 0);
 
     private ReplicationLag(List<Host> nodes, EventQueue eventQueue) {
         this.nodes = nodes;
@@ -37,8 +40,7 @@ final class ReplicationLag {
         return lag;
     }
 
-    Optional<Duration> peak() {
-        return peakNanos < 0 ? Optional.empty() : Optional.of(Duration.ofNanos(peakNanos));
+    Optional<Peak> peak() { return peak.lagNanos < 0 ? Optional.empty() : Optional.of(peak);
     }
 
     private void sample() {
@@ -66,6 +68,6 @@ final class ReplicationLag {
         // The lag stops growing when the master stops writing, for example because it is dead.
         long nanos =
                 oldestMissing == null ? 0 : times.lastEntry().getValue() - oldestMissing.getValue();
-        peakNanos = Math.max(peakNanos, nanos);
+        if (nanos > peak.lagNanos) peak = new Peak(nanos, eventQueue.nanos());
     }
 }

@@ -208,7 +208,7 @@ public final class World implements AutoCloseable {
     }
 
     /// Returns the peak [ReplicationLag]; empty without `data`, or without a modelled replica.
-    public Optional<Duration> peakReplicationLag() {
+    public Optional<ReplicationLag.Peak> peakReplicationLag() {
         return lag == null ? Optional.empty() : lag.peak();
     }
 

@@ -1,4 +1,4 @@
-package hearsay.simulations.scenario;
+package hearsay.simulations.metric;
 
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.PlatformEvents;

@@ -1,5 +1,7 @@
-package hearsay.simulations.scenario;
+package hearsay.simulations.metric;
 
+import java.util.Optional;
+import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.eventlog.EventLogEntry;
@@ -19,36 +21,21 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /// The metrics of a world with declared data or Kubernetes. A duration is absent if nothing of its
-/// kind has completed.
-final class PlatformMetrics {
+/// kind has begun.
+public final class PlatformMetrics {
 
     private static final double NANOS_PER_MILLI = 1e6;
-    private static final String SYNC_BEGINS = "Full resync from ";
-    private static final String DUAL_CHANNEL_BEGINS = "initialize RDB channel.";
-
-    /// The line starts with MASTER in Redis, and with PRIMARY in Valkey.
-    private static final String SYNC_ENDS = " <-> REPLICA sync: Finished with success";
-
-    private static final Set<String> LINK_LOST =
-            Set.of("Connection with master lost.", "Connection with primary lost.");
-
-    /// A replica that was dropped while it loaded logs a success, and notices within this time.
-    private static final long DROP_NOTICED_NANOS = 2_000_000_000L;
-
-    private final Map<MetricId, Double> values = new LinkedHashMap<>();
-    private final Map<String, Long> syncStarts = new HashMap<>(); // never iterated
-    private final Map<String, Long> syncEnds = new HashMap<>(); // never iterated
-    private final Map<String, Long> loadStarts = new HashMap<>(); // never iterated
-    private final Set<String> unready = new HashSet<>(); // never iterated
+    
+private final Map<MetricId, Double> values = new LinkedHashMap<>();
+private final Set<String> unready = new HashSet<>(); // never iterated
 
     private PlatformMetrics() {}
 
-    static List<Metric> of(World world) {
+    /// @param healedNanos when the scenario ended, and its faults were healed
+public static List<Metric> of(World world, long healedNanos) {
         var platform = world.plan().platform();
         if (!platform.hasDataOrKubernetes()) return List.of();
         var metrics = new PlatformMetrics();
-        metrics.values.put(MetricId.FULL_SYNCS, 0.0);
-        metrics.values.put(MetricId.UNFINISHED_FULL_SYNCS, 0.0);
         if (platform.data().filter(data -> data.size() > 0).isPresent())
             metrics.values.put(MetricId.EMPTIED_SHARDS, (double) countEmptiedShards(world));
         if (platform.kubernetes().isPresent())
@@ -60,45 +47,21 @@ final class PlatformMetrics {
                             MetricId.REFUSED_EVICTIONS,
                             MetricId.MOST_PODS_UNAVAILABLE)) metrics.values.put(id, 0.0);
         var entries = world.eventLog().entries();
-        for (var entry : entries)
-            if (entry.nanos() > world.beginNanos() || !entry.is(LogLine.TYPE))
-                metrics.onEntry(entry);
-        world.peakReplicationLag()
-                .ifPresent(lag ->
-                        metrics.recordDuration(MetricId.PEAK_REPLICATION_LAG, lag.toNanos()));
-        var rollouts = Rollout.of(entries);
-        metrics.addRollouts(MetricId.ROLLING_UPDATE, Cause.ROLLING_UPDATE, rollouts);
-        metrics.addRollouts(MetricId.DRAIN, Cause.DRAIN, rollouts);
-        return metrics.values.entrySet().stream()
-                .map(value -> value.getKey().of(value.getValue()))
-                .toList();
-    }
+        entries.forEach(metrics::onEntry);
+var end = RunEnd.of(entries, healedNanos, world.nanos());
+var syncs = new SyncMetrics(world, end);
+List<Metric> all = new ArrayList<>(syncs.counts());
+metrics.values.forEach((id, value) -> all.add(id.of(value)));
+all.addAll(syncs.durations());
+var rollouts = Rollout.of(entries);
+longestOf(Cause.ROLLING_UPDATE, rollouts, end).map(MetricId.ROLLING_UPDATE::of).ifPresent(all::add);
+longestOf(Cause.DRAIN, rollouts, end).map(MetricId.DRAIN::of).ifPresent(all::add);
+return all;
+}
 
-    private void onEntry(EventLogEntry entry) {
+private void onEntry(EventLogEntry entry) {
         String node = entry.source();
         switch (entry.type()) {
-            case LogLine.TYPE -> {
-                if (entry.text().startsWith(SYNC_BEGINS)
-                        || entry.text().endsWith(DUAL_CHANNEL_BEGINS)) {
-                    count(MetricId.FULL_SYNCS);
-                    count(MetricId.UNFINISHED_FULL_SYNCS);
-                    syncStarts.put(node, entry.nanos());
-                } else if (entry.text().endsWith(SYNC_ENDS)) {
-                    if (syncStarts.containsKey(node)) {
-                        values.merge(MetricId.UNFINISHED_FULL_SYNCS, -1.0, Double::sum);
-                        syncEnds.put(node, entry.nanos());
-                    }
-                    finish(MetricId.LONGEST_FULL_SYNC, syncStarts, entry);
-                } else if (LINK_LOST.contains(entry.text())) {
-                    Long endNanos = syncEnds.remove(node);
-                    if (endNanos != null && entry.nanos() - endNanos < DROP_NOTICED_NANOS)
-                        count(MetricId.UNFINISHED_FULL_SYNCS);
-                }
-            }
-            case PlatformEvents.LOADING -> loadStarts.put(node, entry.nanos());
-            case PlatformEvents.SERVING, PlatformEvents.SYNCING ->
-                    finish(MetricId.LONGEST_LOAD, loadStarts, entry);
-            case WorldEvent.START -> loadStarts.remove(node);
             case WorldEvent.PAUSE -> {
                 if (PlatformEvents.has(entry, PlatformEvents.CAUSE, Cause.FORK))
                     recordDuration(
@@ -119,20 +82,18 @@ final class PlatformMetrics {
         }
     }
 
-    private void addRollouts(MetricId id, Cause kind, List<Rollout> all) {
-        var rollouts = all.stream().filter(rollout -> rollout.kind() == kind).toList();
-        if (rollouts.stream().anyMatch(rollout -> rollout.endNanos().isEmpty())) return;
-        for (var rollout : rollouts)
-            recordDuration(id, rollout.endNanos().orElseThrow() - rollout.startNanos());
-    }
+    private static Optional<Reading> longestOf(Cause kind, List<Rollout> rollouts, RunEnd end) {
+var longest = new LongestDuration("a " + kind, end);
+for (var rollout : rollouts) {
+if (rollout.kind() != kind) continue;
+if (rollout.endNanos().isPresent()) longest.addFinished(rollout.startNanos(), rollout.endNanos().getAsLong());
+else longest.addUnfinished(rollout.startNanos(), end.nanos());
+}
+return longest.reading();
+}
 
-    private void count(MetricId id) {
+private void count(MetricId id) {
         values.merge(id, 1.0, Double::sum);
-    }
-
-    private void finish(MetricId id, Map<String, Long> starts, EventLogEntry end) {
-        Long startNanos = starts.remove(end.source());
-        if (startNanos != null) recordDuration(id, end.nanos() - startNanos);
     }
 
     private void recordDuration(MetricId id, long nanos) {

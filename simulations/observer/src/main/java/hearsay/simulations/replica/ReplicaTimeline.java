@@ -1,0 +1,186 @@
+package hearsay.simulations.replica;
+
+import hearsay.simulations.replica.DataTransfer.Setback;
+import java.util.Optional;
+import java.util.List;
+import java.util.ArrayList;
+import org.jspecify.annotations.Nullable;
+
+/// The syncs and loads of one node, and the state in which they have left it.
+public final class ReplicaTimeline {
+
+    public enum State {
+        /// The node is a master, or a replica that follows its master's stream.
+        IN_SYNC,
+        /// The node waits for a snapshot, receives it or loads it.
+        SYNCING,
+        /// The node loads its own files.
+        LOADING,
+        DISCONNECTED
+    }
+
+    /// A replica that was dropped while it loaded logs a success, and notices within this time.
+    private static final long DROP_NOTICED_NANOS = 2_000_000_000L;
+
+    /// One setback may come from a fault. The second in a row shows a loop.
+    private static final int SETBACKS_IN_LOOP = 2;
+
+    private final String name;
+    private final List<DataTransfer> syncs = new ArrayList<>();
+    private final List<DataTransfer> loads = new ArrayList<>();
+
+    /// The full syncs and the loads of its own files in one order, without those that a failover has cut off.
+    private final List<DataTransfer> attempts = new ArrayList<>();
+
+    private @Nullable DataTransfer sync;
+    private @Nullable DataTransfer load;
+    private Optional<Setback> drop = Optional.empty();
+    private long recoveredNanos;
+    private boolean isLinked = true;
+private boolean isKilledByProbe;
+
+    ReplicaTimeline(String name) { this.name = name; }
+
+    public String name() { return name; }
+
+    public State state() {
+        if (sync != null) return State.SYNCING;
+        if (load != null) return State.LOADING;
+        return isLinked ? State.IN_SYNC : State.DISCONNECTED;
+    }
+
+    /// Returns the full syncs that have started, oldest first.
+    public List<DataTransfer> fullSyncs() { return List.copyOf(syncs); }
+
+    /// Returns the loads of its own files and of its masters' snapshots, which only modelled nodes
+    /// with declared data or Kubernetes report.
+    public List<DataTransfer> loads() { return List.copyOf(loads); }
+
+    /// Returns when the node was first in sync after its master had last dropped it; 0 if it was
+    /// never dropped, and [DataTransfer#NEVER] if it has not recovered.
+    public long recoveredNanos() { return recoveredNanos; }
+
+    /// Returns whether the node was still getting its data at a deadline, and nothing shows that it
+    /// would fail. After a transfer, it has as long again to apply the writes that piled up.
+    ///
+    /// @param calmNanos the end of the faults, which explain the failure of earlier attempts
+    public boolean isCatchingUp(long calmNanos, long deadlineNanos) {
+        if (attempts.isEmpty()) return false;
+        DataTransfer last = attempts.getLast();
+        if (last.isFinished()) return deadlineNanos - last.endNanos < last.endNanos - last.startNanos;
+        if (!last.isRunning() || last.setback.isPresent()) return false;
+        var failures = attempts.reversed().stream().skip(1).takeWhile(attempt -> !attempt.isFinished()).toList();
+        return failures.stream().allMatch(attempt -> attempt.requestedNanos < calmNanos)
+                && failures.stream().filter(attempt -> attempt.setback.isPresent()).count() < SETBACKS_IN_LOOP;
+    }
+
+    /// Returns whether the node's latest transfer is a load of its own files.
+    public boolean hasRestartedLast() {
+        return !attempts.isEmpty() && loads.contains(attempts.getLast());
+    }
+
+    DataTransfer onSyncRequested(long nanos) {
+        if (sync == null) {
+            sync = new DataTransfer(nanos);
+            attempts.add(sync);
+        }
+        return sync;
+    }
+
+    void onFullSyncStarted(long nanos) {
+        if (isReceiving()) onDisconnected(nanos);
+        DataTransfer started = onSyncRequested(nanos);
+        started.startNanos = nanos;
+        started.cause = drop;
+        drop = Optional.empty();
+        syncs.add(started);
+    }
+
+    void onFullSyncLoaded(long nanos) {
+        if (sync == null || !isReceiving()) return;
+        sync.isLoaded = true;
+        sync.endNanos = nanos;
+        sync = null;
+        onLoaded(nanos);
+        if (drop.isEmpty()) onInSync(nanos);
+    }
+
+    void onPartialSync(long nanos) {
+        // A dual-channel sync continues the stream while its snapshot is on the way.
+        if (isReceiving()) return;
+        if (sync != null) attempts.remove(sync);
+        sync = null;
+        if (!syncs.isEmpty() && syncs.getLast().isLoaded) syncs.getLast().setback = Optional.empty();
+        onInSync(nanos);
+    }
+
+    private boolean isReceiving() { return sync != null && sync.startNanos != DataTransfer.NEVER; }
+
+    private void onInSync(long nanos) {
+        isLinked = true;
+        drop = Optional.empty();
+        recoveredNanos = Math.min(recoveredNanos, nanos);
+    }
+
+    void onDropped(Setback reason) {
+        drop = Optional.of(reason);
+        isLinked = false;
+        recoveredNanos = DataTransfer.NEVER;
+        if (sync != null) sync.setback = drop;
+    }
+
+    void onProbeKill() {
+        isKilledByProbe = true;
+    }
+
+    void onLinkLost(long nanos) {
+        isLinked = false;
+        if (!syncs.isEmpty() && syncs.getLast().isLoaded && nanos - syncs.getLast().endNanos < DROP_NOTICED_NANOS)
+            syncs.getLast().hasLostLink = true;
+    }
+
+    void onDisconnected(long nanos) {
+        isLinked = false;
+        if (sync == null) return;
+        sync.endNanos = nanos;
+        sync = null;
+        endLoad(nanos);
+    }
+
+    void onExit(long nanos) {
+        if (isKilledByProbe && !attempts.isEmpty() && attempts.getLast().isRunning())
+            attempts.getLast().setback = Optional.of(Setback.PROBE_KILL);
+        isKilledByProbe = false;
+        onDisconnected(nanos);
+        endLoad(nanos);
+    }
+
+    /// A sync that a failover cuts off has not failed by itself.
+    void onNewMaster(long nanos) {
+        onDisconnected(nanos);
+        attempts.removeIf(attempt -> !attempt.isRunning() && !attempt.isFinished());
+    }
+
+    void onMaster(long nanos) {
+        onDisconnected(nanos);
+        isLinked = true;
+    }
+
+    void onLoading(long nanos) {
+        endLoad(nanos);
+        load = new DataTransfer(nanos);
+        load.startNanos = nanos;
+        loads.add(load);
+        if (sync == null) attempts.add(load);
+    }
+
+    void onLoaded(long nanos) {
+        if (load != null) load.isLoaded = true;
+        endLoad(nanos);
+    }
+
+    private void endLoad(long nanos) {
+        if (load != null) load.endNanos = nanos;
+        load = null;
+    }
+}

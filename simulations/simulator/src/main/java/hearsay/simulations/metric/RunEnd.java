@@ -1,0 +1,23 @@
+package hearsay.simulations.metric;
+
+import java.util.List;
+import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.eventlog.WorldEvent;
+
+/// The two moments that can cut a duration short.
+///
+/// @param healedNanos when the scenario ended
+/// @param hasLiftedFault whether that ended a fault, which may have been holding something up
+/// @param nanos when the run ended
+record RunEnd(long healedNanos, boolean hasLiftedFault, long nanos) {
+
+static RunEnd of(List<EventLogEntry> entries, long healedNanos, long nanos) {
+boolean hasLiftedFault = entries.stream().filter(entry -> entry.nanos() == healedNanos).anyMatch(entry -> entry.is(WorldEvent.HEAL) || entry.is(WorldEvent.RESUME));
+return new RunEnd(healedNanos, hasLiftedFault, nanos);
+}
+
+/// Returns whether the final healing may have ended something that lasted for this interval.
+boolean mayHaveReleased(long fromNanos, long untilNanos) {
+return hasLiftedFault && fromNanos < healedNanos && untilNanos >= healedNanos;
+}
+}
