@@ -51,8 +51,7 @@ final class WaitIsAccurate extends InvariantCheck {
         if (isRetriedRegisterWrite(operation))
             acknowledgedNanos.put(operation.argument(), Operation.NEVER);
         switch (operation.call()) {
-            case SET, GETSET, INCR, RPUSH, SADD -> {
-                if (hasSeenWait) indexWrite(operation);
+            case SET, GETSET, INCR, RPUSH, SADD, XADD, TRANSFER -> { if (hasSeenWait) indexWrite(operation);
                 else unindexedWrites.add(operation);
             }
             case WAIT -> {
@@ -84,8 +83,10 @@ final class WaitIsAccurate extends InvariantCheck {
             return;
         var write = writes.get(new WriteKey(wait.client(), wait.key(), wait.argument()));
         if (write == null || !write.node().equals(wait.node())) return;
-        examined();
         confirmedCount++;
+// The view of a replica shows neither messages nor single transfers.
+if (write.call() == ClientCall.XADD || write.call() == ClientCall.TRANSFER) return;
+examined();
         int replicasWithWrite = 0;
         for (var node : context.nodes()) {
             if (node.name().equals(wait.node())) continue;
