@@ -110,7 +110,7 @@ class VerdictTest {
                                         run(
                                                 text.formatted(
                                                         world,
-                                                        ", { at = 11s, send = master of slot 0, command = DEBUG RELOAD NOSAVE }")))
+                                                        ", { at = 0s, send = best replica of slot 0, command = SAVE }, { at = 11s, send = master of slot 0, command = DEBUG RELOAD NOSAVE }")))
                                 .failures())
                 .singleElement()
                 .asString()

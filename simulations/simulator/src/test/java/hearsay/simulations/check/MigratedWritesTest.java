@@ -65,6 +65,7 @@ class MigratedWritesTest {
                 faults = [
                   { at = 100ms, send = 7000, command = "SET {set:0}migrated 1" }
                   { at = 500ms, reshard = 7001, slots = %s }
+                  { at = 1s, send = best replica of slot 0, command = SAVE }
                   { at = 1500ms, failover = best replica of slot 0, kind = normal }
                   { at = 3s, crash = 7001, for = 100ms }
                   { at = 3500ms, send = master of slot 0, command = "DEBUG RELOAD NOSAVE" }

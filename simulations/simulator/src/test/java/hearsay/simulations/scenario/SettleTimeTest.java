@@ -1,5 +1,6 @@
 package hearsay.simulations.scenario;
 
+import hearsay.simulations.answer.Verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -15,11 +16,9 @@ class SettleTimeTest {
                 lasts = 3s
                 """;
 
-        assertThat(ScenarioFixture.failedInvariants(ScenarioFixture.run(scenario))).isEmpty();
+        assertThat(Verdict.of(ScenarioFixture.run(scenario)).held()).containsKey("one-master-in-the-end");
         assertThat(
-                        ScenarioFixture.failedInvariants(
-                                ScenarioFixture.run(scenario + "settles = 12500ms")))
-                .containsExactly("one-master-in-the-end");
+                        Verdict.of(ScenarioFixture.run(scenario + "settles = 12500ms")).notObservable()).containsKey("one-master-in-the-end");
     }
 
     @Test

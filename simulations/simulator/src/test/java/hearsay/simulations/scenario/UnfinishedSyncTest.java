@@ -10,6 +10,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class UnfinishedSyncTest {
 
+private static final String RESTART = "faults = [{ at = 1s, kill = 7001, for = 1s }]\n";
+private static final String LARGE = "world.data.size = 4gb\n";
 private static final String LOOP = """
             world.data { size = 200mb, writes = 14mb }
             world.redis-conf.client-output-buffer-limit = "replica 16mb 0 0"
@@ -17,9 +19,8 @@ private static final String LOOP = """
 
 private static RunResult run(String text) {
 return ScenarioFixture.run("""
-                        world { masters = 1, replicas = 1, data.size = 4gb, redis-conf.repl-diskless-sync-delay = 0 }
+                        world { masters = 1, replicas = 1, redis-conf.repl-diskless-sync-delay = 0 }
                         lasts = 3s, settles = 10s
-                        faults = [{ at = 1s, kill = 7001, for = 1s }]
                         """ + text);
 }
 
@@ -30,9 +31,9 @@ assertThat(reading.high()).isInfinite();
 }
 
 @ParameterizedTest
-@ValueSource(strings = {"", "world.sentinels = 3"})
+@ValueSource(strings = {"", "world.sentinels.count = 3"})
 void a_sync_that_outlasts_the_run_is_unfinished_and_no_violation(String world) {
-var result = run(world);
+var result = run(LARGE + RESTART + world);
 
 assertThat(ScenarioFixture.failedInvariants(result)).isEmpty();
 assertThat(Verdict.of(result).notObservable()).containsValue("the full sync of 7001 was unfinished, so raise settles");
@@ -41,14 +42,14 @@ assertUnbounded(world.isEmpty() ? MetricId.VIEW_CONVERGENCE : MetricId.SENTINEL_
 }
 
 @Test void a_load_that_outlasts_the_run_is_unfinished_and_no_violation() {
-var result = run("world.redis-conf.appendonly = yes, faults = [{ at = 1s, kill = 7000, for = 100ms }]");
+var result = run(LARGE + "world.redis-conf.appendonly = yes, faults = [{ at = 1s, kill = 7000, for = 100ms }]");
 
 assertThat(ScenarioFixture.failedInvariants(result)).isEmpty();
 assertUnbounded(MetricId.LONGEST_LOAD, 9_000, result);
 }
 
 @Test void a_sync_loop_has_no_longest_sync_and_does_not_converge() {
-var result = run(LOOP);
+var result = run(RESTART + LOOP);
 
 assertThat(ScenarioFixture.failedInvariants(result)).contains("views-converge");
 assertUnbounded(MetricId.LONGEST_FULL_SYNC, 0, result);
@@ -56,7 +57,7 @@ assertUnbounded(MetricId.PEAK_REPLICATION_LAG, 0, result);
 }
 
 @Test void a_lag_that_only_the_final_healing_ends_has_no_peak() {
-var result = run("world.data.writes = 1mb, faults = [{ at = 1s, pause = 7001 }]");
+var result = run(LARGE + "world.data.writes = 1mb, faults = [{ at = 1s, pause = 7001 }]");
 
 assertUnbounded(MetricId.PEAK_REPLICATION_LAG, 1_500, result);
 }
