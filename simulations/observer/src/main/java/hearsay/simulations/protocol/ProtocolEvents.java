@@ -64,7 +64,10 @@ public final class ProtocolEvents {
                 follows master, migrates master, manual-failover, forced-failover, takeover,
                 hands-over candidate=replica, hears-offset offset, caught-up, gives-up\
                 """);
-        define(Observer.SIMULATED_SERVERS, cluster, "suspects about=node, epoch-collision about=with epoch=newEpoch");
+        define(
+                Observer.SIMULATED_SERVERS,
+                cluster,
+                "suspects about=node, epoch-collision about=with epoch=newEpoch");
         define(
                 Observer.MODEL,
                 cluster,
@@ -95,18 +98,17 @@ public final class ProtocolEvents {
     private ProtocolEvents() {}
 
     /// @param events separated by commas, each followed by the names of its fields, as
-///   `field=detail` where the event log has another name
-private static void define(
+    ///   `field=detail` where the event log has another name
+    private static void define(
             Observer lastObserver, Optional<Topology.Kind> topology, String events) {
         for (String event : events.split(",", -1)) {
             List<String> words = List.of(event.strip().split(" "));
             Map<String, String> fields = new LinkedHashMap<>();
-for (String field : words.subList(1, words.size())) {
-List<String> names = List.of(field.split("="));
-fields.put(names.getFirst(), names.getLast());
-}
-DEFINITIONS.put(words.getFirst(),
-                    new Definition(lastObserver, topology, fields));
+            for (String field : words.subList(1, words.size())) {
+                List<String> names = List.of(field.split("="));
+                fields.put(names.getFirst(), names.getLast());
+            }
+            DEFINITIONS.put(words.getFirst(), new Definition(lastObserver, topology, fields));
         }
     }
 
@@ -135,7 +137,9 @@ DEFINITIONS.put(words.getFirst(),
 
     public static List<String> fieldsOf(String name) {
         List<String> fields = POD_EVENTS.get(name);
-        return fields != null ? fields : List.copyOf(Objects.requireNonNull(DEFINITIONS.get(name)).fields.keySet());
+        return fields != null
+                ? fields
+                : List.copyOf(Objects.requireNonNull(DEFINITIONS.get(name)).fields.keySet());
     }
 
     /// Returns the event of a log entry, and then the line that the server has logged for it.
@@ -154,25 +158,24 @@ DEFINITIONS.put(words.getFirst(),
                 || entry.is(Fact.Kind.INITIAL_ROLE)
                 || !entry.source().matches("\\d{1,5}")) return Optional.empty();
         // A managed service logs events of the cluster's names, but without their details.
-        if (!entry.is(LOG) && fieldsOf(entry.type()).stream().anyMatch(field -> valueOf(field, entry).isEmpty()))
+        if (!entry.is(LOG)
+                && fieldsOf(entry.type()).stream()
+                        .anyMatch(field -> valueOf(field, entry).isEmpty()))
             return Optional.empty();
         if (!entry.is(LOG))
             return Optional.of(
-                    create(
-                            entry,
-                            entry.type(),
-                            field -> valueOf(field, entry).orElseThrow()));
+                    create(entry, entry.type(), field -> valueOf(field, entry).orElseThrow()));
         return SentinelLine.read(entry.text(), line -> ofSentinel(entry, line))
                 .or(() -> Optional.of(create(entry, LOG, field -> entry.text())));
     }
 
     private static Optional<Object> valueOf(String field, EventLogEntry entry) {
-var definition = DEFINITIONS.get(entry.type());
-String detail = definition == null ? field : definition.fields.getOrDefault(field, field);
-return PlatformEvents.detail(entry, detail, Object.class);
-}
+        var definition = DEFINITIONS.get(entry.type());
+        String detail = definition == null ? field : definition.fields.getOrDefault(field, field);
+        return PlatformEvents.detail(entry, detail, Object.class);
+    }
 
-private static @Nullable Occurrence ofSentinel(EventLogEntry entry, SentinelLine line) {
+    private static @Nullable Occurrence ofSentinel(EventLogEntry entry, SentinelLine line) {
         if (!DEFINITIONS.containsKey(line.type())) return null;
         return create(
                 entry,
@@ -188,8 +191,7 @@ private static @Nullable Occurrence ofSentinel(EventLogEntry entry, SentinelLine
     private static Occurrence create(
             EventLogEntry entry, String name, Function<String, Object> valueOf) {
         Map<String, String> fields = new LinkedHashMap<>();
-        for (String field : fieldsOf(name))
-            fields.put(field, valueOf.apply(field).toString());
+        for (String field : fieldsOf(name)) fields.put(field, valueOf.apply(field).toString());
         return new Occurrence(entry.nanos(), name, Integer.parseInt(entry.source()), 0, fields);
     }
 

@@ -23,24 +23,40 @@ public final class DataTransfer {
     Optional<Setback> cause = Optional.empty();
     Optional<Setback> setback = Optional.empty();
 
-    DataTransfer(long requestedNanos) { this.requestedNanos = requestedNanos; }
+    DataTransfer(long requestedNanos) {
+        this.requestedNanos = requestedNanos;
+    }
 
     /// Returns when data began to flow. A master delays a full sync until it can take a snapshot.
-    public long startNanos() { return startNanos; }
+    public long startNanos() {
+        return startNanos;
+    }
 
     /// Returns when it finished or was aborted; [#NEVER] while it is running.
-    public long endNanos() { return endNanos; }
+    public long endNanos() {
+        return endNanos;
+    }
 
-    public boolean isRunning() { return endNanos == NEVER; }
+    public boolean isRunning() {
+        return endNanos == NEVER;
+    }
 
     /// Returns whether the node got its data, and did not have to start again.
-    public boolean isFinished() { return isLoaded && setback.isEmpty(); }
+    public boolean isFinished() {
+        return isLoaded && setback.isEmpty();
+    }
 
-    public boolean hasSetback() { return setback.isPresent(); }
+    public boolean hasSetback() {
+        return setback.isPresent();
+    }
 
-/// Returns whether a replica lost its link as soon as it had loaded the data.
-    public boolean hasLostLink() { return hasLostLink; }
+    /// Returns whether a replica lost its link as soon as it had loaded the data.
+    public boolean hasLostLink() {
+        return hasLostLink;
+    }
 
     /// Returns why the master had dropped the replica, if that made this sync necessary.
-    public Optional<Setback> cause() { return cause; }
+    public Optional<Setback> cause() {
+        return cause;
+    }
 }

@@ -1,16 +1,16 @@
 package hearsay.simulations.replica;
 
-import java.util.Optional;
-import hearsay.simulations.replica.DataTransfer.Setback;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.HashMap;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.LogLine;
 import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.replica.DataTransfer.Setback;
 import hearsay.simulations.serverlog.ServerEvent;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /// The replicas' part of the history of a service: a [ReplicaTimeline] for each node.
 public final class ReplicaHistory {
@@ -28,7 +28,9 @@ public final class ReplicaHistory {
     }
 
     /// Returns the nodes that have had an event, ordered by name.
-    public List<ReplicaTimeline> nodes() { return List.copyOf(nodes.values()); }
+    public List<ReplicaTimeline> nodes() {
+        return List.copyOf(nodes.values());
+    }
 
     private void onLogEntry(EventLogEntry entry) {
         String source = entry.source();
@@ -39,7 +41,11 @@ public final class ReplicaHistory {
             case PlatformEvents.SERVING, PlatformEvents.SYNCING -> node(source).onLoaded(nanos);
             case PlatformEvents.PROBE_KILL -> node(source).onProbeKill();
             case WorldEvent.BECOMES_MASTER -> node(source).onMaster(nanos);
-            case WorldEvent.CRASH, WorldEvent.POWER_CUT, WorldEvent.EXITED, WorldEvent.FATAL_ERROR -> node(source).onExit(nanos);
+            case WorldEvent.CRASH,
+                    WorldEvent.POWER_CUT,
+                    WorldEvent.EXITED,
+                    WorldEvent.FATAL_ERROR ->
+                    node(source).onExit(nanos);
             default -> {}
         }
     }
@@ -49,16 +55,23 @@ public final class ReplicaHistory {
         long nanos = entry.nanos();
         switch (entry.serverEvent()) {
             case CONNECTING_TO_MASTER -> node(source).onDisconnected(nanos);
-            case SYNC_REQUESTED -> replicaIn(entry).ifPresent(replica -> replica.onSyncRequested(nanos));
+            case SYNC_REQUESTED ->
+                    replicaIn(entry).ifPresent(replica -> replica.onSyncRequested(nanos));
             case PARTIAL_SYNC_ACCEPTED -> node(source).onPartialSync(nanos);
             case FULL_SYNC_STARTED -> node(source).onFullSyncStarted(nanos);
             case FULL_SYNC_LOADED -> node(source).onFullSyncLoaded(nanos);
             case MASTER_LINK_LOST -> node(source).onLinkLost(nanos);
-            case REPLICA_TIMED_OUT -> replicaIn(entry).ifPresent(replica -> replica.onDropped(Setback.TIMEOUT));
-            case REPLICA_OVERFLOWED -> replicaIn(entry).ifPresentOrElse(
-                    replica -> replica.onDropped(Setback.BUFFER_OVERFLOW), () -> unnamedOverflows.merge(source, 1, Integer::sum));
+            case REPLICA_TIMED_OUT ->
+                    replicaIn(entry).ifPresent(replica -> replica.onDropped(Setback.TIMEOUT));
+            case REPLICA_OVERFLOWED ->
+                    replicaIn(entry)
+                            .ifPresentOrElse(
+                                    replica -> replica.onDropped(Setback.BUFFER_OVERFLOW),
+                                    () -> unnamedOverflows.merge(source, 1, Integer::sum));
             case REPLICA_LINK_LOST -> onReplicaLost(entry);
-            default -> ServerEvent.masterOf(entry.text()).ifPresent(master -> onMasterNamed(entry, master.port()));
+            default ->
+                    ServerEvent.masterOf(entry.text())
+                            .ifPresent(master -> onMasterNamed(entry, master.port()));
         }
     }
 
@@ -77,5 +90,7 @@ public final class ReplicaHistory {
         return ServerEvent.replicaOf(entry.text()).map(this::node);
     }
 
-    private ReplicaTimeline node(String name) { return nodes.computeIfAbsent(name, ReplicaTimeline::new); }
+    private ReplicaTimeline node(String name) {
+        return nodes.computeIfAbsent(name, ReplicaTimeline::new);
+    }
 }

@@ -1,9 +1,9 @@
 package hearsay.simulations.replica;
 
 import hearsay.simulations.replica.DataTransfer.Setback;
-import java.util.Optional;
-import java.util.List;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The syncs and loads of one node, and the state in which they have left it.
@@ -29,7 +29,8 @@ public final class ReplicaTimeline {
     private final List<DataTransfer> syncs = new ArrayList<>();
     private final List<DataTransfer> loads = new ArrayList<>();
 
-    /// The full syncs and the loads of its own files in one order, without those that a failover has cut off.
+    /// The full syncs and the loads of its own files in one order, without those that a failover
+    /// has cut off.
     private final List<DataTransfer> attempts = new ArrayList<>();
 
     private @Nullable DataTransfer sync;
@@ -37,11 +38,15 @@ public final class ReplicaTimeline {
     private Optional<Setback> drop = Optional.empty();
     private long recoveredNanos;
     private boolean isLinked = true;
-private boolean isKilledByProbe;
+    private boolean isKilledByProbe;
 
-    ReplicaTimeline(String name) { this.name = name; }
+    ReplicaTimeline(String name) {
+        this.name = name;
+    }
 
-    public String name() { return name; }
+    public String name() {
+        return name;
+    }
 
     public State state() {
         if (sync != null) return State.SYNCING;
@@ -50,15 +55,21 @@ private boolean isKilledByProbe;
     }
 
     /// Returns the full syncs that have started, oldest first.
-    public List<DataTransfer> fullSyncs() { return List.copyOf(syncs); }
+    public List<DataTransfer> fullSyncs() {
+        return List.copyOf(syncs);
+    }
 
     /// Returns the loads of its own files and of its masters' snapshots, which only modelled nodes
     /// with declared data or Kubernetes report.
-    public List<DataTransfer> loads() { return List.copyOf(loads); }
+    public List<DataTransfer> loads() {
+        return List.copyOf(loads);
+    }
 
     /// Returns when the node was first in sync after its master had last dropped it; 0 if it was
     /// never dropped, and [DataTransfer#NEVER] if it has not recovered.
-    public long recoveredNanos() { return recoveredNanos; }
+    public long recoveredNanos() {
+        return recoveredNanos;
+    }
 
     /// Returns whether the node was still getting its data at a deadline, and nothing shows that it
     /// would fail. After a transfer, it has as long again to apply the writes that piled up.
@@ -67,11 +78,17 @@ private boolean isKilledByProbe;
     public boolean isCatchingUp(long calmNanos, long deadlineNanos) {
         if (attempts.isEmpty()) return false;
         DataTransfer last = attempts.getLast();
-        if (last.isFinished()) return deadlineNanos - last.endNanos < last.endNanos - last.startNanos;
+        if (last.isFinished())
+            return deadlineNanos - last.endNanos < last.endNanos - last.startNanos;
         if (!last.isRunning() || last.setback.isPresent()) return false;
-        var failures = attempts.reversed().stream().skip(1).takeWhile(attempt -> !attempt.isFinished()).toList();
+        var failures =
+                attempts.reversed().stream()
+                        .skip(1)
+                        .takeWhile(attempt -> !attempt.isFinished())
+                        .toList();
         return failures.stream().allMatch(attempt -> attempt.requestedNanos < calmNanos)
-                && failures.stream().filter(attempt -> attempt.setback.isPresent()).count() < SETBACKS_IN_LOOP;
+                && failures.stream().filter(attempt -> attempt.setback.isPresent()).count()
+                        < SETBACKS_IN_LOOP;
     }
 
     /// Returns whether the node's latest transfer is a load of its own files.
@@ -110,11 +127,14 @@ private boolean isKilledByProbe;
         if (isReceiving()) return;
         if (sync != null) attempts.remove(sync);
         sync = null;
-        if (!syncs.isEmpty() && syncs.getLast().isLoaded) syncs.getLast().setback = Optional.empty();
+        if (!syncs.isEmpty() && syncs.getLast().isLoaded)
+            syncs.getLast().setback = Optional.empty();
         onInSync(nanos);
     }
 
-    private boolean isReceiving() { return sync != null && sync.startNanos != DataTransfer.NEVER; }
+    private boolean isReceiving() {
+        return sync != null && sync.startNanos != DataTransfer.NEVER;
+    }
 
     private void onInSync(long nanos) {
         isLinked = true;
@@ -135,7 +155,9 @@ private boolean isKilledByProbe;
 
     void onLinkLost(long nanos) {
         isLinked = false;
-        if (!syncs.isEmpty() && syncs.getLast().isLoaded && nanos - syncs.getLast().endNanos < DROP_NOTICED_NANOS)
+        if (!syncs.isEmpty()
+                && syncs.getLast().isLoaded
+                && nanos - syncs.getLast().endNanos < DROP_NOTICED_NANOS)
             syncs.getLast().hasLostLink = true;
     }
 

@@ -19,23 +19,24 @@ public enum ServerEvent {
     /// A command in the AOF has failed. A real server then starts with other data.
     REPLAY_FAILED,
     /// A replica opens a new connection to its master.
-CONNECTING_TO_MASTER,
-/// A master has accepted a replica's request to sync.
-SYNC_REQUESTED,
-/// A replica continues with the data that it has.
-PARTIAL_SYNC_ACCEPTED,
-/// A replica begins to receive all data of its master.
-FULL_SYNC_STARTED,
-/// A replica drops its old data.
-OLD_DATA_FLUSHED,
-/// A replica has loaded its master's data. It logs this even if its master has dropped it meanwhile.
-FULL_SYNC_LOADED,
-MASTER_LINK_LOST,
-/// A master drops a replica whose output buffer is over its limit. A real server names the replica
-/// only in the next [#REPLICA_LINK_LOST].
-REPLICA_OVERFLOWED,
-REPLICA_TIMED_OUT,
-REPLICA_LINK_LOST,
+    CONNECTING_TO_MASTER,
+    /// A master has accepted a replica's request to sync.
+    SYNC_REQUESTED,
+    /// A replica continues with the data that it has.
+    PARTIAL_SYNC_ACCEPTED,
+    /// A replica begins to receive all data of its master.
+    FULL_SYNC_STARTED,
+    /// A replica drops its old data.
+    OLD_DATA_FLUSHED,
+    /// A replica has loaded its master's data. It logs this even if its master has dropped it
+    /// meanwhile.
+    FULL_SYNC_LOADED,
+    MASTER_LINK_LOST,
+    /// A master drops a replica whose output buffer is over its limit. A real server names the
+    /// replica only in the next [#REPLICA_LINK_LOST].
+    REPLICA_OVERFLOWED,
+    REPLICA_TIMED_OUT,
+    REPLICA_LINK_LOST,
     /// A master has sent all its data to a replica.
     FULL_SYNC_SERVED,
     TILT_ENTERED,
@@ -46,8 +47,9 @@ REPLICA_LINK_LOST,
 
     private static final Pattern CONNECTING =
             Pattern.compile("Connecting to MASTER (.+):(\\d{1,5})");
-    private static final Pattern REPLICA = Pattern.compile("[Rr]eplica (?:\\([^)]*\\):? )?[^ =]+:(\\d{1,5})\\b");
-private static final String REPLAY_ERROR = "sending an error to its AOF-loading-client: ";
+    private static final Pattern REPLICA =
+            Pattern.compile("[Rr]eplica (?:\\([^)]*\\):? )?[^ =]+:(\\d{1,5})\\b");
+    private static final String REPLAY_ERROR = "sending an error to its AOF-loading-client: ";
 
     /// The first prefix that matches decides.
     private static final List<Map.Entry<String, ServerEvent>> PREFIXES =
@@ -68,43 +70,48 @@ private static final String REPLAY_ERROR = "sending an error to its AOF-loading-
                     Map.entry("Full resync from", FULL_SYNC_STARTED),
                     Map.entry("Synchronization with replica", FULL_SYNC_SERVED),
                     Map.entry("Successful partial resynchronization", PARTIAL_SYNC_ACCEPTED),
-Map.entry("Connection with master lost", MASTER_LINK_LOST),
-Map.entry("Connection with primary lost", MASTER_LINK_LOST),
-Map.entry("Connection with replica ", REPLICA_LINK_LOST),
-Map.entry("Disconnecting timedout replica", REPLICA_TIMED_OUT),
-Map.entry("+tilt ", TILT_ENTERED),
+                    Map.entry("Connection with master lost", MASTER_LINK_LOST),
+                    Map.entry("Connection with primary lost", MASTER_LINK_LOST),
+                    Map.entry("Connection with replica ", REPLICA_LINK_LOST),
+                    Map.entry("Disconnecting timedout replica", REPLICA_TIMED_OUT),
+                    Map.entry("+tilt ", TILT_ENTERED),
                     Map.entry("-tilt ", TILT_EXITED),
                     Map.entry("=== ASSERTION FAILED", CRASHED),
                     Map.entry("Guru Meditation", CRASHED));
 
     /// These messages start with an address, or with MASTER in Redis and PRIMARY in Valkey.
-private static final List<Map.Entry<String, ServerEvent>> SUFFIXES = List.of(
-Map.entry(" <-> REPLICA sync started", CONNECTING_TO_MASTER),
-Map.entry(" asks for synchronization", SYNC_REQUESTED),
-Map.entry("initialize RDB channel.", FULL_SYNC_STARTED),
-Map.entry("Flushing old data", OLD_DATA_FLUSHED),
-Map.entry(" <-> REPLICA sync: Finished with success", FULL_SYNC_LOADED));
+    private static final List<Map.Entry<String, ServerEvent>> SUFFIXES =
+            List.of(
+                    Map.entry(" <-> REPLICA sync started", CONNECTING_TO_MASTER),
+                    Map.entry(" asks for synchronization", SYNC_REQUESTED),
+                    Map.entry("initialize RDB channel.", FULL_SYNC_STARTED),
+                    Map.entry("Flushing old data", OLD_DATA_FLUSHED),
+                    Map.entry(" <-> REPLICA sync: Finished with success", FULL_SYNC_LOADED));
 
-/// @param message the [text][LoggedLine#text] of a line
+    /// @param message the [text][LoggedLine#text] of a line
     public static ServerEvent parse(String message) {
         for (var prefix : PREFIXES)
             if (message.startsWith(prefix.getKey())) return prefix.getValue();
         for (var suffix : SUFFIXES) if (message.endsWith(suffix.getKey())) return suffix.getValue();
-if (message.contains("overcoming of output buffer limits") && (message.contains(" flags=S") || message.contains("(replica "))) return REPLICA_OVERFLOWED;
+        if (message.contains("overcoming of output buffer limits")
+                && (message.contains(" flags=S") || message.contains("(replica ")))
+            return REPLICA_OVERFLOWED;
         if (message.contains(" crashed by signal")) return CRASHED;
         return message.contains(REPLAY_ERROR) ? REPLAY_FAILED : OTHER;
     }
 
     /// Returns whether a replica is about to replace its data.
-public boolean replacesData() { return this == FULL_SYNC_STARTED || this == OLD_DATA_FLUSHED; }
+    public boolean replacesData() {
+        return this == FULL_SYNC_STARTED || this == OLD_DATA_FLUSHED;
+    }
 
-/// Returns the port of the replica that a master's message names, which is that node's name.
-public static Optional<String> replicaOf(String message) {
-var address = REPLICA.matcher(message);
-return address.find() ? Optional.of(address.group(1)) : Optional.empty();
-}
+    /// Returns the port of the replica that a master's message names, which is that node's name.
+    public static Optional<String> replicaOf(String message) {
+        var address = REPLICA.matcher(message);
+        return address.find() ? Optional.of(address.group(1)) : Optional.empty();
+    }
 
-/// Returns whether a replica has been told `REPLICAOF NO ONE`.
+    /// Returns whether a replica has been told `REPLICAOF NO ONE`.
     public static boolean isPromotion(String message) {
         return message.startsWith("MASTER MODE enabled");
     }

@@ -1,68 +1,81 @@
 package hearsay.simulations.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import java.util.List;
-import java.util.ArrayList;
+
 import hearsay.node.port.Log;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.LogLine;
 import hearsay.simulations.replica.ReplicaTimeline.State;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class ReplicaHistoryTest {
 
-private static final String STARTED = "Full resync from master: 8de1:14";
-private static final String LOADED = "MASTER <-> REPLICA sync: Finished with success";
+    private static final String STARTED = "Full resync from master: 8de1:14";
+    private static final String LOADED = "MASTER <-> REPLICA sync: Finished with success";
 
-/// The time of an entry is its index.
-private final List<EventLogEntry> entries = new ArrayList<>();
+    /// The time of an entry is its index.
+    private final List<EventLogEntry> entries = new ArrayList<>();
 
-private void log(String node, String... lines) {
-for (String line : lines) entries.add(new EventLogEntry(entries.size(), node, Log.Level.NOTICE, new LogLine(line)));
-}
+    private void log(String node, String... lines) {
+        for (String line : lines)
+            entries.add(
+                    new EventLogEntry(entries.size(), node, Log.Level.NOTICE, new LogLine(line)));
+    }
 
-private void overflowDuringLoad() {
-log("7001", STARTED);
-log("7000", "Client id=5 flags=S closed for overcoming of output buffer limits.", "Connection with replica 10.0.0.2:7001 lost.");
-log("7001", LOADED);
-}
+    private void overflowDuringLoad() {
+        log("7001", STARTED);
+        log(
+                "7000",
+                "Client id=5 flags=S closed for overcoming of output buffer limits.",
+                "Connection with replica 10.0.0.2:7001 lost.");
+        log("7001", LOADED);
+    }
 
-private ReplicaTimeline replica() { return ReplicaHistory.of(entries).nodes().getLast(); }
+    private ReplicaTimeline replica() {
+        return ReplicaHistory.of(entries).nodes().getLast();
+    }
 
-@Test void a_replica_that_was_dropped_has_not_finished_although_it_logs_a_success() {
-overflowDuringLoad();
+    @Test
+    void a_replica_that_was_dropped_has_not_finished_although_it_logs_a_success() {
+        overflowDuringLoad();
 
-assertThat(replica().state()).isEqualTo(State.DISCONNECTED);
-assertThat(replica().fullSyncs().getFirst().isFinished()).isFalse();
-}
+        assertThat(replica().state()).isEqualTo(State.DISCONNECTED);
+        assertThat(replica().fullSyncs().getFirst().isFinished()).isFalse();
+    }
 
-@Test void a_partial_sync_completes_the_sync_of_a_dropped_replica() {
-overflowDuringLoad();
-log("7001", "Successful partial resynchronization with master.");
+    @Test
+    void a_partial_sync_completes_the_sync_of_a_dropped_replica() {
+        overflowDuringLoad();
+        log("7001", "Successful partial resynchronization with master.");
 
-assertThat(replica().state()).isEqualTo(State.IN_SYNC);
-assertThat(replica().fullSyncs().getFirst().isFinished()).isTrue();
-}
+        assertThat(replica().state()).isEqualTo(State.IN_SYNC);
+        assertThat(replica().fullSyncs().getFirst().isFinished()).isTrue();
+    }
 
-@Test void a_replica_that_waits_for_its_snapshot_is_catching_up() {
-log("7000", "Replica 10.0.0.2:7001 asks for synchronization");
+    @Test
+    void a_replica_that_waits_for_its_snapshot_is_catching_up() {
+        log("7000", "Replica 10.0.0.2:7001 asks for synchronization");
 
-assertThat(replica().state()).isEqualTo(State.SYNCING);
-assertThat(replica().isCatchingUp(0, 99)).isTrue();
-}
+        assertThat(replica().state()).isEqualTo(State.SYNCING);
+        assertThat(replica().isCatchingUp(0, 99)).isTrue();
+    }
 
-@Test void only_a_fault_excuses_a_failed_attempt() {
-log("7001", STARTED, STARTED);
+    @Test
+    void only_a_fault_excuses_a_failed_attempt() {
+        log("7001", STARTED, STARTED);
 
-assertThat(replica().isCatchingUp(1, 99)).isTrue();
-assertThat(replica().isCatchingUp(0, 99)).isFalse();
-}
+        assertThat(replica().isCatchingUp(1, 99)).isTrue();
+        assertThat(replica().isCatchingUp(0, 99)).isFalse();
+    }
 
-@Test void a_loop_is_no_progress() {
-overflowDuringLoad();
-overflowDuringLoad();
-log("7001", STARTED);
+    @Test
+    void a_loop_is_no_progress() {
+        overflowDuringLoad();
+        overflowDuringLoad();
+        log("7001", STARTED);
 
-assertThat(replica().isCatchingUp(50, 99)).isFalse();
-}
+        assertThat(replica().isCatchingUp(50, 99)).isFalse();
+    }
 }

@@ -1,13 +1,17 @@
 package hearsay.simulations.serverlog;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ServerEventTest {
 
-@ParameterizedTest
-@CsvSource(delimiter = '|', textBlock = """
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
                     FULL_SYNC_STARTED  | ''   | Full resync from primary: 8de1:14
                     FULL_SYNC_STARTED  | ''   | Dual channel replication: PSYNC is not possible, initialize RDB channel.
                     FULL_SYNC_LOADED   | ''   | MASTER <-> REPLICA sync: Finished with success
@@ -20,8 +24,9 @@ class ServerEventTest {
                     REPLICA_OVERFLOWED | ''   | Client id=5 addr=10.0.0.2:41000 flags=S closed for overcoming of output buffer limits.
                     OTHER              | ''   | Client id=5 addr=10.1.0.2:41000 flags=P closed for overcoming of output buffer limits.
                     """)
-void messages_about_syncs_have_a_type_and_may_name_a_replica(ServerEvent event, String replica, String message) {
-assertThat(ServerEvent.parse(message)).isEqualTo(event);
-assertThat(ServerEvent.replicaOf(message).orElse("")).isEqualTo(replica);
-}
+    void messages_about_syncs_have_a_type_and_may_name_a_replica(
+            ServerEvent event, String replica, String message) {
+        assertThat(ServerEvent.parse(message)).isEqualTo(event);
+        assertThat(ServerEvent.replicaOf(message).orElse("")).isEqualTo(replica);
+    }
 }

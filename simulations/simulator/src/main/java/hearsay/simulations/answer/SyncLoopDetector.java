@@ -1,31 +1,22 @@
 package hearsay.simulations.answer;
 
-import java.util.Optional;
-import java.util.Comparator;
-import hearsay.simulations.replica.ReplicaHistory;
-import hearsay.simulations.replica.ReplicaTimeline;
-import hearsay.simulations.replica.DataTransfer.Setback;
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.Operation;
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.LogLine;
+import hearsay.simulations.replica.DataTransfer.Setback;
+import hearsay.simulations.replica.ReplicaHistory;
+import hearsay.simulations.replica.ReplicaTimeline;
 import hearsay.simulations.text.ByteSizes;
 import hearsay.simulations.text.Durations;
 import hearsay.simulations.world.DataPlan;
 import hearsay.simulations.world.FullSyncTime;
 import hearsay.simulations.world.WorldPlan;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /// Finds a replica that is or was stuck in a full-sync loop, by counting the full syncs that its
 /// master caused by dropping it.
-final class SyncLoopDetector implements MechanismDetector  {
+final class SyncLoopDetector implements MechanismDetector {
 
     /// One full sync is normal after a start, and another one after a fault.
     private static final int THRESHOLD = 3;
@@ -35,13 +26,13 @@ final class SyncLoopDetector implements MechanismDetector  {
     private static final String TIMEOUT = "it timed out. Raise repl-timeout";
 
     private final WorldPlan world;
-private final ReplicaHistory replicas;
-    
-/// The time of the clients' last request. A later sync succeeds only because the load is gone.
+    private final ReplicaHistory replicas;
+
+    /// The time of the clients' last request. A later sync succeeds only because the load is gone.
     private final long loadEndNanos;
 
     SyncLoopDetector(WorldPlan world, History history, ReplicaHistory replicas) {
-this.replicas = replicas;
+        this.replicas = replicas;
         this.world = world;
         loadEndNanos =
                 IntStream.range(0, history.size())
@@ -51,25 +42,33 @@ this.replicas = replicas;
                         .orElse(Long.MAX_VALUE);
     }
 
-    @Override public List<Mechanism> mechanisms() {
-return replicas.nodes().stream().filter(this::isInLoop).max(Comparator.comparingInt(replica -> dropsOf(replica).size())).map(this::describe).stream().toList();
-}
+    @Override
+    public List<Mechanism> mechanisms() {
+        return replicas.nodes().stream()
+                .filter(this::isInLoop)
+                .max(Comparator.comparingInt(replica -> dropsOf(replica).size()))
+                .map(this::describe)
+                .stream()
+                .toList();
+    }
 
-private static List<Setback> dropsOf(ReplicaTimeline replica) {
-return replica.fullSyncs().stream().flatMap(sync -> sync.cause().stream()).toList();
-}
+    private static List<Setback> dropsOf(ReplicaTimeline replica) {
+        return replica.fullSyncs().stream().flatMap(sync -> sync.cause().stream()).toList();
+    }
 
-/// Large syncs are slow, so a run may end during the attempt that would reach the threshold.
-private boolean isInLoop(ReplicaTimeline replica) {
-return dropsOf(replica).size() + (hasRecovered(replica) ? 0 : 1) >= THRESHOLD;
-}
+    /// Large syncs are slow, so a run may end during the attempt that would reach the threshold.
+    private boolean isInLoop(ReplicaTimeline replica) {
+        return dropsOf(replica).size() + (hasRecovered(replica) ? 0 : 1) >= THRESHOLD;
+    }
 
-private boolean hasRecovered(ReplicaTimeline replica) { return replica.recoveredNanos() < loadEndNanos; }
+    private boolean hasRecovered(ReplicaTimeline replica) {
+        return replica.recoveredNanos() < loadEndNanos;
+    }
 
-private Mechanism describe(ReplicaTimeline replica) {
-List<Setback> drops = dropsOf(replica);
-boolean isOverflow = drops.getLast() == Setback.BUFFER_OVERFLOW;
-String need =
+    private Mechanism describe(ReplicaTimeline replica) {
+        List<Setback> drops = dropsOf(replica);
+        boolean isOverflow = drops.getLast() == Setback.BUFFER_OVERFLOW;
+        String need =
                 world.platform()
                         .data()
                         .filter(data -> data.writes() > 0 && isOverflow)
@@ -79,10 +78,12 @@ String need =
                 Mechanism.Kind.SYNC_LOOP,
                 "Replica %s %s: its master dropped it %s times, because %s%s."
                         .formatted(
-                                replica.name(), hasRecovered(replica)
+                                replica.name(),
+                                hasRecovered(replica)
                                         ? "was in a full-sync loop until a sync succeeded"
                                         : "is in a full-sync loop",
-                                drops.size(), isOverflow ? OVERFLOW : TIMEOUT,
+                                drops.size(),
+                                isOverflow ? OVERFLOW : TIMEOUT,
                                 need),
                 "");
     }

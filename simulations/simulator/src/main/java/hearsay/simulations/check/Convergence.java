@@ -50,8 +50,8 @@ final class Convergence extends InvariantCheck {
         var mismatch = findDisagreement(true);
         long now = context.nanos();
         if (healedNanos != 0 && mismatch != null) {
-addMetric(MetricId.VIEW_CONVERGENCE.of(unfinishedAfter(now - healedNanos)));
-} else if (healedNanos != 0 && convergedNanos != Long.MAX_VALUE) {
+            addMetric(MetricId.VIEW_CONVERGENCE.of(unfinishedAfter(now - healedNanos)));
+        } else if (healedNanos != 0 && convergedNanos != Long.MAX_VALUE) {
             double millis = (convergedNanos - healedNanos) / 1e6;
             addMetric(MetricId.VIEW_CONVERGENCE.of(millis));
         }
@@ -77,17 +77,22 @@ addMetric(MetricId.VIEW_CONVERGENCE.of(unfinishedAfter(now - healedNanos)));
     }
 
     /// Returns the time to an agreement that had not come when the run ended.
-static Reading unfinishedAfter(long nanos) {
-return Reading.between(Double.NaN, nanos / 1e6, Double.POSITIVE_INFINITY, "the run ended before all nodes agreed");
-}
+    static Reading unfinishedAfter(long nanos) {
+        return Reading.between(
+                Double.NaN,
+                nanos / 1e6,
+                Double.POSITIVE_INFINITY,
+                "the run ended before all nodes agreed");
+    }
 
-private record Disagreement(String subject, String text) {}
+    private record Disagreement(String subject, String text) {}
 
     /// Returns the first discrepancy found, or null if all nodes agree. The cheapest checks run
     /// first.
     ///
-/// @param isFinal true to prefer a dispute about slots to a missing link, which a sync may excuse
-private @Nullable Disagreement findDisagreement(boolean isFinal) {
+    /// @param isFinal true to prefer a dispute about slots to a missing link, which a sync may
+    ///   excuse
+    private @Nullable Disagreement findDisagreement(boolean isFinal) {
         Map<NodeId, InspectedNode> running = new HashMap<>(); // never iterated
         for (var node : context.nodes()) {
             if (!node.isRunning()) continue;
@@ -95,16 +100,19 @@ private @Nullable Disagreement findDisagreement(boolean isFinal) {
             if (!node.isOk()) return of(node, "reports cluster_state:fail");
         }
         Disagreement missingLink = null;
-for (var node : context.nodes()) { if (!node.isRunning() || node.isMaster()) continue;
+        for (var node : context.nodes()) {
+            if (!node.isRunning() || node.isMaster()) continue;
             var master = node.master();
             if (master == null) return of(node, "does not know its master");
             var peer = running.get(master);
             if (peer == null) return of(node, "follows " + master + ", which is down");
             if (!peer.isMaster()) return of(node, "follows a replica, " + peer.name());
-            if (missingLink == null && !node.isLinkUp()) missingLink = of(node, "has no link to its master " + peer.name()); }
-if (missingLink != null && !isFinal) return missingLink;
-var aboutSlots = findSlotDisagreement(running);
-return aboutSlots == null ? missingLink : aboutSlots;
+            if (missingLink == null && !node.isLinkUp())
+                missingLink = of(node, "has no link to its master " + peer.name());
+        }
+        if (missingLink != null && !isFinal) return missingLink;
+        var aboutSlots = findSlotDisagreement(running);
+        return aboutSlots == null ? missingLink : aboutSlots;
     }
 
     private @Nullable Disagreement findSlotDisagreement(Map<NodeId, InspectedNode> running) {

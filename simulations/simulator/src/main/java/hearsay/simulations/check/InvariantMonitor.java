@@ -30,7 +30,7 @@ public final class InvariantMonitor implements RunMonitor {
     private final Incidents incidents = new Incidents();
     private final List<InvariantResult> unobservable = new ArrayList<>();
     private final List<EventLogEntry> entries = new ArrayList<>();
-private long healedNanos;
+    private long healedNanos;
     private boolean finished;
 
     /// Creates a monitor to which the caller feeds all events itself.
@@ -150,7 +150,7 @@ private long healedNanos;
     /// Reports that the last fault has healed. May be called again after a further fault.
     @Override
     public void onHealed() {
-healedNanos = context.nanos();
+        healedNanos = context.nanos();
         for (var check : checks) check.onHealed(context.nanos());
     }
 
@@ -170,8 +170,10 @@ healedNanos = context.nanos();
     @Override
     public CheckResults finish(History history) {
         finished = true;
-        for (var entry : entries) if (entry.fact() instanceof Fact.CommandAccepted command) history.operatorWrites().addCommand(command, entry.nanos());
-var recovery = new UnfinishedRecovery(context, entries, healedNanos);
+        for (var entry : entries)
+            if (entry.fact() instanceof Fact.CommandAccepted command)
+                history.operatorWrites().addCommand(command, entry.nanos());
+        var recovery = new UnfinishedRecovery(context, entries, healedNanos);
         var verdicts = new ArrayList<InvariantResult>();
         var metrics = new ArrayList<Metric>();
         for (var check : checks) {

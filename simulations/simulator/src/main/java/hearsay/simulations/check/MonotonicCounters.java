@@ -2,7 +2,6 @@ package hearsay.simulations.check;
 
 import hearsay.simulations.check.RedisReply.Number;
 import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.serverlog.ServerEvent;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

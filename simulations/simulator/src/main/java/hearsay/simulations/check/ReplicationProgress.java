@@ -1,7 +1,6 @@
 package hearsay.simulations.check;
 
 import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.serverlog.ServerEvent;
 import hearsay.simulations.status.InspectedNode;
 import hearsay.simulations.status.ReplicationPosition;
 import java.util.HashMap;
@@ -49,8 +48,7 @@ final class ReplicationProgress {
     }
 
     void onLogEntry(EventLogEntry entry) {
-        if (Incidents.isTermination(entry.type())
-                || entry.serverEvent().replacesData())
+        if (Incidents.isTermination(entry.type()) || entry.serverEvent().replacesData())
             dataDroppedNanos.put(entry.source(), entry.nanos());
     }
 

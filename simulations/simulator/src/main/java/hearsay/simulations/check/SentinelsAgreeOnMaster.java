@@ -54,7 +54,10 @@ final class SentinelsAgreeOnMaster extends InvariantCheck {
         if (!disagreement.isEmpty()) {
             String subject = context.sentinels().isNone() ? "service" : "sentinels";
             reportViolation(context.nanos(), subject, disagreement);
-if (healedNanos != NEVER) addMetric(MetricId.SENTINEL_CONVERGENCE.of(Convergence.unfinishedAfter(context.nanos() - healedNanos)));
+            if (healedNanos != NEVER)
+                addMetric(
+                        MetricId.SENTINEL_CONVERGENCE.of(
+                                Convergence.unfinishedAfter(context.nanos() - healedNanos)));
         } else if (healedNanos != NEVER && agreedNanos != NEVER) {
             addMetric(MetricId.SENTINEL_CONVERGENCE.of((agreedNanos - healedNanos) / 1e6));
         }

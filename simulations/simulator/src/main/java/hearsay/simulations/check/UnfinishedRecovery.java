@@ -14,31 +14,45 @@ record UnfinishedRecovery(InvariantContext context, List<EventLogEntry> entries,
 
     /// Returns the result, or "not observable" for a violation that more time may have ended.
     InvariantResult judge(InvariantResult result) {
-        if (!(result instanceof InvariantResult.Violated violation) || !Invariants.needsSettling(result.invariant().name())) return result;
-        return findLateKill().or(() -> findTransfer(violation.subject()))
-                .<InvariantResult>map(reason -> new InvariantResult.NotObservable(result.invariant(), reason))
+        if (!(result instanceof InvariantResult.Violated violation)
+                || !Invariants.needsSettling(result.invariant().name())) return result;
+        return findLateKill()
+                .or(() -> findTransfer(violation.subject()))
+                .<InvariantResult>map(
+                        reason -> new InvariantResult.NotObservable(result.invariant(), reason))
                 .orElse(result);
     }
 
     /// A kill by the memory limit is a fault, so the time without faults has not come.
     private Optional<String> findLateKill() {
         return entries.stream()
-                .filter(entry -> entry.nanos() > healedNanos && PlatformEvents.has(entry, PlatformEvents.CAUSE, PlatformEvents.Cause.MEMORY))
-                .findFirst().map(entry -> "a node ran out of memory after the faults had healed");
+                .filter(entry ->
+                        entry.nanos() > healedNanos
+                                && PlatformEvents.has(
+                                        entry, PlatformEvents.CAUSE, PlatformEvents.Cause.MEMORY))
+                .findFirst()
+                .map(entry -> "a node ran out of memory after the faults had healed");
     }
 
     private Optional<String> findTransfer(String subject) {
-        long deadlineNanos = Math.min(context.nanos(), healedNanos + context.convergenceTimeoutNanos());
+        long deadlineNanos =
+                Math.min(context.nanos(), healedNanos + context.convergenceTimeoutNanos());
         return ReplicaHistory.of(entries).nodes().stream()
-                .filter(node -> node.isCatchingUp(healedNanos, deadlineNanos) && canDelay(node, subject))
+                .filter(node ->
+                        node.isCatchingUp(healedNanos, deadlineNanos) && canDelay(node, subject))
                 .findFirst()
-                .map(node -> "the %s of %s was unfinished, so raise settles".formatted(node.hasRestartedLast() ? "load" : "full sync", node.name()));
+                .map(node ->
+                        "the %s of %s was unfinished, so raise settles"
+                                .formatted(
+                                        node.hasRestartedLast() ? "load" : "full sync",
+                                        node.name()));
     }
 
     /// A sync delays its replica and the group as a whole. A node that loads its files may be a
     /// master, on which any other node can depend.
     private boolean canDelay(ReplicaTimeline node, String subject) {
-        return node.name().equals(subject) || node.hasRestartedLast()
+        return node.name().equals(subject)
+                || node.hasRestartedLast()
                 || context.nodes().stream().noneMatch(other -> other.name().equals(subject));
     }
 }

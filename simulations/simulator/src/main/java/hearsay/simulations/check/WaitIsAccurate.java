@@ -51,7 +51,8 @@ final class WaitIsAccurate extends InvariantCheck {
         if (isRetriedRegisterWrite(operation))
             acknowledgedNanos.put(operation.argument(), Operation.NEVER);
         switch (operation.call()) {
-            case SET, GETSET, INCR, RPUSH, SADD, XADD, TRANSFER -> { if (hasSeenWait) indexWrite(operation);
+            case SET, GETSET, INCR, RPUSH, SADD, XADD, TRANSFER -> {
+                if (hasSeenWait) indexWrite(operation);
                 else unindexedWrites.add(operation);
             }
             case WAIT -> {
@@ -84,9 +85,9 @@ final class WaitIsAccurate extends InvariantCheck {
         var write = writes.get(new WriteKey(wait.client(), wait.key(), wait.argument()));
         if (write == null || !write.node().equals(wait.node())) return;
         confirmedCount++;
-// The view of a replica shows neither messages nor single transfers.
-if (write.call() == ClientCall.XADD || write.call() == ClientCall.TRANSFER) return;
-examined();
+        // The view of a replica shows neither messages nor single transfers.
+        if (write.call() == ClientCall.XADD || write.call() == ClientCall.TRANSFER) return;
+        examined();
         int replicasWithWrite = 0;
         for (var node : context.nodes()) {
             if (node.name().equals(wait.node())) continue;

@@ -382,9 +382,12 @@ final class WriteAccounting {
             var wait = history.get(i);
             if (wait.client() == write.client()
                     && wait.argument() == write.argument()
-                    && wait.invokedNanos() >= write.completedNanos() && wait.node().equals(write.node()) && wait.outcome() instanceof OperationOutcome.Ok(Number(long replicas))) {
-// Increments and transfers repeat their arguments, so a later WAIT is that of another write.
-return replicas > 0;
+                    && wait.invokedNanos() >= write.completedNanos()
+                    && wait.node().equals(write.node())
+                    && wait.outcome() instanceof OperationOutcome.Ok(Number(long replicas))) {
+                // Increments and transfers repeat their arguments, so a later WAIT is that of
+                // another write.
+                return replicas > 0;
             }
         }
         return false;

@@ -1,22 +1,20 @@
 package hearsay.simulations.metric;
 
-import java.util.Optional;
-import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Reading;
 import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.LogLine;
 import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.eventlog.PlatformEvents.Cause;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.world.Host;
 import hearsay.simulations.world.World;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -25,14 +23,14 @@ import java.util.TreeMap;
 public final class PlatformMetrics {
 
     private static final double NANOS_PER_MILLI = 1e6;
-    
-private final Map<MetricId, Double> values = new LinkedHashMap<>();
-private final Set<String> unready = new HashSet<>(); // never iterated
+
+    private final Map<MetricId, Double> values = new LinkedHashMap<>();
+    private final Set<String> unready = new HashSet<>(); // never iterated
 
     private PlatformMetrics() {}
 
     /// @param healedNanos when the scenario ended, and its faults were healed
-public static List<Metric> of(World world, long healedNanos) {
+    public static List<Metric> of(World world, long healedNanos) {
         var platform = world.plan().platform();
         if (!platform.hasDataOrKubernetes()) return List.of();
         var metrics = new PlatformMetrics();
@@ -48,18 +46,20 @@ public static List<Metric> of(World world, long healedNanos) {
                             MetricId.MOST_PODS_UNAVAILABLE)) metrics.values.put(id, 0.0);
         var entries = world.eventLog().entries();
         entries.forEach(metrics::onEntry);
-var end = RunEnd.of(entries, healedNanos, world.nanos());
-var syncs = new SyncMetrics(world, end);
-List<Metric> all = new ArrayList<>(syncs.counts());
-metrics.values.forEach((id, value) -> all.add(id.of(value)));
-all.addAll(syncs.durations());
-var rollouts = Rollout.of(entries);
-longestOf(Cause.ROLLING_UPDATE, rollouts, end).map(MetricId.ROLLING_UPDATE::of).ifPresent(all::add);
-longestOf(Cause.DRAIN, rollouts, end).map(MetricId.DRAIN::of).ifPresent(all::add);
-return all;
-}
+        var end = RunEnd.of(entries, healedNanos, world.nanos());
+        var syncs = new SyncMetrics(world, end);
+        List<Metric> all = new ArrayList<>(syncs.counts());
+        metrics.values.forEach((id, value) -> all.add(id.of(value)));
+        all.addAll(syncs.durations());
+        var rollouts = Rollout.of(entries);
+        longestOf(Cause.ROLLING_UPDATE, rollouts, end)
+                .map(MetricId.ROLLING_UPDATE::of)
+                .ifPresent(all::add);
+        longestOf(Cause.DRAIN, rollouts, end).map(MetricId.DRAIN::of).ifPresent(all::add);
+        return all;
+    }
 
-private void onEntry(EventLogEntry entry) {
+    private void onEntry(EventLogEntry entry) {
         String node = entry.source();
         switch (entry.type()) {
             case WorldEvent.PAUSE -> {
@@ -83,16 +83,17 @@ private void onEntry(EventLogEntry entry) {
     }
 
     private static Optional<Reading> longestOf(Cause kind, List<Rollout> rollouts, RunEnd end) {
-var longest = new LongestDuration("a " + kind, end);
-for (var rollout : rollouts) {
-if (rollout.kind() != kind) continue;
-if (rollout.endNanos().isPresent()) longest.addFinished(rollout.startNanos(), rollout.endNanos().getAsLong());
-else longest.addUnfinished(rollout.startNanos(), end.nanos());
-}
-return longest.reading();
-}
+        var longest = new LongestDuration("a " + kind, end);
+        for (var rollout : rollouts) {
+            if (rollout.kind() != kind) continue;
+            if (rollout.endNanos().isPresent())
+                longest.addFinished(rollout.startNanos(), rollout.endNanos().getAsLong());
+            else longest.addUnfinished(rollout.startNanos(), end.nanos());
+        }
+        return longest.reading();
+    }
 
-private void count(MetricId id) {
+    private void count(MetricId id) {
         values.merge(id, 1.0, Double::sum);
     }
 

@@ -1,8 +1,8 @@
 package hearsay.simulations.metric;
 
-import java.util.List;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.WorldEvent;
+import java.util.List;
 
 /// The two moments that can cut a duration short.
 ///
@@ -11,13 +11,17 @@ import hearsay.simulations.eventlog.WorldEvent;
 /// @param nanos when the run ended
 record RunEnd(long healedNanos, boolean hasLiftedFault, long nanos) {
 
-static RunEnd of(List<EventLogEntry> entries, long healedNanos, long nanos) {
-boolean hasLiftedFault = entries.stream().filter(entry -> entry.nanos() == healedNanos).anyMatch(entry -> entry.is(WorldEvent.HEAL) || entry.is(WorldEvent.RESUME));
-return new RunEnd(healedNanos, hasLiftedFault, nanos);
-}
+    static RunEnd of(List<EventLogEntry> entries, long healedNanos, long nanos) {
+        boolean hasLiftedFault =
+                entries.stream()
+                        .filter(entry -> entry.nanos() == healedNanos)
+                        .anyMatch(
+                                entry -> entry.is(WorldEvent.HEAL) || entry.is(WorldEvent.RESUME));
+        return new RunEnd(healedNanos, hasLiftedFault, nanos);
+    }
 
-/// Returns whether the final healing may have ended something that lasted for this interval.
-boolean mayHaveReleased(long fromNanos, long untilNanos) {
-return hasLiftedFault && fromNanos < healedNanos && untilNanos >= healedNanos;
-}
+    /// Returns whether the final healing may have ended something that lasted for this interval.
+    boolean mayHaveReleased(long fromNanos, long untilNanos) {
+        return hasLiftedFault && fromNanos < healedNanos && untilNanos >= healedNanos;
+    }
 }

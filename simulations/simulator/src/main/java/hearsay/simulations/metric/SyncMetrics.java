@@ -1,80 +1,96 @@
 package hearsay.simulations.metric;
 
-import java.util.Optional;
-import hearsay.simulations.check.Reading;
-import java.util.List;
-import java.util.ArrayList;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
-import hearsay.simulations.world.World;
+import hearsay.simulations.check.Reading;
+import hearsay.simulations.replica.DataTransfer;
 import hearsay.simulations.replica.ReplicaHistory;
 import hearsay.simulations.replica.ReplicaTimeline;
-import hearsay.simulations.replica.DataTransfer;
 import hearsay.simulations.world.ReplicationLag;
+import hearsay.simulations.world.World;
+import java.util.ArrayList;
+import java.util.List;
 
 /// The metrics of full syncs, loads and replication lag.
 final class SyncMetrics {
 
-/// A lag of at least this time was still rising if its peak is no older than this.
-private static final long RISE_NANOS = 1_000_000_000;
+    /// A lag of at least this time was still rising if its peak is no older than this.
+    private static final long RISE_NANOS = 1_000_000_000;
 
-private final World world;
-private final RunEnd end;
-private final List<ReplicaTimeline> nodes;
+    private final World world;
+    private final RunEnd end;
+    private final List<ReplicaTimeline> nodes;
 
-SyncMetrics(World world, RunEnd end) {
-this.world = world;
-this.end = end;
-nodes = ReplicaHistory.of(world.eventLog().entries()).nodes();
-}
+    SyncMetrics(World world, RunEnd end) {
+        this.world = world;
+        this.end = end;
+        nodes = ReplicaHistory.of(world.eventLog().entries()).nodes();
+    }
 
-List<Metric> counts() {
-var syncs = nodes.stream().flatMap(node -> syncsOf(node).stream()).toList();
-return List.of(MetricId.FULL_SYNCS.of(syncs.size()),
-MetricId.UNFINISHED_FULL_SYNCS.of(syncs.stream().filter(sync -> !sync.isFinished() || sync.hasLostLink()).count()));
-}
+    List<Metric> counts() {
+        var syncs = nodes.stream().flatMap(node -> syncsOf(node).stream()).toList();
+        return List.of(
+                MetricId.FULL_SYNCS.of(syncs.size()),
+                MetricId.UNFINISHED_FULL_SYNCS.of(
+                        syncs.stream()
+                                .filter(sync -> !sync.isFinished() || sync.hasLostLink())
+                                .count()));
+    }
 
-List<Metric> durations() {
-var syncs = new LongestDuration("a full sync", end);
-var loads = new LongestDuration("a load", end);
-for (var node : nodes) {
-add(syncsOf(node), node, syncs);
-add(node.loads(), node, loads);
-if (endsInLoop(node)) syncs.addUnfinished(end.nanos(), end.nanos());
-}
-List<Metric> metrics = new ArrayList<>();
-syncs.reading().map(MetricId.LONGEST_FULL_SYNC::of).ifPresent(metrics::add);
-loads.reading().map(MetricId.LONGEST_LOAD::of).ifPresent(metrics::add);
-world.peakReplicationLag().map(this::lagOf).map(MetricId.PEAK_REPLICATION_LAG::of).ifPresent(metrics::add);
-return metrics;
-}
+    List<Metric> durations() {
+        var syncs = new LongestDuration("a full sync", end);
+        var loads = new LongestDuration("a load", end);
+        for (var node : nodes) {
+            add(syncsOf(node), node, syncs);
+            add(node.loads(), node, loads);
+            if (endsInLoop(node)) syncs.addUnfinished(end.nanos(), end.nanos());
+        }
+        List<Metric> metrics = new ArrayList<>();
+        syncs.reading().map(MetricId.LONGEST_FULL_SYNC::of).ifPresent(metrics::add);
+        loads.reading().map(MetricId.LONGEST_LOAD::of).ifPresent(metrics::add);
+        world.peakReplicationLag()
+                .map(this::lagOf)
+                .map(MetricId.PEAK_REPLICATION_LAG::of)
+                .ifPresent(metrics::add);
+        return metrics;
+    }
 
-/// Omits the first sync, which belongs to the setup.
-private List<DataTransfer> syncsOf(ReplicaTimeline node) {
-return node.fullSyncs().stream().filter(sync -> sync.startNanos() > world.beginNanos()).toList();
-}
+    /// Omits the first sync, which belongs to the setup.
+    private List<DataTransfer> syncsOf(ReplicaTimeline node) {
+        return node.fullSyncs().stream()
+                .filter(sync -> sync.startNanos() > world.beginNanos())
+                .toList();
+    }
 
-private void add(List<DataTransfer> transfers, ReplicaTimeline node, LongestDuration longest) {
-for (var transfer : transfers) {
-long untilNanos = Math.min(transfer.endNanos(), end.nanos());
-boolean isOutstanding = transfer.equals(transfers.getLast()) && node.state() != ReplicaTimeline.State.IN_SYNC;
-if (transfer.isFinished()) longest.addFinished(transfer.startNanos(), untilNanos);
-else if (isOutstanding) longest.addUnfinished(transfer.startNanos(), untilNanos);
-else longest.addAborted(transfer.startNanos(), untilNanos);
-}
-}
+    private void add(List<DataTransfer> transfers, ReplicaTimeline node, LongestDuration longest) {
+        for (var transfer : transfers) {
+            long untilNanos = Math.min(transfer.endNanos(), end.nanos());
+            boolean isOutstanding =
+                    transfer.equals(transfers.getLast())
+                            && node.state() != ReplicaTimeline.State.IN_SYNC;
+            if (transfer.isFinished()) longest.addFinished(transfer.startNanos(), untilNanos);
+            else if (isOutstanding) longest.addUnfinished(transfer.startNanos(), untilNanos);
+            else longest.addAborted(transfer.startNanos(), untilNanos);
+        }
+    }
 
-/// Returns whether a replica was dropped during a sync, and had not recovered when the scenario
-/// ended. A later sync may succeed only because the clients have stopped.
-private boolean endsInLoop(ReplicaTimeline node) {
-return node.recoveredNanos() > end.healedNanos() && syncsOf(node).stream().anyMatch(DataTransfer::hasSetback);
-}
+    /// Returns whether a replica was dropped during a sync, and had not recovered when the scenario
+    /// ended. A later sync may succeed only because the clients have stopped.
+    private boolean endsInLoop(ReplicaTimeline node) {
+        return node.recoveredNanos() > end.healedNanos()
+                && syncsOf(node).stream().anyMatch(DataTransfer::hasSetback);
+    }
 
-private Reading lagOf(ReplicationLag.Peak peak) {
-double millis = peak.lagNanos() / 1e6;
-if (nodes.stream().anyMatch(this::endsInLoop)) return Reading.atLeast(millis, "a replica did not finish its full sync");
-long risingUntilNanos = peak.atNanos() + RISE_NANOS;
-boolean isCutOff = risingUntilNanos >= end.nanos() || end.mayHaveReleased(peak.atNanos() - peak.lagNanos(), risingUntilNanos);
-return isCutOff && peak.lagNanos() >= RISE_NANOS ? Reading.atLeast(millis, "the lag was still rising at the end") : Reading.exact(millis);
-}
+    private Reading lagOf(ReplicationLag.Peak peak) {
+        double millis = peak.lagNanos() / 1e6;
+        if (nodes.stream().anyMatch(this::endsInLoop))
+            return Reading.atLeast(millis, "a replica did not finish its full sync");
+        long risingUntilNanos = peak.atNanos() + RISE_NANOS;
+        boolean isCutOff =
+                risingUntilNanos >= end.nanos()
+                        || end.mayHaveReleased(peak.atNanos() - peak.lagNanos(), risingUntilNanos);
+        return isCutOff && peak.lagNanos() >= RISE_NANOS
+                ? Reading.atLeast(millis, "the lag was still rising at the end")
+                : Reading.exact(millis);
+    }
 }

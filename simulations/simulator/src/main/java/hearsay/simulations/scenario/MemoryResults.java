@@ -1,7 +1,5 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.check.InvariantResult;
-import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.doubt.Doubt;
@@ -16,7 +14,6 @@ import hearsay.simulations.text.Durations;
 import hearsay.simulations.world.DataInputs;
 import hearsay.simulations.world.DataPlan;
 import hearsay.simulations.world.DataRates;
-import hearsay.simulations.world.FullSyncTime;
 import hearsay.simulations.world.WorldPlan;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,5 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.replica.ReplicaHistory;
-import hearsay.simulations.metric.PlatformMetrics;
 import hearsay.simulations.belief.BeliefLog;
 import hearsay.simulations.check.CheckResults;
 import hearsay.simulations.check.History;
@@ -16,8 +14,10 @@ import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.memory.MemoryReport;
 import hearsay.simulations.metric.ClientMetrics;
 import hearsay.simulations.metric.FailoverMetrics;
+import hearsay.simulations.metric.PlatformMetrics;
 import hearsay.simulations.nemesis.FaultScheduler;
 import hearsay.simulations.recovery.LoadReport;
+import hearsay.simulations.replica.ReplicaHistory;
 import hearsay.simulations.shard.LossCause;
 import hearsay.simulations.shard.ServiceHistory;
 import hearsay.simulations.shard.ShardHistory;
@@ -137,7 +137,7 @@ public record RunResult(
                 scenario,
                 seed,
                 steps.addTo(findings).verdicts(),
-metrics,
+                metrics,
                 world.eventLog(),
                 history,
                 hash(world, history),
@@ -173,9 +173,11 @@ metrics,
         return Long.rotateLeft(hash, 21) ^ world.network().fingerprint();
     }
 
-    public ReplicaHistory replicas() { return ReplicaHistory.of(eventLog.entries()); }
+    public ReplicaHistory replicas() {
+        return ReplicaHistory.of(eventLog.entries());
+    }
 
-/// Returns the texts of the doubts.
+    /// Returns the texts of the doubts.
     public List<String> caveats() {
         return doubts.stream().map(Doubt::text).toList();
     }

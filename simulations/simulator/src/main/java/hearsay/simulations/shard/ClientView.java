@@ -11,7 +11,9 @@ import java.util.function.Function;
 /// The times in which one client was not served although the master was serving, as on the wrong
 /// side of a partition.
 ///
-/// A client that waits for timeouts tests each range only now and then. So a failure counts from when it was due, and for half of the untested time in which other failures kept the client behind.
+/// A client that waits for timeouts tests each range only now and then. So a failure counts from
+/// when it was due, and for half of the untested time in which other failures kept the client
+/// behind.
 final class ClientView {
 
     private final long endNanos;
@@ -56,7 +58,11 @@ final class ClientView {
             List<Request> failures = gap.failures();
             if (failures.stream().allMatch(range.downtime()::isExplained)) continue;
             long earliestEnd = gap.waitedUntilNanos();
-            long latestEnd = Math.clamp(behind.lastEndAt(failures.getLast().endNanos()), earliestEnd, gap.untilNanos());
+            long latestEnd =
+                    Math.clamp(
+                            behind.lastEndAt(failures.getLast().endNanos()),
+                            earliestEnd,
+                            gap.untilNanos());
             long from = Math.max(gap.servedNanos() + 1, failures.getFirst().dueNanos());
             unserved.add(from, (earliestEnd + latestEnd) / 2);
         }

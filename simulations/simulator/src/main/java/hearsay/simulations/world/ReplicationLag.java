@@ -1,7 +1,6 @@
 package hearsay.simulations.world;
 
 import hearsay.simulations.runtime.EventQueue;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,8 +12,8 @@ import java.util.TreeMap;
 /// connected replica lacks. A failover at that moment would lose those writes.
 public final class ReplicationLag {
 
-/// @param atNanos when the lag first reached this length
-public record Peak(long lagNanos, long atNanos) {}
+    /// @param atNanos when the lag first reached this length
+    public record Peak(long lagNanos, long atNanos) {}
 
     private static final long PERIOD_NANOS = 100_000_000;
 
@@ -40,7 +39,8 @@ public record Peak(long lagNanos, long atNanos) {}
         return lag;
     }
 
-    Optional<Peak> peak() { return peak.lagNanos < 0 ? Optional.empty() : Optional.of(peak);
+    Optional<Peak> peak() {
+        return peak.lagNanos < 0 ? Optional.empty() : Optional.of(peak);
     }
 
     private void sample() {

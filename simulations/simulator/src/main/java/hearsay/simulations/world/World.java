@@ -25,7 +25,6 @@ import hearsay.simulations.runtime.EventQueue;
 import hearsay.simulations.runtime.Simulation;
 import hearsay.simulations.story.BadStory;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

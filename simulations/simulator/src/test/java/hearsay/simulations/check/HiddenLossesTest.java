@@ -1,6 +1,7 @@
 package hearsay.simulations.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import hearsay.gossip.eventlog.ClusterLogEvent;
 import hearsay.simulations.check.OperationOutcome.Ok;
 import hearsay.simulations.eventlog.WorldEvent;
@@ -67,14 +68,19 @@ class HiddenLossesTest {
         assertLost(1, "7000", 0, 1);
     }
 
-    @Test void the_wait_of_a_later_increment_does_not_confirm_a_lost_one() {
-run.request(1, "b", ClientCall.INCR, 1, Ok.number(1)).request(1, "b", ClientCall.WAIT, 1, Ok.number(0)); restart();
-run.request(1, "b", ClientCall.INCR, 1, Ok.number(1)).request(1, "b", ClientCall.WAIT, 1, Ok.number(1));
-assertLost(1, "7000", 1, 1);
-assertThat(WriteAccounting.of(run.history).isConfirmed(run.history.get(0))).isFalse();
-}
+    @Test
+    void the_wait_of_a_later_increment_does_not_confirm_a_lost_one() {
+        run.request(1, "b", ClientCall.INCR, 1, Ok.number(1))
+                .request(1, "b", ClientCall.WAIT, 1, Ok.number(0));
+        restart();
+        run.request(1, "b", ClientCall.INCR, 1, Ok.number(1))
+                .request(1, "b", ClientCall.WAIT, 1, Ok.number(1));
+        assertLost(1, "7000", 1, 1);
+        assertThat(WriteAccounting.of(run.history).isConfirmed(run.history.get(0))).isFalse();
+    }
 
-@Test void a_flush_loses_nothing() {
+    @Test
+    void a_flush_loses_nothing() {
         run.request(1, "b", ClientCall.SADD, 1, Ok.number(1))
                 .logCommand("7000", "flushall async")
                 .readBack("b", ClientCall.SMEMBERS, Ok.numbers())

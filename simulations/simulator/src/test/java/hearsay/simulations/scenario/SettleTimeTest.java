@@ -1,8 +1,8 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.answer.Verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.answer.Verdict;
 import org.junit.jupiter.api.Test;
 
 class SettleTimeTest {
@@ -16,9 +16,10 @@ class SettleTimeTest {
                 lasts = 3s
                 """;
 
-        assertThat(Verdict.of(ScenarioFixture.run(scenario)).held()).containsKey("one-master-in-the-end");
-        assertThat(
-                        Verdict.of(ScenarioFixture.run(scenario + "settles = 12500ms")).notObservable()).containsKey("one-master-in-the-end");
+        assertThat(Verdict.of(ScenarioFixture.run(scenario)).held())
+                .containsKey("one-master-in-the-end");
+        assertThat(Verdict.of(ScenarioFixture.run(scenario + "settles = 12500ms")).notObservable())
+                .containsKey("one-master-in-the-end");
     }
 
     @Test
