@@ -21,9 +21,14 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import hearsay.client.connection.NettyLoop;
 import hearsay.node.fault.ClientFaults;
 import hearsay.node.host.HostedPrimary;
+import hearsay.simulations.check.Metric;
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Reading;
 import hearsay.simulations.group.Backend;
 import hearsay.simulations.group.Group;
 import hearsay.simulations.hosting.NodeGroup;
+import hearsay.simulations.limit.Bound;
+import hearsay.simulations.limit.Judgement;
 import hearsay.simulations.process.Signal;
 import hearsay.simulations.testbed.Machines;
 import hearsay.simulations.testbed.Network;
@@ -232,6 +237,51 @@ class ArchitectureIT {
                 .haveNameNotMatching(Pattern.quote(Signal.class.getName()) + ".*")
                 .should()
                 .accessField(Signal.class, "STOP")
+                .check(PRODUCTION_CLASSES);
+    }
+
+    /// The number that a run has seen may be only the lower end of what happened.
+    @Test
+    void judges_get_readings_instead_of_raw_numbers() {
+        DescribedPredicate<JavaClass> judges =
+                DescribedPredicate.describe(
+                        "judge a bound",
+                        type ->
+                                type.getDirectDependenciesFromSelf().stream()
+                                        .anyMatch(used ->
+                                                used.getTargetClass()
+                                                        .isEquivalentTo(Judgement.class)));
+        noClasses()
+                .that(
+                        judges.or(
+                                isOneOf(
+                                        "hearsay.simulations.answer.Verdict",
+                                        "hearsay.simulations.report.Decision")))
+                .should()
+                .accessTargetWhere(
+                        DescribedPredicate.describe(
+                                "returns a number without its range",
+                                access ->
+                                        isAccessTo(access, Metric.class, "value|reading|range")
+                                                || isAccessTo(
+                                                        access, MetricId.class, "find|require|read")
+                                                || isAccessTo(access, Reading.class, "seen")))
+                .check(PRODUCTION_CLASSES);
+    }
+
+    /// The named classes print the number.
+    @Test
+    void number_of_a_bound_stays_with_its_judge() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("hearsay.simulations.limit")
+                .and()
+                .haveNameNotMatching(".*\\.(LimitCheck|SweepPlot|ClaimOutcome)")
+                .should()
+                .accessTargetWhere(
+                        DescribedPredicate.describe(
+                                "is the number of a bound",
+                                access -> isAccessTo(access, Bound.class, "limit|number")))
                 .check(PRODUCTION_CLASSES);
     }
 

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Reading;
 import hearsay.simulations.console.CommandFailedException;
+import hearsay.simulations.limit.Judgement;
 import hearsay.tiers.ExternalTools;
 import hearsay.tiers.Soak;
 import java.util.List;
@@ -58,7 +60,7 @@ class MeasuredClaimsIT {
             double value =
                     MetricId.count(hearsayMetric)
                             .require(outcome.runsOf(trial).getFirst().measurements());
-            assertThat(trial.bound().holds(value))
+            assertThat(trial.bound().judge(Reading.exact(value)) == Judgement.HOLDS)
                     .as(hearsayMetric + " is " + value)
                     .isEqualTo(outcome.holds(trial));
         }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -105,6 +106,12 @@ public record Claim(
         Map<String, MetricQuery> queries = new HashMap<>();
         for (String name : usedNames)
             queries.put(name, names.resolve(name).orElseThrow(() -> unknownMetric(name, names)));
+        try {
+            for (Trial trial : trials)
+                Objects.requireNonNull(queries.get(trial.bound().metric())).resolve(trial.bound());
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailedException("%s: %s.".formatted(id, e.getMessage()));
+        }
         return queries;
     }
 

@@ -138,10 +138,13 @@ final class ClaimExperiment {
                         .simulatedBy(runSeed -> {
                             RunResult run = ScenarioRun.of(scenario, runSeed);
                             if (runSeed == startSeed) recordFirstRun(run);
-                            runs.put(runSeed, RunMetrics.of(run, claim.collectors()));
+                            SeedResult result = SeedResult.of(run);
+                            runs.put(
+                                    runSeed,
+                                    RunMetrics.of(run, result.readings(), claim.collectors()));
                             progress.accept(
                                     "%s: %s of %s runs".formatted(label, runs.size(), seedCount));
-                            return SeedResult.of(run);
+                            return result;
                         });
         try {
             verdicts.add(new Experiment(List.of(variant)).run().verdict());

@@ -4,16 +4,17 @@ import hearsay.simulations.answer.LimitResult;
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.Invariants;
+import hearsay.simulations.check.Reading;
 import hearsay.simulations.claim.metric.MetricQuery;
 import hearsay.simulations.claim.metric.RunMetrics;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.limit.Bound;
+import hearsay.simulations.limit.Judgement;
 import hearsay.simulations.pattern.SessionLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalDouble;
 
 /// The result of testing a claim.
 ///
@@ -61,7 +62,7 @@ record ClaimOutcome(
 
     boolean isDecided() {
         return gaps().isEmpty()
-                && claim.trials().stream().allMatch(trial -> value(trial).isPresent());
+                && claim.trials().stream().allMatch(trial -> judge(trial) != Judgement.UNDECIDED);
     }
 
     /// Returns why the runs cannot decide the claim. A violated invariant is no such reason,
@@ -71,15 +72,24 @@ record ClaimOutcome(
         for (LimitResult limit : verdictOfRuns.limits())
             if (limit.outcome() != Outcome.PASSED) gaps.add(limit.describe());
         if (verdictOfRuns.violated().contains(Invariants.STEPS.name())) gaps.add("A step failed.");
+        for (Trial trial : claim.trials()) {
+            MetricQuery query = query(trial.bound().metric());
+            if (judge(trial) == Judgement.UNDECIDED && query.evaluate(runsOf(trial)).hasValue())
+                gaps.add(
+                        "The bound on '%s' is undecided: %s."
+                                .formatted(
+                                        trial.bound().metric(),
+                                        query.describeDoubt(runsOf(trial))));
+        }
         return gaps;
     }
 
     boolean holds(Trial trial) {
-        return value(trial).stream().anyMatch(trial.bound()::holds);
+        return judge(trial) == Judgement.HOLDS;
     }
 
-    private OptionalDouble value(Trial trial) {
-        return query(trial.bound().metric()).evaluate(runsOf(trial));
+    private Judgement judge(Trial trial) {
+        return query(trial.bound().metric()).judge(trial.bound(), runsOf(trial));
     }
 
     List<RunMetrics> runsOf(Trial trial) {
@@ -104,10 +114,10 @@ record ClaimOutcome(
         Bound bound = trial.bound();
         MetricQuery query = query(bound.metric());
         int runCount = runsOf(trial).size();
-        int measuredRunCount = query.values(runsOf(trial)).length;
+        long measuredRunCount = query.measuredCount(runsOf(trial));
         return List.of(
                 trial.name().isEmpty() ? bound.metric() : trial.name() + ": " + bound.metric(),
-                bound.comparison() + " " + query.format(bound.limit()),
+                bound.comparison() + " " + query.format(query.resolve(bound).limit()),
                 format(query, trial),
                 measuredRunCount == runCount
                         ? "" + runCount
@@ -115,8 +125,8 @@ record ClaimOutcome(
     }
 
     private String format(MetricQuery query, Trial trial) {
-        OptionalDouble value = query.evaluate(runsOf(trial));
-        return value.isPresent() ? query.format(value.getAsDouble()) : NOT_MEASURED;
+        Reading reading = query.evaluate(runsOf(trial));
+        return reading.hasValue() ? query.format(reading.value()) : NOT_MEASURED;
     }
 
     private MetricQuery query(String name) {

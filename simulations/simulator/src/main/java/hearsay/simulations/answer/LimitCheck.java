@@ -1,47 +1,63 @@
 package hearsay.simulations.answer;
 
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Unit;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.limit.Criteria;
+import hearsay.simulations.limit.Judgement;
 import hearsay.simulations.limit.Limit;
 import hearsay.simulations.limit.Share;
-import hearsay.simulations.statistics.Sample;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Predicate;
-import java.util.stream.DoubleStream;
-import java.util.stream.Stream;
 
 /// Judges one limit, and collects what the runs have shown about it.
 final class LimitCheck {
 
     private static final double DEFAULT_CONFIDENCE = 0.95;
 
+    private record Run(RunRow row, Reading reading, Judgement judgement) {}
+
     private final Limit limit;
     private final Criteria criteria;
-    private final List<RunRow> runs;
-    private final List<RunRow> unneeded;
+    private final List<Run> all;
+
+    /// The runs that needed what the metric times.
+    private final List<Run> runs;
+
+    private final List<Doubt> scenarioWarnings;
     private final List<String> details = new ArrayList<>();
     private Optional<LimitResult.Evidence> evidence = Optional.empty();
     private boolean isVacuous;
     private OptionalInt seedsNeeded = OptionalInt.empty();
     private Optional<Doubt> warning = Optional.empty();
 
-    private LimitCheck(Limit limit, Criteria criteria, List<RunRow> runs) {
+    private LimitCheck(
+            Limit limit, Criteria criteria, List<RunRow> rows, List<Doubt> scenarioWarnings) {
         this.limit = limit;
         this.criteria = criteria;
-        this.runs = runs.stream().filter(run -> run.needs(limit.metric())).toList();
-        unneeded = runs.stream().filter(run -> !run.needs(limit.metric())).toList();
+        this.scenarioWarnings = scenarioWarnings;
+        all = new ArrayList<>();
+        for (RunRow row : rows) {
+            Reading reading = row.reading(limit.metric());
+            all.add(new Run(row, reading, limit.bound().judge(reading)));
+        }
+        runs = all.stream().filter(run -> run.reading.needed()).toList();
     }
 
     /// @param plannedCount the number of runs that should have been made
-    static LimitResult of(Limit limit, Criteria criteria, List<RunRow> runs, int plannedCount) {
-        var check = new LimitCheck(limit, criteria, runs);
+    /// @param scenarioWarnings the reasons why the scenario may meet the limit too easily
+    static LimitResult of(
+            Limit limit,
+            Criteria criteria,
+            List<RunRow> runs,
+            int plannedCount,
+            List<Doubt> scenarioWarnings) {
+        var check = new LimitCheck(limit, criteria, runs, scenarioWarnings);
         Outcome outcome = check.judge(plannedCount);
         return new LimitResult(
                 limit.text(),
@@ -55,44 +71,41 @@ final class LimitCheck {
     }
 
     private Outcome judge(int plannedCount) {
-        MetricId metric = limit.metric();
-        double[] values =
-                runs.stream()
-                        .mapToDouble(run -> run.valueOf(metric))
-                        .filter(value -> !Double.isNaN(value))
-                        .toArray();
-        int missingCount = plannedCount - unneeded.size() - values.length;
-        Share beyond = shareBeyond(values);
-        if (missingCount > 0) {
-            details.add(
-                    "%s of %s runs did not measure it, or were inconclusive"
-                            .formatted(missingCount, plannedCount));
-            if (beyond.count() > 0 && limit.appliesToEachRun())
-                details.add("%s of the others %s it".formatted(beyond.count(), verb()));
-            return beyond.count() > 0
-                            && !holds(values)
-                            && limit.allowedShare().isEmpty()
-                            && limit.isBrokenByOneRun()
-                    ? Outcome.VIOLATED
-                    : Outcome.UNDECIDED;
-        }
+        List<Run> measured = runs.stream().filter(run -> run.reading.hasValue()).toList();
+        int unneededCount = all.size() - runs.size();
+        int missingCount = plannedCount - unneededCount - measured.size();
+        if (missingCount > 0) return judgeWithMissing(measured, missingCount, plannedCount);
         if (runs.isEmpty()) {
-            Optional<String> doubt = findIncompleteOperation().or(this::findHiddenHarm);
+            Optional<String> doubt = findIncompleteOperation().or(this::findUndecidedRun);
             isVacuous = doubt.isEmpty();
-            return undecided("no run needed a failover" + doubt.map("; "::concat).orElse(""));
+            return undecided(
+                    (isAboutFailover()
+                                    ? "no run needed a failover"
+                                    : "no run had anything to measure")
+                            + doubt.map("; "::concat).orElse(""));
         }
-        describe(limit.aggregate().of(Sample.of(values)), beyond);
-        if (MemoryLimitCheck.isTooCloseFor(limit, runs))
-            return undecided("the memory is too close to its limit to tell");
-        if (!unneeded.isEmpty())
-            details.add("%s more runs needed no failover".formatted(unneeded.size()));
+        Share beyond = shareBeyond(runs);
+        describe(limit.aggregate().of(readingsOf(runs)).value(), beyond);
+        if (unneededCount > 0)
+            details.add(
+                    unneededCount
+                            + " more runs "
+                            + (isAboutFailover()
+                                    ? "needed no failover"
+                                    : "had nothing to measure"));
+        Judgement judgement = limit.judge(readingsOf(all));
+        boolean mayHold = judgement != Judgement.FAILS;
         Outcome outcome =
                 criteria.confidence().isPresent()
-                        ? judgeAllSeeds(holds(values), beyond, criteria.confidence().getAsDouble())
-                        : judgeTheseRuns(holds(values));
+                        ? judgeAllSeeds(mayHold, beyond, criteria.confidence().getAsDouble())
+                        : judgeTheseRuns(mayHold);
         if (outcome != Outcome.PASSED) return outcome;
-        Optional<String> doubt = findIncompleteOperation().or(this::findHiddenHarm);
-        if (doubt.isPresent()) return undecided(doubt.get());
+        Optional<String> incomplete = findIncompleteOperation();
+        if (incomplete.isPresent()) return undecided(incomplete.get());
+        if (judgement == Judgement.UNDECIDED || !isConfidentAtWorst())
+            return undecided(
+                    findUndecidedRun()
+                            .orElseGet(() -> "but " + limit.aggregate().of(readingsOf(all)).why()));
         List<Doubt> warnings = findWarnings(beyond);
         Optional<Doubt> rejected =
                 warnings.stream().filter(each -> criteria.rejects(each.kind())).findFirst();
@@ -102,18 +115,56 @@ final class LimitCheck {
                 : Outcome.PASSED;
     }
 
-    private boolean holds(double[] values) {
-        return limit.bound().holds(limit.aggregate().of(Sample.of(values)));
+    private Outcome judgeWithMissing(List<Run> measured, int missingCount, int plannedCount) {
+        details.add(
+                "%s of %s runs did not measure it, or were inconclusive"
+                        .formatted(missingCount, plannedCount));
+        runs.stream()
+                .filter(run -> !run.reading.hasValue() && !run.reading.equals(Reading.unmeasured()))
+                .findFirst()
+                .ifPresent(run -> details.add(explain(run)));
+        int beyondCount = shareBeyond(measured).count();
+        if (beyondCount > 0 && limit.appliesToEachRun())
+            details.add("%s of the others %s it".formatted(beyondCount, verb()));
+        boolean isSettled =
+                beyondCount > 0 && limit.allowedShare().isEmpty() && limit.isBrokenByOneRun();
+        return isSettled && limit.judge(readingsOf(measured)) == Judgement.FAILS
+                ? Outcome.VIOLATED
+                : Outcome.UNDECIDED;
     }
 
-    private Share shareBeyond(double[] values) {
+    private boolean isAboutFailover() {
+        return List.of(MetricId.FAILOVER, MetricId.LONGEST_FAILOVER, MetricId.TIME_TO_FIRST_WRITE)
+                .contains(limit.metric());
+    }
+
+    private static List<Reading> readingsOf(List<Run> runs) {
+        return runs.stream().map(Run::reading).toList();
+    }
+
+    private static Share shareBeyond(List<Run> runs) {
         return new Share(
-                (int) DoubleStream.of(values).filter(value -> !limit.bound().holds(value)).count(),
-                values.length);
+                (int) runs.stream().filter(run -> run.judgement == Judgement.FAILS).count(),
+                runs.size());
+    }
+
+    /// Returns the share of the runs that are not shown to be within the bound.
+    private Share shareAtWorst() {
+        List<Run> counted = all.stream().filter(run -> limit.counts(run.reading)).toList();
+        return new Share(
+                (int) counted.stream().filter(run -> run.judgement != Judgement.HOLDS).count(),
+                counted.size());
+    }
+
+    private boolean isConfidentAtWorst() {
+        return criteria.confidence().stream()
+                .allMatch(level ->
+                        shareAtWorst().isShownBelow(limit.allowedShare().orElse(0), level));
     }
 
     private Optional<String> findIncompleteOperation() {
-        return Stream.concat(runs.stream(), unneeded.stream())
+        return all.stream()
+                .map(Run::row)
                 .filter(run -> run.incomplete().isPresent())
                 .findFirst()
                 .map(run ->
@@ -121,46 +172,25 @@ final class LimitCheck {
                                 .formatted(run.incomplete().orElseThrow().summary(), run.seed()));
     }
 
-    /// Judges the limit again, with the highest values that the runs cannot rule out.
-    private Optional<String> findHiddenHarm() {
-        MetricId metric = limit.metric();
-        Predicate<RunRow> mayExceed =
-                run ->
-                        run.highestOf(metric) >= limit.bound().limit()
-                                && run.highestOf(metric) != run.valueOf(metric);
-        List<RunRow> counted =
-                Stream.concat(runs.stream(), unneeded.stream().filter(mayExceed)).toList();
-        if (counted.isEmpty()) return Optional.empty();
-        double[] highest = counted.stream().mapToDouble(run -> run.highestOf(metric)).toArray();
-        boolean isShown =
-                criteria.confidence().stream()
-                        .allMatch(level ->
-                                shareBeyond(highest)
-                                        .isShownBelow(limit.allowedShare().orElse(0), level));
-        if (holds(highest) && isShown) return Optional.empty();
-        return counted.stream()
-                .filter(mayExceed)
+    private Optional<String> findUndecidedRun() {
+        return all.stream()
+                .filter(run -> run.judgement == Judgement.UNDECIDED && limit.counts(run.reading))
                 .findFirst()
-                .map(run -> "but with seed %s %s".formatted(run.seed(), run.describeDoubt(metric)));
+                .map(run -> "but " + explain(run));
+    }
+
+    private static String explain(Run run) {
+        return "with seed %s %s".formatted(run.row.seed(), run.reading.why());
     }
 
     private List<Doubt> findWarnings(Share beyond) {
         List<Doubt> warnings = new ArrayList<>();
         limit.findWeakness(beyond.count() > 0).map(Kind.WEAK_LIMIT::of).ifPresent(warnings::add);
-        if (runs.getFirst().uncertainty().guessesTimeout())
-            warnings.add(
-                    Kind.GUESSED_TIMEOUT.of(
-                            "the copy may not have your cluster-node-timeout, on which the result depends. Set node-timeout"));
-        if (limit.metric().equals(MetricId.AVAILABILITY)
-                && runs.getFirst().uncertainty().mayEndEarly())
-            warnings.add(
-                    Kind.EARLY_END.of(
-                            "these runs end when they are healthy, so their availability depends on their length. Limit the outage, or set ends-when-healthy=off"));
-        if (limit.metric().equals(MetricId.FAILOVER)
-                && !holds(
-                        runs.stream()
-                                .mapToDouble(run -> run.valueOf(MetricId.LONGEST_FAILOVER))
-                                .toArray()))
+        warnings.addAll(scenarioWarnings);
+        if (!limit.metric().equals(MetricId.FAILOVER)) return warnings;
+        List<Reading> longest =
+                runs.stream().map(run -> run.row.reading(MetricId.LONGEST_FAILOVER)).toList();
+        if (limit.judge(longest) != Judgement.HOLDS)
             warnings.add(
                     Kind.LATER_FAILOVER.of(
                             "it is about the first failover of each run, and later ones exceed it. Limit the longest failover"));
@@ -209,7 +239,7 @@ final class LimitCheck {
 
     private void describe(double value, Share beyond) {
         double confidence = criteria.confidence().orElse(DEFAULT_CONFIDENCE);
-        double maxShare = beyond.upperBound(confidence);
+        double maxShare = shareAtWorst().upperBound(confidence);
         evidence =
                 Optional.of(
                         new LimitResult.Evidence(
@@ -226,11 +256,11 @@ final class LimitCheck {
                                 .formatted(count, Share.formatPercent(Share.roundUp(maxShare))));
         if (runs.size() > 1)
             runs.stream()
-                    .filter(run -> !limit.bound().holds(run.valueOf(limit.metric())))
+                    .filter(run -> run.judgement == Judgement.FAILS)
                     .max(
-                            Comparator.comparingDouble(run ->
-                                    Math.abs(run.valueOf(limit.metric()) - limit.bound().limit())))
-                    .ifPresent(run -> details.add("see seed " + run.seed()));
+                            Comparator.comparingDouble(
+                                    run -> Math.abs(run.reading.value() - limit.bound().limit())))
+                    .ifPresent(run -> details.add("see seed " + run.row.seed()));
     }
 
     private String verb() {

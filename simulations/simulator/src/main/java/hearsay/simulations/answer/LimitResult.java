@@ -32,6 +32,12 @@ public record LimitResult(
     public record Evidence(
             double value, String formatted, Share beyond, double maxShare, double confidence) {}
 
+    /// Returns whether no run counts against the limit, and only more seeds could decide it.
+    boolean onlyLacksSeeds() {
+        boolean isWithinBound = evidence.filter(shown -> shown.beyond.count() == 0).isPresent();
+        return isVacuous || (isWithinBound && seedsNeeded.isPresent());
+    }
+
     LimitResult asMet() {
         return new LimitResult(
                 limit,

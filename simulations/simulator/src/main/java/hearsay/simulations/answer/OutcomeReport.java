@@ -391,7 +391,9 @@ public final class OutcomeReport {
                     "%s%s keys could not be read back, so their acknowledged writes may be lost."
                             .formatted(runs.size() > 1 ? "up to " : "", unreadKeys));
         boolean mayHideLoss =
-                measuredRuns.stream().anyMatch(run -> run.uncertainty().mayHideLoss());
+                measuredRuns.stream()
+                        .anyMatch(run ->
+                                run.verdict().doubts().contains(RunDoubts.UNANSWERED_ATTEMPTS));
         if (mayHideLoss) addSentence(RunDoubts.UNANSWERED_ATTEMPTS.text());
         if (lossyRuns.isEmpty()) {
             if (unreadKeys == 0 && !mayHideLoss && memory().evictedOrLost() == 0)

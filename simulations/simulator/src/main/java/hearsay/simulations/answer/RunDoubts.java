@@ -4,8 +4,10 @@ import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
+import hearsay.simulations.limit.Limit;
 import hearsay.simulations.scenario.FaultResult;
 import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,11 +23,11 @@ final class RunDoubts {
 
     private RunDoubts() {}
 
-    static List<Doubt> of(RunResult run, Uncertainty uncertainty) {
+    static List<Doubt> of(RunResult run) {
         List<Doubt> doubts = new ArrayList<>(run.doubts());
         run.unobservedFault().map(RunDoubts::unobservedFault).ifPresent(doubts::add);
-        if (uncertainty.mayHideLoss() && isPositive(MetricId.ACKNOWLEDGED_WRITES, run))
-            doubts.add(UNANSWERED_ATTEMPTS);
+        if (isPositive(MetricId.AMBIGUOUS_KEYS, run)
+                && isPositive(MetricId.ACKNOWLEDGED_WRITES, run)) doubts.add(UNANSWERED_ATTEMPTS);
         if (isPositive(MetricId.UNREADABLE_KEYS, run) || isPositive(MetricId.EVICTED_OR_LOST, run))
             doubts.add(
                     Kind.HIDDEN_LOSS.of(
@@ -56,6 +58,21 @@ final class RunDoubts {
                 .map(operation -> "In a run, " + operation.describe())
                 .map(Kind.INCOMPLETE_OPERATION::of)
                 .ifPresent(doubts::add);
+        return doubts;
+    }
+
+    /// Returns the reasons why a scenario may meet a limit too easily.
+    static List<Doubt> about(Limit limit, Scenario scenario) {
+        List<Doubt> doubts = new ArrayList<>();
+        if (scenario.world().platform().original().lacksTimeout())
+            doubts.add(
+                    Kind.GUESSED_TIMEOUT.of(
+                            "the copy may not have your cluster-node-timeout, on which the result depends. Set node-timeout"));
+        if (limit.metric().equals(MetricId.AVAILABILITY)
+                && scenario.schedule().healthyTime().isPresent())
+            doubts.add(
+                    Kind.EARLY_END.of(
+                            "these runs end when they are healthy, so their availability depends on their length. Limit the outage, or set ends-when-healthy=off"));
         return doubts;
     }
 

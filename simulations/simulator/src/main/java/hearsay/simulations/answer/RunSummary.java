@@ -1,19 +1,22 @@
 package hearsay.simulations.answer;
 
+import hearsay.simulations.check.Evidence;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Reading;
 import hearsay.simulations.metric.FailoverTimeline;
 import hearsay.simulations.recovery.LoadReport;
 import hearsay.simulations.recovery.RecoverySummary;
-import hearsay.simulations.scenario.LoadMetrics;
+import hearsay.simulations.check.Readings;
+import hearsay.simulations.recovery.LoadReport;
+import hearsay.simulations.recovery.RecoverySummary;
+import hearsay.simulations.scenario.OperationResult;
 import hearsay.simulations.scenario.RunResult;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.stream.Stream;
 
 /// The facts about a run that an [OutcomeReport] needs. Small enough to keep for thousands of runs.
 ///
@@ -39,6 +42,8 @@ import java.util.OptionalDouble;
 /// @param unreadKeyCount number of keys that could not be read at the end, so that their writes may
 ///   be lost
 /// @param caveats sentences about how the run differed from real servers
+/// @param lacksFailover whether a lost master was never replaced
+/// @param evidence the evidence that the run has for its metrics
 public record RunSummary(
         long seed,
         List<GuaranteeResult> guarantees,
@@ -61,7 +66,8 @@ public record RunSummary(
         List<String> alarms,
         int unreadKeyCount,
         List<String> caveats,
-        Uncertainty uncertainty,
+        boolean lacksFailover,
+        List<Evidence> evidence,
         MemoryFindings memory,
         Optional<RecoverySummary> recovery) {
 
@@ -74,8 +80,9 @@ public record RunSummary(
 
         alarms = List.copyOf(alarms);
         caveats = List.copyOf(caveats);
-        // The journals of 6e5424234 and earlier lack these fields.
-        uncertainty = Objects.requireNonNullElse(uncertainty, Uncertainty.NONE);
+        // The runs of 8fc7ff73a and earlier name no evidence, so none of their readings is exact.
+        evidence = List.copyOf(Objects.requireNonNullElse(evidence, List.of()));
+        // Those of 6e5424234 and earlier also lack this field.
         memory = Objects.requireNonNullElse(memory, MemoryFindings.NONE);
     }
 
@@ -86,40 +93,13 @@ public record RunSummary(
 
     /// Returns the sentence that best explains why the run went wrong, if it did.
     public Optional<String> cause() {
-        if (uncertainty.failover() == Uncertainty.FailoverState.NEVER && missedFailover.isPresent())
+        if (lacksFailover && missedFailover.isPresent())
             return missedFailover.map(MissedFailover::reason);
         return alarms.stream().findFirst();
     }
 
-    public RunRow toRow(List<Metric> metrics) {
-        Map<String, Double> values = new LinkedHashMap<>();
-        Map<String, Reading> readings = new LinkedHashMap<>();
-        for (Metric metric : metrics) {
-            if (metric.wasSeen()) values.put(metric.name(), metric.value());
-            metric.range().ifPresent(reading -> readings.put(metric.name(), reading));
-        }
-        // Clients that had stopped before a fault have not measured it.
-        if (unobservedFault.isPresent()) {
-            values.remove(MetricId.OUTAGE.name());
-            values.remove(MetricId.AVAILABILITY.name());
-        }
-        // A waiting client is served once the end of the scenario has healed its faults.
-        boolean wasOnlyHealed =
-                uncertainty.failover() == Uncertainty.FailoverState.NEVER
-                        && Double.isInfinite(uncertainty.outageAtMostMillis());
-        if (verdict.endsInOutage() || wasOnlyHealed)
-            values.put(MetricId.OUTAGE.name(), Double.POSITIVE_INFINITY);
-        recovery.map(LoadMetrics::timesOf)
-                .orElse(Map.of())
-                .forEach((id, millis) -> values.put(id.name(), millis));
-        return new RunRow(
-                seed,
-                verdict.outcome(),
-                values,
-                uncertainty,
-                verdict.incompleteOperation(),
-                recovery,
-                readings);
+    public Readings readings(List<Metric> metrics) {
+        return new Readings(metrics, evidence, verdict::breaches);
     }
 
     public static RunSummary of(RunResult result) {
@@ -161,7 +141,7 @@ public record RunSummary(
                 !alarms.isEmpty()
                         || MetricId.SHARDS_DOWN.find(result.metrics()).orElse(0) > 0
                         || guarantees.stream().anyMatch(promise -> !promise.isSatisfied());
-        var uncertainty = Uncertainty.of(result);
+
         return new RunSummary(
                 result.seed(),
                 guarantees,
@@ -181,7 +161,7 @@ public record RunSummary(
                 advice.suggestions(),
                 Verdict.of(
                         result,
-                        RunDoubts.of(result, uncertainty),
+                        RunDoubts.of(result),
                         hasProblems,
                         MetricId.OUTAGE.read(result.metrics()).isNever()),
                 result.unobservedFault(),
@@ -189,8 +169,19 @@ public record RunSummary(
                 // This metric is absent if all keys were readable.
                 (int) MetricId.UNREADABLE_KEYS.find(result.metrics()).orElse(0),
                 result.caveats(),
-                uncertainty,
+                MetricId.FAILOVER.read(result.metrics()).isNever()
+                        || MetricId.LONGEST_FAILOVER.read(result.metrics()).isNever(),
+                Stream.of(Evidence.values()).filter(each -> has(result, each)).toList(),
                 MemoryFindings.of(result),
                 result.load().map(LoadReport::summary));
+    }
+
+    private static boolean has(RunResult run, Evidence evidence) {
+        return switch (evidence) {
+            case WHOLE_RUN -> run.operations().stream().allMatch(OperationResult::isCompleted);
+            case REQUESTS -> run.unobservedFault().isEmpty();
+            case WRITES -> MetricId.ACKNOWLEDGED_WRITES.find(run.metrics()).orElse(0) > 0;
+            case MEMORY_PEAK -> run.memory().kills().isEmpty() && run.memory().rising().isEmpty();
+        };
     }
 }

@@ -1,15 +1,20 @@
 package hearsay.simulations.answer;
 
+import hearsay.simulations.check.Invariant;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Reading;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.Table;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.StrictLevel;
 import hearsay.simulations.limit.Criteria;
+import hearsay.simulations.limit.Limit;
 import hearsay.simulations.scenario.FaultResult;
 import hearsay.simulations.scenario.OperationResult;
 import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -65,8 +70,14 @@ public record Verdict(
     static Verdict of(RunResult result, RunSummary summary) {
         Verdict verdict = summary.verdict();
         Criteria criteria = result.scenario().criteria();
-        List<RunRow> rows = List.of(summary.toRow(result.metrics()));
-        return verdict.with(verdict.gaps, checkLimits(criteria, rows, 1))
+        var row =
+                new RunRow(
+                        result.seed(),
+                        verdict.outcome(),
+                        summary.readings(result.metrics()),
+                        verdict.incompleteOperation(),
+                        summary.recovery());
+        return verdict.with(verdict.gaps, checkLimits(result.scenario(), List.of(row), 1))
                 .judgeDoubts(RunDoubts.ofAll(List.of(verdict)), criteria);
     }
 
@@ -75,13 +86,14 @@ public record Verdict(
     /// @param rows their metrics
     /// @param plannedCount the number of runs that should have been made
     public static Verdict ofRuns(
-            List<Verdict> runs, List<RunRow> rows, int plannedCount, Criteria criteria) {
+            List<Verdict> runs, List<RunRow> rows, int plannedCount, Scenario scenario) {
+        Criteria criteria = scenario.criteria();
         Verdict all = ofAll(runs);
         List<String> gaps =
                 new ArrayList<>(criteria.needsAllConclusive() ? gapsOf(runs) : all.gaps);
         if (runs.size() < plannedCount)
             gaps.add("Only %s of %s runs were made.".formatted(runs.size(), plannedCount));
-        return all.with(gaps, checkLimits(criteria, rows, plannedCount))
+        return all.with(gaps, checkLimits(scenario, rows, plannedCount))
                 .judgeDoubts(RunDoubts.ofAll(runs), criteria);
     }
 
@@ -148,13 +160,22 @@ public record Verdict(
     }
 
     private static List<LimitResult> checkLimits(
-            Criteria criteria, List<RunRow> rows, int plannedCount) {
-        var stated =
-                criteria.limits().stream()
-                        .map(limit -> LimitCheck.of(limit, criteria, rows, plannedCount));
-        var implied =
-                Stream.of(MemoryLimitCheck.of(criteria, rows), RecoveryCheck.of(criteria, rows));
-        return Stream.concat(stated, implied.flatMap(Optional::stream)).toList();
+            Scenario scenario, List<RunRow> rows, int plannedCount) {
+        Criteria criteria = scenario.criteria();
+        List<LimitResult> results = new ArrayList<>();
+        for (Limit limit : criteria.limits()) {
+            var result =
+                    LimitCheck.of(
+                            limit, criteria, rows, plannedCount, RunDoubts.about(limit, scenario));
+            boolean isLeftToCampaign =
+                    criteria.isReplay()
+                            && limit.allowedShare().isPresent()
+                            && result.onlyLacksSeeds();
+            if (!isLeftToCampaign) results.add(result);
+        }
+        for (ImpliedLimit implied : ImpliedLimit.values())
+            implied.check(criteria, rows).ifPresent(results::add);
+        return results;
     }
 
     private static List<String> gapsOf(List<Verdict> verdicts) {
@@ -296,9 +317,14 @@ public record Verdict(
         return operations.stream().filter(operation -> !operation.isCompleted()).findFirst();
     }
 
-    /// Returns whether a setting with this verdict may be recommended.
-    public boolean approves() {
-        return outcome() == Outcome.PASSED && incompleteOperation().isEmpty();
+    /// Reads a metric that counts the breaches of an invariant: 0 if it held, and 1 if it did not.
+    Reading breaches(MetricId metric) {
+        for (Invariant invariant : Invariants.all()) {
+            if (!metric.equals(MetricId.violationsOf(invariant))) continue;
+            if (held.containsKey(invariant.name())) return Reading.exact(0);
+            if (violated().contains(invariant.name())) return Reading.exact(1);
+        }
+        return Reading.unmeasured();
     }
 
     public int exitCode() {

@@ -4,7 +4,7 @@ package hearsay.simulations.check;
 /// is unbounded on its bad side; see [Readings].
 public enum Evidence {
     /// The run has reached its end, and completed its operations, such as a rolling restart.
-    WHOLE_RUN("the run did not complete an operation"),
+    WHOLE_RUN("the run is not known to have completed its scenario"),
 
     /// Clients were still sending requests when the last fault came.
     REQUESTS("the clients had stopped before a fault"),

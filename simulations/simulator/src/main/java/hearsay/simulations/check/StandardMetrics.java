@@ -26,12 +26,6 @@ public final class StandardMetrics {
         return MetricId.constants().stream().map(MetricId::name).toList();
     }
 
-    /// Returns whether a metric is the time until something that a run may never reach. Such a run
-    /// counts as infinitely slow.
-    public static boolean isTimeToRecovery(MetricId id) {
-        return id.equals(MetricId.FAILOVER) || id.equals(MetricId.TIME_TO_FIRST_WRITE);
-    }
-
     /// Returns the counts that accompany [MetricId#LOST_WRITES] only if they are not zero.
     public static List<MetricId> lossDetails() {
         return Stream.concat(

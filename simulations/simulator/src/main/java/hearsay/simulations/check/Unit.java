@@ -26,6 +26,12 @@ public enum Unit {
     /// A bare number of this size was meant as bytes.
     private static final double MAX_BARE_MEGABYTES = 1_000_000;
 
+    /// This share of a value just covers the margin of the memory model.
+    private static final double RESOLUTION = 0.125;
+
+    /// Real servers are observed through requests, of which a shard usually gets several a second.
+    private static final double TIME_RESOLUTION_MILLIS = 500;
+
     private final String symbol;
 
     Unit(String symbol) {
@@ -77,6 +83,19 @@ public enum Unit {
                     "'%s' counts megabytes, not bytes; expected a unit, as in 4gb"
                             .formatted(number));
         return this == SHARE && value <= 1 ? number.movePointRight(2).doubleValue() : value;
+    }
+
+    /// Returns whether a range is no wider than the resolution of a measurement, so that its value
+    /// may stand for it.
+    public boolean isNarrow(Reading reading) {
+        if (reading.isExact()) return true;
+        double resolution =
+                switch (this) {
+                    case COUNT, PERCENT -> 0;
+                    case MILLIS -> Math.max(TIME_RESOLUTION_MILLIS, RESOLUTION * reading.low());
+                    case MEGABYTES, SHARE -> RESOLUTION * reading.low();
+                };
+        return reading.hasValue() && reading.high() - reading.low() <= resolution;
     }
 
     /// Formats a value with as many digits as a reader needs.

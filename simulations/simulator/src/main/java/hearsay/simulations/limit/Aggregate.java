@@ -1,5 +1,6 @@
 package hearsay.simulations.limit;
 
+import hearsay.simulations.check.Reading;
 import hearsay.simulations.statistics.Sample;
 import java.util.List;
 import java.util.OptionalDouble;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
 public record Aggregate(String prefix) {
 
     static final Aggregate UNNAMED = new Aggregate("");
-    static final Aggregate MAXIMUM = new Aggregate("most ");
+    public static final Aggregate MAXIMUM = new Aggregate("most ");
     static final Aggregate MINIMUM = new Aggregate("least ");
     static final Aggregate SUM = new Aggregate("all ");
 
@@ -29,7 +30,25 @@ public record Aggregate(String prefix) {
                 .toList();
     }
 
-    public double of(Sample sample) {
+    /// Combines at least one reading. No statistic falls when a value rises, so the ends of its
+    /// range are the statistics of the ends.
+    public Reading of(List<Reading> readings) {
+        double[] seen =
+                readings.stream().filter(Reading::hasValue).mapToDouble(Reading::value).toArray();
+        double low = of(Sample.of(readings, Reading::low));
+        return Reading.between(
+                seen.length == 0 ? Double.NaN : of(Sample.of(seen)),
+                // The sum of an unknown time and an endless one is endless.
+                Double.isNaN(low) ? Double.POSITIVE_INFINITY : low,
+                of(Sample.of(readings, Reading::high)),
+                readings.stream()
+                        .map(Reading::why)
+                        .filter(why -> !why.isEmpty())
+                        .findFirst()
+                        .orElse(""));
+    }
+
+    private double of(Sample sample) {
         return switch (prefix.strip()) {
             case "most" -> sample.max();
             case "least" -> sample.min();

@@ -1,6 +1,7 @@
 package hearsay.simulations.limit;
 
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Unit;
 import hearsay.simulations.text.Typography;
 import java.util.Locale;
@@ -63,7 +64,16 @@ public record Bound(String metric, String comparison, String number, String suff
         return new Bound(metric, comparison, number, suffix, value.getAsDouble());
     }
 
-    public boolean holds(double value) {
+    /// Compares a reading with this bound. Limits, claims, exhibits and Java all decide by this.
+    public Judgement judge(Reading reading) {
+        boolean holdsAtLow = holds(reading.low());
+        boolean holdsAtHigh = holds(reading.high());
+        if (holdsAtLow && holdsAtHigh) return Judgement.HOLDS;
+        boolean spansLimit = reading.low() < limit && limit < reading.high();
+        return holdsAtLow || holdsAtHigh || spansLimit ? Judgement.UNDECIDED : Judgement.FAILS;
+    }
+
+    private boolean holds(double value) {
         return switch (comparison) {
             case ">" -> value > limit;
             case "<" -> value < limit;

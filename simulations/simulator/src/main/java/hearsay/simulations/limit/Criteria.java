@@ -21,12 +21,14 @@ import java.util.stream.Stream;
 ///   that were made
 /// @param accepted the warnings that fail no strict level
 /// @param conclusive empty for the default of the caller
+/// @param isReplay whether the run is one seed of a campaign, which cannot speak for the others
 public record Criteria(
         List<Limit> limits,
         OptionalDouble confidence,
         StrictLevel strict,
         List<Kind> accepted,
-        Optional<Conclusive> conclusive) {
+        Optional<Conclusive> conclusive,
+        boolean isReplay) {
 
     public static final Criteria NONE =
             new Criteria(List.of(), OptionalDouble.empty(), false, Optional.empty());
@@ -52,6 +54,15 @@ public record Criteria(
     public Criteria {
         limits = List.copyOf(limits);
         accepted = accepted.stream().distinct().sorted().toList();
+    }
+
+    public Criteria(
+            List<Limit> limits,
+            OptionalDouble confidence,
+            StrictLevel strict,
+            List<Kind> accepted,
+            Optional<Conclusive> conclusive) {
+        this(limits, confidence, strict, accepted, conclusive, false);
     }
 
     /// Creates criteria that accept no warning.
@@ -115,11 +126,16 @@ public record Criteria(
                 other.confidence.isPresent() ? other.confidence : confidence,
                 strict.max(other.strict),
                 Stream.concat(accepted.stream(), other.accepted.stream()).toList(),
-                other.conclusive.or(() -> conclusive));
+                other.conclusive.or(() -> conclusive),
+                isReplay || other.isReplay);
     }
 
     public Criteria atLeast(StrictLevel level) {
-        return new Criteria(limits, confidence, strict.max(level), accepted, conclusive);
+        return new Criteria(limits, confidence, strict.max(level), accepted, conclusive, isReplay);
+    }
+
+    public Criteria forReplay() {
+        return new Criteria(limits, confidence, strict, accepted, conclusive, true);
     }
 
     /// Returns whether a doubt of this kind prevents a pass.

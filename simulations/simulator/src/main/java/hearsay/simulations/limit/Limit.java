@@ -1,6 +1,7 @@
 package hearsay.simulations.limit;
 
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Unit;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,22 @@ public record Limit(String text, Aggregate aggregate, MetricId metric, Bound bou
     /// @throws IllegalArgumentException if the text is not a bound on a standard metric
     public static Limit parse(String text) {
         return LimitSyntax.parse(text);
+    }
+
+    /// Judges the statistic of these readings, one from each run.
+    public Judgement judge(List<Reading> readings) {
+        List<Reading> needed = readings.stream().filter(Reading::needed).toList();
+        if (needed.isEmpty()) return Judgement.UNDECIDED;
+        Judgement judgement = bound.judge(aggregate.of(needed));
+        if (judgement != Judgement.HOLDS) return judgement;
+        Reading counted = aggregate.of(readings.stream().filter(this::counts).toList());
+        return bound.judge(counted) == Judgement.HOLDS ? Judgement.HOLDS : Judgement.UNDECIDED;
+    }
+
+    /// A run that needed no failover counts only if it has waited for longer than the bound allows.
+    public boolean counts(Reading reading) {
+        return reading.needed()
+                || (bound.excludesHighValues() && bound.judge(reading) == Judgement.UNDECIDED);
     }
 
     /// Returns the share of runs that may be beyond the bound; empty unless the statistic is a

@@ -51,7 +51,7 @@ public final class BehaviorTemplate {
 
     /// Returns a metric's value in a run. The outage is defined as in the run's summary: the time
     /// for which a shard accepted no writes, or else the slowest write.
-    static OptionalDouble value(MetricId id, List<Metric> metrics, RunSummary summary) {
+    private static OptionalDouble value(MetricId id, List<Metric> metrics, RunSummary summary) {
         if (!id.equals(MetricId.OUTAGE)) return id.find(metrics);
         long nanos =
                 summary.outages().isEmpty()

@@ -4,6 +4,8 @@ import hearsay.simulations.answer.RunSummary;
 import hearsay.simulations.check.Invariant;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.Metric;
+import hearsay.simulations.check.Reading;
+import hearsay.simulations.limit.Judgement;
 import hearsay.simulations.limit.Limit;
 import hearsay.simulations.scenario.RunResult;
 import java.util.List;
@@ -12,10 +14,12 @@ import java.util.List;
 /// or a metric beyond a threshold, such as `outage > 20000`.
 public sealed interface BugSymptom {
 
-    boolean appearsIn(List<Metric> metrics, RunSummary summary);
+    /// Returns [Judgement#HOLDS] if the run shows the symptom, and [Judgement#FAILS] if it rules it
+    /// out.
+    Judgement judge(List<Metric> metrics, RunSummary summary);
 
-    default boolean appearsIn(RunResult result) {
-        return appearsIn(result.metrics(), RunSummary.of(result));
+    default Judgement judge(RunResult result) {
+        return judge(result.metrics(), RunSummary.of(result));
     }
 
     /// @throws IllegalArgumentException if the text names an unknown metric or invariant
@@ -27,19 +31,21 @@ public sealed interface BugSymptom {
         return new Violated(invariant);
     }
 
-    /// A metric within a bound. A run without the metric does not show the symptom.
+    /// A metric within a bound.
     record Threshold(Limit limit) implements BugSymptom {
         @Override
-        public boolean appearsIn(List<Metric> metrics, RunSummary summary) {
-            return BehaviorTemplate.value(limit.metric(), metrics, summary).stream()
-                    .anyMatch(limit.bound()::holds);
+        public Judgement judge(List<Metric> metrics, RunSummary summary) {
+            Reading reading = summary.readings(metrics).of(limit.metric());
+            return limit.counts(reading) ? limit.judge(List.of(reading)) : Judgement.FAILS;
         }
     }
 
     record Violated(Invariant invariant) implements BugSymptom {
         @Override
-        public boolean appearsIn(List<Metric> metrics, RunSummary summary) {
-            return summary.verdict().violated().contains(invariant.name());
+        public Judgement judge(List<Metric> metrics, RunSummary summary) {
+            return summary.verdict().violated().contains(invariant.name())
+                    ? Judgement.HOLDS
+                    : Judgement.FAILS;
         }
     }
 }

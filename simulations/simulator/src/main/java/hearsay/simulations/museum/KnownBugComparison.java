@@ -2,6 +2,7 @@ package hearsay.simulations.museum;
 
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.limit.Judgement;
 import hearsay.simulations.scenario.RunResult;
 import java.time.Duration;
 import java.util.List;
@@ -13,8 +14,8 @@ public record KnownBugComparison(KnownBug knownBug, RunResult before, RunResult 
     /// Returns whether the bug appears only under the old rule, and no invariant is violated under
     /// the new one.
     public boolean reproducesBug() {
-        return knownBug.symptom().appearsIn(before)
-                && !knownBug.symptom().appearsIn(now)
+        return knownBug.symptom().judge(before) == Judgement.HOLDS
+                && knownBug.symptom().judge(now) == Judgement.FAILS
                 && now.verdicts().stream().noneMatch(InvariantResult.Violated.class::isInstance);
     }
 

@@ -1,16 +1,20 @@
 package hearsay.simulations.report;
 
+import hearsay.simulations.answer.ImpliedLimit;
 import hearsay.simulations.answer.LimitResult;
-import hearsay.simulations.answer.MemoryLimitCheck;
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.RunRow;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Reading;
+import hearsay.simulations.check.Unit;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.Table;
+import hearsay.simulations.limit.Aggregate;
 import hearsay.simulations.limit.Limit;
 import hearsay.simulations.limit.Share;
+import hearsay.simulations.metric.MemoryMetrics;
 import hearsay.simulations.runner.Candidate;
 import hearsay.simulations.runner.Results;
 import hearsay.simulations.runner.Variant;
@@ -201,12 +205,14 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
                             : "INVARIANT VIOLATED",
                     Outcome.VIOLATED);
         for (LimitResult limit : verdict.limits()) {
-            if (!limit.limit().equals(MemoryLimitCheck.NAME)
+            if (!limit.limit().equals(ImpliedLimit.MEMORY.label())
                     || limit.outcome() != verdict.outcome()) continue;
             if (limit.outcome() == Outcome.VIOLATED)
                 return new Cell("OUT OF MEMORY", Outcome.VIOLATED);
             if (candidate.cases().stream()
-                    .anyMatch(each -> MemoryLimitCheck.isTooClose(each.rows())))
+                    .flatMap(each -> each.rows().stream())
+                    .mapToDouble(run -> MemoryMetrics.needPercent(run.readings()))
+                    .anyMatch(MemoryMetrics::isTooClose))
                 return new Cell("too close to tell", Outcome.UNDECIDED);
         }
         if (candidate.cases().stream()
@@ -303,16 +309,17 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
         if (limits().isEmpty()
                 || limits().stream().anyMatch(limit -> limit.metric().equals(metric)))
             return Optional.empty();
-        double worst =
+        List<Reading> readings =
                 candidate.cases().stream()
-                        .flatMapToDouble(each -> DoubleStream.of(each.valuesOf(metric)))
-                        .filter(value -> value > 0)
-                        .max()
-                        .orElse(0);
-        return worst == 0
-                ? Optional.empty()
-                : Optional.of(
-                        "no limit covers the %s; at worst: %s."
-                                .formatted(metric.name(), metric.unit().format(worst)));
+                        .flatMap(each -> each.readingsOf(metric).stream())
+                        .filter(Reading::hasValue)
+                        .toList();
+        if (readings.isEmpty()) return Optional.empty();
+        Reading worst = Aggregate.MAXIMUM.of(readings);
+        if (worst.value() == 0) return Optional.empty();
+        Unit unit = metric.unit();
+        String amount = unit.isNarrow(worst) ? unit.format(worst.value()) : unit.formatRange(worst);
+        return Optional.of(
+                "no limit covers the %s; at worst: %s.".formatted(metric.name(), amount));
     }
 }

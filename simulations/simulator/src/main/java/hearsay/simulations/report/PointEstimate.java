@@ -1,7 +1,9 @@
 package hearsay.simulations.report;
 
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Reading;
 import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.limit.Aggregate;
 import hearsay.simulations.limit.Estimate;
 import hearsay.simulations.runner.VariantResults;
 import java.util.ArrayList;
@@ -48,9 +50,11 @@ record PointEstimate(MetricId metric, VariantResults point, Optional<VariantResu
         boolean isNeverNeeded = !point.runs().isEmpty() && point.neededValuesOf(metric).length == 0;
         return List.of(
                 point.label(),
-                estimate.map(each -> metric.unit().format(each.value()))
+                estimate.map(each ->
+                                metric.unit().format(each.value())
+                                        + (isNarrow(point) ? "" : " or worse"))
                         .orElse(isNeverNeeded ? "not needed" : "not measured"),
-                estimate.map(this::describeInterval).orElse(""),
+                estimate.filter(unused -> isNarrow(point)).map(this::describeInterval).orElse(""),
                 point.runs().isEmpty() || isNeverNeeded
                         ? "-"
                         : Long.toString(point.worstSeed(metric)),
@@ -64,11 +68,19 @@ record PointEstimate(MetricId metric, VariantResults point, Optional<VariantResu
                 .put("value", finite(Estimate::value))
                 .put("low", finite(Estimate::low))
                 .put("high", finite(Estimate::high))
+                .put("mayBeWorse", !isNarrow(point))
                 .put("cells", cells());
     }
 
     private @Nullable Double finite(Function<Estimate, Double> part) {
         return point.estimate(metric).map(part).filter(Double::isFinite).orElse(null);
+    }
+
+    /// An interval or a difference covers the seeds, but not the range of a reading.
+    private boolean isNarrow(VariantResults results) {
+        List<Reading> readings = results.readingsOf(metric);
+        var statistic = new Aggregate(Estimate.isMedian(metric) ? "median " : "mean ");
+        return readings.isEmpty() || metric.unit().isNarrow(statistic.of(readings));
     }
 
     private String describeInterval(Estimate estimate) {
@@ -93,6 +105,8 @@ record PointEstimate(MetricId metric, VariantResults point, Optional<VariantResu
             return "never in %s runs, against %s with %s"
                     .formatted(neverAfter, neverBefore, other.label());
         if (after.length < Estimate.MIN_RUN_COUNT
+                || !isNarrow(point)
+                || !isNarrow(other)
                 || Stream.of(before, after)
                         .flatMapToDouble(DoubleStream::of)
                         .anyMatch(Double::isNaN)) return "";

@@ -1,9 +1,12 @@
 package hearsay.simulations.report;
 
-import hearsay.simulations.answer.Uncertainty;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Metric;
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Reading;
+import hearsay.simulations.check.Readings;
+import hearsay.simulations.check.Unit;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.page.StepsData;
 import hearsay.simulations.runner.SeedResult;
@@ -49,9 +52,9 @@ public final class ResultJson {
                                 .map(ResultJson::of)
                                 .toList())
                 .put("figures", of(result.metrics()))
-                .put("failoverState", Uncertainty.failoverStateOf(result).label())
                 .put("shards", result.shards().toJson())
-                .put("service", result.service().toJson());
+                .put("service", result.service().toJson())
+                .putAll(of(SeedResult.of(result).readings()));
     }
 
     /// Converts the results of many seeds, each with only the invariants that did not hold.
@@ -88,7 +91,7 @@ public final class ResultJson {
                                 "verdicts",
                                 summary.failedVerdicts().stream().map(ResultJson::of).toList())
                         .put("figures", of(summary.metrics()))
-                        .put("failoverState", summary.toRow().uncertainty().failover().label());
+                        .putAll(of(summary.readings()));
         summary.toRow().recovery().ifPresent(found -> json.put("recovery", found.toJson()));
         return json;
     }
@@ -115,12 +118,34 @@ public final class ResultJson {
     /// Converts metrics to an object whose keys are their names, followed by their units.
     public static JsonObject of(List<Metric> metrics) {
         var json = new JsonObject();
-        for (Metric metric : metrics) {
-            String name =
-                    metric.unit().isEmpty() ? metric.name() : metric.name() + " " + metric.unit();
-            if (metric.wasSeen()) json.put(name, metric.value());
-        }
+        for (Metric metric : metrics)
+            if (metric.wasSeen()) json.put(keyOf(metric.id()), metric.value());
         return json;
+    }
+
+    /// Returns the fields that qualify `figures`. An end of a range is null if there is none.
+    private static JsonObject of(Readings readings) {
+        var ranges = new JsonObject();
+        for (MetricId id : readings.ids()) {
+            Reading reading = readings.of(id);
+            if (reading.isNever()) ranges.put(keyOf(id), new JsonObject().put("never", true));
+            else if (reading.needed() && !reading.isExact())
+                ranges.put(
+                        keyOf(id),
+                        new JsonObject()
+                                .put("low", Double.isFinite(reading.low()) ? reading.low() : null)
+                                .put(
+                                        "high",
+                                        Double.isFinite(reading.high()) ? reading.high() : null)
+                                .put("why", reading.why()));
+        }
+        return new JsonObject()
+                .put("ranges", ranges)
+                .put("failoverState", readings.failoverState());
+    }
+
+    private static String keyOf(MetricId id) {
+        return id.unit() == Unit.COUNT ? id.name() : id.name() + " " + id.unit().symbol();
     }
 
     /// Converts the verdict on one scenario in several worlds or versions, with that of each.

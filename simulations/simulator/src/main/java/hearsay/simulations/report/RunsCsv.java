@@ -2,6 +2,9 @@ package hearsay.simulations.report;
 
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.RunRow;
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Reading;
+import hearsay.simulations.check.Readings;
 import hearsay.simulations.runner.VariantResults;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -10,9 +13,9 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// Writes `runs.csv`, with one row for each run: its settings, seed, verdict and metrics.
 public final class RunsCsv {
@@ -21,10 +24,10 @@ public final class RunsCsv {
     private RunsCsv() {}
 
     public static void write(List<VariantResults> points, Path directory) throws IOException {
-        List<String> metrics =
+        List<MetricId> metrics =
                 points.stream()
                         .flatMap(point -> point.rows().stream())
-                        .flatMap(run -> run.values().keySet().stream())
+                        .flatMap(run -> idsWithValue(run.readings()))
                         .distinct()
                         .toList();
         try (var out = Files.newBufferedWriter(directory.resolve(FILE))) {
@@ -33,22 +36,23 @@ public final class RunsCsv {
                             Stream.of(
                                     settingsOf(points.getFirst()).keySet(),
                                     List.of("seed", "verdict"),
-                                    metrics,
+                                    metrics.stream().map(MetricId::name).toList(),
                                     List.of(
                                             "failover state",
                                             "operation",
-                                            "verdict on all seeds"))));
+                                            "verdict on all seeds",
+                                            "ranges"))));
             for (VariantResults point : points)
                 for (RunRow run : point.rows()) {
                     List<String> values =
-                            metrics.stream().map(name -> format(run.values().get(name))).toList();
+                            metrics.stream().map(id -> format(run.readings().valueOf(id))).toList();
                     String operation =
                             run.incomplete()
                                     .map(result -> result.state().status().label())
                                     .orElse(
                                             point.verdict().operations().isEmpty()
                                                             || run.outcome() == Outcome.INCONCLUSIVE
-                                                            || run.values().isEmpty()
+                                                            || run.readings().ids().isEmpty()
                                                     ? ""
                                                     : "completed");
                     out.write(
@@ -60,9 +64,10 @@ public final class RunsCsv {
                                                     run.outcome().label()),
                                             values,
                                             List.of(
-                                                    run.uncertainty().failover().label(),
+                                                    run.readings().failoverState(),
                                                     operation,
-                                                    point.verdict().outcome().label()))));
+                                                    point.verdict().outcome().label(),
+                                                    rangesOf(metrics, run.readings())))));
                 }
         }
     }
@@ -72,9 +77,24 @@ public final class RunsCsv {
         return swept.isEmpty() ? point.scenario().parameters() : swept;
     }
 
-    private static String format(@Nullable Double value) {
-        if (value == null || value.isNaN()) return "";
-        return value.isInfinite()
+    private static Stream<MetricId> idsWithValue(Readings run) {
+        return run.ids().stream().filter(id -> run.of(id).hasValue());
+    }
+
+    /// Lists the values that are not exact, as in `outage=200..inf|availability=0..99`.
+    private static String rangesOf(List<MetricId> metrics, Readings run) {
+        var ranges = new StringJoiner("|");
+        for (MetricId id : metrics) {
+            Reading reading = run.of(id);
+            if (reading.hasValue() && !reading.isExact())
+                ranges.add(id.name() + "=" + format(reading.low()) + ".." + format(reading.high()));
+        }
+        return ranges.toString();
+    }
+
+    private static String format(double value) {
+        if (Double.isNaN(value)) return "";
+        return Double.isInfinite(value)
                 ? "inf"
                 : BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
     }

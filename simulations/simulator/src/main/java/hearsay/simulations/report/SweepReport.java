@@ -131,7 +131,7 @@ public record SweepReport(
                 && results.first().scenario().schedule().healthyTime().isPresent()) return false;
         return points().stream()
                 .flatMap(point -> point.rows().stream())
-                .anyMatch(row -> row.values().getOrDefault(metric.name(), 0.0) != 0);
+                .anyMatch(row -> row.readings().valueOf(metric) > 0);
     }
 
     private static JsonObject toJson(VariantResults point) {

@@ -4,11 +4,13 @@ import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.doubt.StrictLevel;
 import hearsay.simulations.limit.Criteria;
+import hearsay.simulations.limit.Judgement;
 import hearsay.simulations.limit.Share;
 import hearsay.simulations.museum.BugSymptom;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /// The same seeds of an exhibit, with the bug and with its fix.
 public record ExhibitResults(BugSymptom symptom, VariantResults withBug, VariantResults withFix) {
@@ -20,10 +22,20 @@ public record ExhibitResults(BugSymptom symptom, VariantResults withBug, Variant
     }
 
     public SortedSet<Long> seedsWithSymptom(VariantResults variant) {
+        return seedsWhere(variant, Judgement.HOLDS::equals);
+    }
+
+    /// A seed is cured only if its run with the fix rules the symptom out.
+    private SortedSet<Long> uncuredSeeds() {
+        return seedsWhere(withFix, judgement -> judgement != Judgement.FAILS);
+    }
+
+    private SortedSet<Long> seedsWhere(VariantResults variant, Predicate<Judgement> test) {
         SortedSet<Long> seeds = new TreeSet<>();
         for (SeedResult run : variant.runs())
             if (run.runSummary()
-                    .filter(summary -> symptom.appearsIn(run.metrics(), summary))
+                    .map(summary -> symptom.judge(run.metrics(), summary))
+                    .filter(test)
                     .isPresent()) seeds.add(run.seed());
         return seeds;
     }
@@ -32,7 +44,7 @@ public record ExhibitResults(BugSymptom symptom, VariantResults withBug, Variant
     /// that differ.
     public boolean isSignificant() {
         SortedSet<Long> before = seedsWithSymptom(withBug);
-        SortedSet<Long> after = seedsWithSymptom(withFix);
+        SortedSet<Long> after = uncuredSeeds();
         int cured = (int) before.stream().filter(seed -> !after.contains(seed)).count();
         int harmed = (int) after.stream().filter(seed -> !before.contains(seed)).count();
         return cured > 0
@@ -45,7 +57,7 @@ public record ExhibitResults(BugSymptom symptom, VariantResults withBug, Variant
     public Outcome outcome() {
         if (!isComplete(withBug) || !isComplete(withFix)) return Outcome.UNDECIDED;
         int before = seedsWithSymptom(withBug).size();
-        int after = seedsWithSymptom(withFix).size();
+        int after = uncuredSeeds().size();
         boolean isShown = before > 0 && (after == 0 || (2 * after <= before && isSignificant()));
         if (!isShown || !withFix.verdict().violated().isEmpty()) return Outcome.VIOLATED;
         boolean needsProof =

@@ -1,5 +1,6 @@
 package hearsay.simulations.runner;
 
+import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.doubt.Doubt;
@@ -85,7 +86,11 @@ public record Results(List<VariantResults> variants, boolean isChoice) {
 
     /// Returns the settings that may be recommended.
     public List<Candidate> approved() {
-        return candidates().stream().filter(candidate -> candidate.verdict().approves()).toList();
+        return candidates().stream()
+                .filter(candidate -> candidate.verdict().outcome() == Outcome.PASSED)
+                // Without any limit, an incomplete operation is only a warning.
+                .filter(candidate -> candidate.verdict().incompleteOperation().isEmpty())
+                .toList();
     }
 
     public VariantResults first() {

@@ -2,15 +2,14 @@ package hearsay.simulations.runner;
 
 import hearsay.simulations.answer.RunRow;
 import hearsay.simulations.answer.RunSummary;
-import hearsay.simulations.answer.Uncertainty;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Readings;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.world.RulesPlan;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /// The compact result of one seed in a campaign.
@@ -92,15 +91,20 @@ public record SeedResult(
                 .orElseGet(() -> Verdict.of(failedVerdicts, List.of()));
     }
 
-    public RunRow toRow() {
+    /// A run that has not reached its end has no evidence.
+    public Readings readings() {
         return runSummary
-                .map(summary -> summary.toRow(metrics))
-                .orElseGet(() ->
-                        new RunRow(
-                                seed,
-                                verdict().outcome(),
-                                Map.of(),
-                                Uncertainty.UNKNOWN,
-                                Optional.empty()));
+                .map(summary -> summary.readings(metrics))
+                .orElseGet(() -> new Readings(metrics, List.of()));
+    }
+
+    public RunRow toRow() {
+        Verdict verdict = verdict();
+        return new RunRow(
+                seed,
+                verdict.outcome(),
+                readings(),
+                verdict.incompleteOperation(),
+                runSummary.flatMap(RunSummary::recovery));
     }
 }

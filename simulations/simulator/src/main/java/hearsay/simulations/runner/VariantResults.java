@@ -6,6 +6,7 @@ import hearsay.simulations.answer.RunSummary;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Reading;
 import hearsay.simulations.limit.Estimate;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
@@ -33,7 +34,7 @@ public final class VariantResults {
                         runs.stream().map(SeedResult::verdict).toList(),
                         rows,
                         variant.seeds().count(),
-                        variant.scenario().criteria());
+                        variant.scenario());
     }
 
     private VariantResults(
@@ -109,9 +110,14 @@ public final class VariantResults {
     /// Leaves out the runs that needed no failover, if the metric is the time of one.
     public double[] neededValuesOf(MetricId metric) {
         return rows.stream()
-                .filter(row -> row.needs(metric))
+                .filter(row -> row.reading(metric).needed())
                 .mapToDouble(row -> row.valueOf(metric))
                 .toArray();
+    }
+
+    /// Returns the readings of the runs that needed what the metric times.
+    public List<Reading> readingsOf(MetricId metric) {
+        return rows.stream().map(row -> row.reading(metric)).filter(Reading::needed).toList();
     }
 
     /// Is empty unless every run has measured the metric, because those that have not may be the
@@ -128,7 +134,7 @@ public final class VariantResults {
     public long worstSeed(MetricId metric) {
         int sign = metric.isLowWorse() ? -1 : 1;
         return rows.stream()
-                .filter(row -> row.needs(metric))
+                .filter(row -> row.reading(metric).needed())
                 .max(Comparator.comparingDouble(row -> sign * row.valueOf(metric)))
                 .map(RunRow::seed)
                 .orElse(variant.seeds().from());

@@ -2,13 +2,15 @@ package hearsay.simulations.scenario;
 
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.InvariantResult;
+import hearsay.simulations.check.Invariants;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.memory.MemoryModel;
 import hearsay.simulations.memory.MemoryPlan;
 import hearsay.simulations.memory.MemoryReport;
-import hearsay.simulations.memory.MemoryTimeline;
+import hearsay.simulations.metric.MemoryMetrics;
 import hearsay.simulations.text.ByteSizes;
 import hearsay.simulations.text.Durations;
 import hearsay.simulations.world.DataInputs;
@@ -22,29 +24,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// Derives the metrics and the assumptions of a run from its memory.
+/// Derives the gaps and the assumptions of a run from its memory.
 public final class MemoryResults {
 
-    private static final double BYTES_PER_MB = 1 << 20;
-
     private MemoryResults() {}
-
-    static List<Metric> metrics(MemoryReport memory) {
-        if (memory.nodes().isEmpty()) return List.of();
-        long peak = peakOf(memory);
-        var metrics = new ArrayList<>(List.of(MetricId.PEAK_MEMORY.of(peak / BYTES_PER_MB)));
-        metrics.add(MetricId.RISING_MEMORY.of(memory.rising().size()));
-        MemoryTimeline fullest = memory.fullestFirst().getFirst();
-        if (memory.nodes().stream().noneMatch(node -> node.limit().isPresent())) return metrics;
-        metrics.add(MetricId.PEAK_MEMORY_SHARE.of(fullest.peakPercent()));
-        metrics.add(MetricId.OOM_KILLS.of(memory.kills().size()));
-        if (memory.kills().stream().allMatch(kill -> kill.need().isPresent()))
-            memory.kills().stream()
-                    .mapToDouble(kill -> 100.0 * kill.need().orElseThrow() / kill.limit())
-                    .max()
-                    .ifPresent(percent -> metrics.add(MetricId.MEMORY_NEED.of(percent)));
-        return metrics;
-    }
 
     /// Declared writes do not grow the AOF, so a run lacks the rewrites that they would cause.
     /// Returns a sentence if the run had no other fork, and a rewrite may not fit.
@@ -53,7 +36,7 @@ public final class MemoryResults {
         if (data.writes() == 0 || memory.hasForked() || !memory.kills().isEmpty())
             return Optional.empty();
         long copies = data.memoryAfter(data.snapshotTime(), 0).copyOnWrite();
-        long need = copies + peakOf(memory);
+        long need = copies + MemoryMetrics.peakBytes(memory);
         return IntStream.range(world.firstPort(), world.firstPort() + world.nodeCount())
                 .filter(port -> rewritesAof(world.directivesOf(port)))
                 .filter(port ->
@@ -92,10 +75,6 @@ public final class MemoryResults {
     private static boolean rewritesAof(Map<String, String> directives) {
         return "yes".equalsIgnoreCase(directives.get("appendonly"))
                 && !"0".equals(directives.get("auto-aof-rewrite-percentage"));
-    }
-
-    private static long peakOf(MemoryReport memory) {
-        return memory.nodes().stream().mapToLong(node -> node.peak().total()).max().orElse(0);
     }
 
     /// Returns sentences about what the run has not shown, followed by the [#assumptions].

@@ -15,6 +15,8 @@ import hearsay.simulations.memory.MemoryReport;
 import hearsay.simulations.metric.ClientMetrics;
 import hearsay.simulations.metric.FailoverMetrics;
 import hearsay.simulations.metric.PlatformMetrics;
+import hearsay.simulations.metric.LoadMetrics;
+import hearsay.simulations.metric.MemoryMetrics;
 import hearsay.simulations.nemesis.FaultScheduler;
 import hearsay.simulations.recovery.LoadReport;
 import hearsay.simulations.replica.ReplicaHistory;
@@ -96,7 +98,7 @@ public record RunResult(
         metrics.addAll(ClientMetrics.of(service, history, scenario.world()));
         metrics.addAll(PlatformMetrics.of(world, nemesis.endNanos()));
         MemoryReport memory = world.memoryReport();
-        metrics.addAll(MemoryResults.metrics(memory));
+        metrics.addAll(MemoryMetrics.of(memory, metrics));
         load.map(LoadMetrics::of).ifPresent(metrics::addAll);
         metrics.addAll(findings.metrics());
         var hits = testbed.clientFaultHits().values();

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.typesafe.config.ConfigFactory;
-import hearsay.simulations.answer.LimitResult;
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.binary.ServerPlan;
@@ -15,6 +14,7 @@ import hearsay.simulations.console.TimeOption;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventLogFormatter;
 import hearsay.simulations.eventlog.Excerpt;
+import hearsay.simulations.limit.Limit;
 import hearsay.simulations.page.ReportOption;
 import hearsay.simulations.page.RunData;
 import hearsay.simulations.report.OutputDirectory;
@@ -192,12 +192,10 @@ public final class ReplayCommand implements Callable<Integer> {
 
     private int replay(Scenario scenario, String file, long seed, @Nullable String recordedHash)
             throws IOException, InterruptedException {
-        RunResult result = Experiment.record(List.of(scenario), seed).getFirst();
-        Verdict whole = Verdict.of(result);
-        List<LimitResult> unjudged =
-                whole.limits().stream().filter(limit -> onlyLacksSeeds(limit, scenario)).toList();
-        Verdict verdict = without(whole, unjudged);
-        print(result, verdict);
+        Scenario replayed = scenario.withCriteria(scenario.criteria().forReplay());
+        RunResult result = Experiment.record(List.of(replayed), seed).getFirst();
+        Verdict verdict = Verdict.of(result);
+        print(result);
         writer().print(
                         ViolationFormatter.formatAll(
                                 result, options.commandLineBuilder(file).replayCommand(seed)));
@@ -209,10 +207,11 @@ public final class ReplayCommand implements Callable<Integer> {
                 .forEach(note -> writer().printf("%n%s%n", note));
         if (!reasons.isEmpty())
             writer().printf("%n%s%n%s.%n", String.join("\n", reasons), verdict.conclusion());
-        for (LimitResult limit : unjudged)
-            writer().printf(
-                            "%nLimit not judged: %s (it is about many seeds, and this run does not count against it).%n",
-                            limit.limit());
+        for (Limit limit : scenario.criteria().limits())
+            if (verdict.limits().stream().noneMatch(judged -> judged.limit().equals(limit.text())))
+                writer().printf(
+                                "%nLimit not judged: %s (it is about many seeds, and this run does not count against it).%n",
+                                limit.text());
         boolean isOutdated = earlierMetrics.isPresent() && !result.hashText().equals(recordedHash);
         boolean isSame = verifyHash(scenario, seed, result, isOutdated ? null : recordedHash);
         earlierMetrics.ifPresent(metrics -> compareMetrics(metrics, result, isOutdated));
@@ -222,36 +221,7 @@ public final class ReplayCommand implements Callable<Integer> {
         return isSame ? verdict.exitCode() : Outcome.VIOLATED.exitCode();
     }
 
-    /// Returns whether a limit is on a percentile, and this run is not beyond its bound.
-    private static boolean onlyLacksSeeds(LimitResult result, Scenario scenario) {
-        boolean isPercentile =
-                scenario.criteria().limits().stream()
-                        .anyMatch(limit ->
-                                limit.text().equals(result.limit())
-                                        && limit.allowedShare().isPresent());
-        boolean isWithinBound =
-                result.evidence().filter(shown -> shown.beyond().count() == 0).isPresent();
-        return isPercentile
-                && (result.isVacuous() || (isWithinBound && result.seedsNeeded().isPresent()));
-    }
-
-    private static Verdict without(Verdict verdict, List<LimitResult> limits) {
-        return new Verdict(
-                verdict.failures(),
-                verdict.held(),
-                verdict.notExercised(),
-                verdict.notObservable(),
-                verdict.faults(),
-                verdict.gaps(),
-                verdict.hasAllowedFailure(),
-                verdict.endsInOutage(),
-                verdict.operations(),
-                verdict.limits().stream().filter(limit -> !limits.contains(limit)).toList(),
-                verdict.doubts(),
-                verdict.rejected());
-    }
-
-    private void print(RunResult result, Verdict verdict) {
+    private void print(RunResult result) {
         var transcript = new EventLogFormatter(result.eventLog().names());
         List<EventLogEntry> entries = result.eventLog().entries();
         List<EventLogEntry> shown;
@@ -276,7 +246,7 @@ public final class ReplayCommand implements Callable<Integer> {
         if (!JsonReport.isRequested(writer())) return;
         var lines = new JsonLinesWriter(result.eventLog().names());
         JsonReport.putAll(writer(), ResultJson.of(result).members());
-        JsonReport.put(writer(), "result", verdict.toJson());
+
         JsonReport.put(writer(), "events", shown.stream().map(lines::toJson).toList());
     }
 

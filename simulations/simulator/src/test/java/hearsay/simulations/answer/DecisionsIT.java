@@ -155,7 +155,7 @@ class DecisionsIT {
         Results results = new Experiment(variants).asChoice().run();
 
         assertThat(results.variants())
-                .extracting(each -> each.verdict().approves())
+                .extracting(each -> each.verdict().outcome() == Outcome.PASSED)
                 .containsExactly(false, true, true, true, true);
         assertThat(results.approved())
                 .extracting(Candidate::label)

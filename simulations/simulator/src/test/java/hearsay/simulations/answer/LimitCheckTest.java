@@ -2,13 +2,14 @@ package hearsay.simulations.answer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.check.Evidence;
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Readings;
 import hearsay.simulations.check.StandardMetrics;
 import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.limit.Limit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -27,10 +28,11 @@ class LimitCheckTest {
                     new RunRow(
                             rows.size() + 1,
                             Outcome.PASSED,
-                            Map.of(limit.metric().name(), value),
-                            Uncertainty.NONE,
+                            new Readings(
+                                    List.of(limit.metric().of(value)), List.of(Evidence.values())),
+                            Optional.empty(),
                             Optional.empty()));
-        return LimitCheck.of(limit, criteria, rows, values.length);
+        return LimitCheck.of(limit, criteria, rows, values.length, List.of());
     }
 
     private static Criteria confident() {

@@ -2,6 +2,9 @@ package hearsay.simulations.answer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.check.ClientCall;
+import hearsay.simulations.check.Evidence;
+import hearsay.simulations.check.History;
 import hearsay.simulations.check.Invariant;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
@@ -64,7 +67,8 @@ class OutcomeReportTest {
                 List.of(),
                 0,
                 List.of(),
-                Uncertainty.NONE,
+                false,
+                List.of(Evidence.values()),
                 MemoryFindings.NONE,
                 Optional.empty());
     }
@@ -156,7 +160,8 @@ class OutcomeReportTest {
                         List.of(),
                         0,
                         List.of(),
-                        Uncertainty.NONE,
+                        false,
+                        List.of(Evidence.values()),
                         MemoryFindings.NONE,
                         Optional.empty());
 

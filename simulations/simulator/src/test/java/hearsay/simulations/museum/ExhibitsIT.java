@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.check.InvariantResult;
+import hearsay.simulations.limit.Judgement;
 import hearsay.simulations.runner.ExhibitResults;
 import hearsay.simulations.runner.Experiment;
 import hearsay.simulations.runner.SeedRange;
@@ -42,12 +43,12 @@ class ExhibitsIT {
                         exhibit.seed());
         var comparison = new KnownBugComparison(exhibit, runs.getFirst(), runs.getLast());
 
-        assertThat(exhibit.symptom().appearsIn(comparison.before()))
+        assertThat(exhibit.symptom().judge(comparison.before()))
                 .as(comparison.describeBefore())
-                .isTrue();
-        assertThat(exhibit.symptom().appearsIn(comparison.now()))
+                .isEqualTo(Judgement.HOLDS);
+        assertThat(exhibit.symptom().judge(comparison.now()))
                 .as(comparison.describeAfter())
-                .isFalse();
+                .isEqualTo(Judgement.FAILS);
         assertThat(comparison.now().verdicts())
                 .noneMatch(InvariantResult.Violated.class::isInstance);
         assertThat(comparison.describeBefore() + comparison.describeAfter())

@@ -58,7 +58,6 @@ class MemoryLimitTest {
         String field = "\"result\":{\"outcome\":\"" + outcome.label();
         assertThat(ScenarioFixture.answer(result)).contains(text, "MB of copy-on-write");
         assertThat(Verdict.of(result).exitCode()).isEqualTo(outcome.exitCode());
-        assertThat(Verdict.of(result).approves()).isEqualTo(outcome == Outcome.PASSED);
         assertThat(ScenarioFixture.metric(MetricId.OOM_KILLS, result) > 0).isEqualTo(isKilled);
         assertThat(ResultJson.of(result).toString()).contains(field, "copyOnWrite", "Assumed");
         assertThat(new RunData(result, "").json()).contains(field, text, "\"causes\"");

@@ -36,7 +36,8 @@ public final class Results {
         return answer.warnings();
     }
 
-    /// Returns the points of a sweep that have this value, with a verdict of their own.
+    /// Returns the points of a sweep that have this value, with a verdict of their own. It passes
+    /// only if each of them does.
     ///
     /// @throws IllegalArgumentException if there are none
     public Results at(String name, String value) {
@@ -51,7 +52,7 @@ public final class Results {
     /// Returns the values of a metric in all runs.
     ///
     /// @throws IllegalStateException if these are the results of several points, or some run has
-    ///   not measured it
+    ///   not measured it, or shows only a range that is wide or leaves a limit undecided
     public <T> Distribution<T> metric(Metric<T> metric) {
         return new Distribution<>(metric, answer);
     }

@@ -3,10 +3,13 @@ package hearsay.simulations.virtual;
 import hearsay.simulations.answer.LimitResult;
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.check.InvariantResult;
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Reading;
 import hearsay.simulations.console.ShellQuoting;
 import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.EventLogFormatter;
 import hearsay.simulations.hosting.Experiments;
+import hearsay.simulations.limit.Judgement;
 import hearsay.simulations.limit.LimitSyntax;
 import hearsay.simulations.page.ManyRunsData;
 import hearsay.simulations.page.PageData;
@@ -39,7 +42,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.DoubleStream;
 
 /// The results of an experiment, in the types that the test kit shares with the simulator.
 ///
@@ -157,8 +159,7 @@ record ExperimentAnswer(
                                     isCampaign()
                                             ? "This experiment has no sweep."
                                             : describePoints()));
-        return new ExperimentAnswer(
-                new Results(points, results.isChoice()), sweep, commands, rule, testCaveats);
+        return new ExperimentAnswer(Results.ofEach(points), sweep, commands, rule, testCaveats);
     }
 
     @Override
@@ -170,23 +171,34 @@ record ExperimentAnswer(
     @Override
     public double[] values(String metric) {
         var id = LimitSyntax.parseMetric(metric);
-        if (point().rows().stream().anyMatch(row -> row.hasMissedPeak(id)))
+        List<Reading> readings = point().readingsOf(id);
+        if (readings.isEmpty())
             throw new IllegalStateException(
-                    "A kill or the end of a run came before the peak of memory. Raise world.memory or lasts.\n"
-                            + text());
-        if (point().rows().stream().anyMatch(row -> row.isCutOffByFailures(id)))
-            throw new IllegalStateException(
-                    "Too many operations failed to measure %s, because their latency ends with their error or timeout. Ask for the availability or the outage.\n%s"
+                    "No run needed a failover, or had anything else to measure as %s.\n%s"
                             .formatted(metric, text()));
-        double[] values = point().neededValuesOf(id);
-        if (values.length == 0)
-            throw new IllegalStateException("No run needed a failover.\n" + text());
-        long missingCount = DoubleStream.of(values).filter(Double::isNaN).count();
+        long missingCount = readings.stream().filter(reading -> !reading.hasValue()).count();
         if (missingCount > 0)
             throw new IllegalStateException(
                     "%s of %s runs did not measure %s.\n%s"
-                            .formatted(missingCount, values.length, metric, text()));
-        return values;
+                            .formatted(missingCount, readings.size(), metric, text()));
+        for (Reading reading : readings)
+            if (!id.unit().isNarrow(reading) || leavesLimitUndecided(id, reading))
+                throw new IllegalStateException(
+                        "A run shows only that %s is %s: %s. Use a limit, which can judge a range.\n%s"
+                                .formatted(
+                                        metric,
+                                        id.unit().formatRange(reading),
+                                        reading.why(),
+                                        text()));
+        return readings.stream().mapToDouble(Reading::value).toArray();
+    }
+
+    private boolean leavesLimitUndecided(MetricId id, Reading reading) {
+        return !reading.isExact()
+                && point().scenario().criteria().limits().stream()
+                        .filter(limit -> limit.metric().equals(id))
+                        .anyMatch(limit ->
+                                limit.judge(point().readingsOf(id)) == Judgement.UNDECIDED);
     }
 
     @Override

@@ -303,7 +303,7 @@ class ExperimentContractIT {
 
         assertThat(results.metric(Metric.named("latency median")).worst()).isLessThan(10);
         assertThatThrownBy(() -> results.metric(Metric.LATENCY_P99))
-                .hasMessageContaining("Too many operations failed");
+                .hasMessageContaining("operations failed");
     }
 
     @Test

@@ -1,15 +1,16 @@
 package hearsay.simulations.claim.metric;
 
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.StandardMetrics;
 import hearsay.simulations.check.Unit;
 import hearsay.simulations.limit.Aggregate;
-import hearsay.simulations.scenario.LoadMetrics;
-import hearsay.simulations.statistics.Sample;
+import hearsay.simulations.limit.Bound;
+import hearsay.simulations.limit.Judgement;
+import hearsay.simulations.limit.Limit;
 import hearsay.simulations.text.Durations;
 import java.util.List;
 import java.util.Locale;
-import java.util.OptionalDouble;
 
 /// A metric, and how its values in several runs are combined, such as `most failover` for the
 /// longest failover.
@@ -17,27 +18,37 @@ import java.util.OptionalDouble;
 /// @param isTally whether the metric is 0 in a run that lacks it; see [RunMetrics]
 public record MetricQuery(Aggregate aggregate, MetricId id, boolean isTally) {
 
-    /// Returns the aggregate, or empty if too few runs have the metric.
-    public OptionalDouble evaluate(List<RunMetrics> runs) {
-        double[] values = values(runs);
-        if (values.length < aggregate.minRunCount()) return OptionalDouble.empty();
-        boolean countsMissing =
-                StandardMetrics.isTimeToRecovery(id) || LoadMetrics.TIMES.contains(id);
-        return OptionalDouble.of(
-                aggregate.of(
-                        countsMissing
-                                ? Sample.of(
-                                        runs, run -> run.find(id).orElse(Double.POSITIVE_INFINITY))
-                                : Sample.of(values)));
+    /// Returns the aggregate, which is unknown if too few runs have the metric.
+    public Reading evaluate(List<RunMetrics> runs) {
+        if (measuredCount(runs) < aggregate.minRunCount()) return Reading.unmeasured();
+        return aggregate.of(readings(runs).stream().filter(Reading::needed).toList());
     }
 
-    /// Returns one value for each run that has the metric.
-    public double[] values(List<RunMetrics> runs) {
-        return runs.stream()
-                .map(run -> run.find(id))
-                .filter(value -> isTally || value.isPresent())
-                .mapToDouble(value -> value.orElse(0))
-                .toArray();
+    /// Judges a bound as a limit with the same words does.
+    public Judgement judge(Bound bound, List<RunMetrics> runs) {
+        if (!evaluate(runs).hasValue()) return Judgement.UNDECIDED;
+        return new Limit(bound.metric(), aggregate, id, resolve(bound)).judge(readings(runs));
+    }
+
+    /// Reads a bound in the metric's unit. A claim's own metric may have its unit only in its name.
+    ///
+    /// @throws IllegalArgumentException if the bound has the wrong unit
+    public Bound resolve(Bound bound) {
+        return StandardMetrics.all().contains(id) ? bound.on(id) : bound;
+    }
+
+    /// Returns why the runs may leave a bound undecided.
+    public String describeDoubt(List<RunMetrics> runs) {
+        return aggregate.of(readings(runs)).why();
+    }
+
+    public long measuredCount(List<RunMetrics> runs) {
+        return readings(runs).stream().filter(Reading::hasValue).count();
+    }
+
+    private List<Reading> readings(List<RunMetrics> runs) {
+        Reading absent = isTally ? Reading.exact(0) : Reading.notNeeded();
+        return runs.stream().map(run -> run.find(id).orElse(absent)).toList();
     }
 
     /// Formats a number in the metric's unit, such as `4.2 s`.

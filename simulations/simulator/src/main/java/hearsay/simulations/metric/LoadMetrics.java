@@ -1,0 +1,64 @@
+package hearsay.simulations.metric;
+
+import hearsay.simulations.check.Metric;
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Reading;
+import hearsay.simulations.recovery.LoadReport;
+import hearsay.simulations.recovery.Recovery;
+import hearsay.simulations.recovery.RecoverySummary;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The metrics of a world with a capacity.
+public final class LoadMetrics {
+
+    private static final String BACKLOG_REMAINS = "the load ended before the backlog did";
+
+    private LoadMetrics() {}
+
+    public static List<Metric> of(LoadReport load) {
+        RecoverySummary summary = load.summary();
+        Reading recovery = timeOf(summary.worst());
+        List<Metric> metrics = new ArrayList<>(List.of(MetricId.RECOVERY_TIME.of(recovery)));
+        summary.reruns()
+                .ifPresent(reruns -> {
+                    metrics.add(MetricId.RECOVERY_AT_HALF.of(timeOf(reruns.atHalf())));
+                    metrics.add(MetricId.RECOVERY_AT_TWICE.of(timeOf(reruns.atTwice())));
+                });
+        metrics.add(MetricId.BACKLOG_DURATION.of(backlogDuration(summary)));
+        metrics.add(MetricId.SHARDS_DOWN.of(recovery.hasValue() ? shardsDown(summary) : recovery));
+        double peak = summary.backlog().peak();
+        metrics.add(
+                MetricId.PEAK_BACKLOG.of(
+                        summary.backlog().remains()
+                                ? Reading.atLeast(peak, BACKLOG_REMAINS)
+                                : Reading.exact(peak)));
+        long offered = load.shards().stream().mapToLong(shard -> shard.offered().total()).sum();
+        long served = load.shards().stream().mapToLong(shard -> shard.served().total()).sum();
+        long useful = load.shards().stream().mapToLong(shard -> shard.useful().total()).sum();
+        if (offered > 0 && served > 0)
+            metrics.add(MetricId.USEFUL_SHARE.of(Math.min(100, 100.0 * useful / served)));
+        return metrics;
+    }
+
+    private static Reading timeOf(Recovery recovery) {
+        return switch (recovery.state()) {
+            case KEEPS_UP, RECOVERS -> Reading.exact((double) recovery.millis());
+            case NOT_TESTED, CANNOT_TELL -> Reading.unknown("the service " + recovery.describe());
+            case STAYS_DOWN -> Reading.never(Double.NaN);
+        };
+    }
+
+    private static Reading backlogDuration(RecoverySummary summary) {
+        if (!summary.backlog().remains()) return Reading.exact((double) summary.backlog().millis());
+        return summary.worst().staysDown()
+                ? Reading.never(Double.NaN)
+                : Reading.unknown(BACKLOG_REMAINS);
+    }
+
+    private static Reading shardsDown(RecoverySummary summary) {
+        double down = summary.downCount();
+        double notServing = summary.shards().stream().filter(shard -> !shard.serves()).count();
+        return Reading.between(down, down, notServing, "other shards are not shown to recover");
+    }
+}
