@@ -85,17 +85,13 @@ public enum Unit {
         return this == SHARE && value <= 1 ? number.movePointRight(2).doubleValue() : value;
     }
 
-    /// Returns whether a range is no wider than the resolution of a measurement, so that its value
-    /// may stand for it.
-    public boolean isNarrow(Reading reading) {
-        if (reading.isExact()) return true;
-        double resolution =
-                switch (this) {
-                    case COUNT, PERCENT -> 0;
-                    case MILLIS -> Math.max(TIME_RESOLUTION_MILLIS, RESOLUTION * reading.low());
-                    case MEGABYTES, SHARE -> RESOLUTION * reading.low();
-                };
-        return reading.hasValue() && reading.high() - reading.low() <= resolution;
+    /// Returns the error that a measured value may have and still be reported as one number.
+    double resolutionAt(double value) {
+        return switch (this) {
+            case COUNT, PERCENT -> 0;
+            case MILLIS -> Math.max(TIME_RESOLUTION_MILLIS, RESOLUTION * value);
+            case MEGABYTES, SHARE -> RESOLUTION * value;
+        };
     }
 
     /// Formats a value with as many digits as a reader needs.

@@ -80,7 +80,7 @@ record PointEstimate(MetricId metric, VariantResults point, Optional<VariantResu
     private boolean isNarrow(VariantResults results) {
         List<Reading> readings = results.readingsOf(metric);
         var statistic = new Aggregate(Estimate.isMedian(metric) ? "median " : "mean ");
-        return readings.isEmpty() || metric.unit().isNarrow(statistic.of(readings));
+        return readings.isEmpty() || metric.isNarrow(statistic.of(readings));
     }
 
     private String describeInterval(Estimate estimate) {

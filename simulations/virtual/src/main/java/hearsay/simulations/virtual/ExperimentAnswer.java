@@ -182,7 +182,7 @@ record ExperimentAnswer(
                     "%s of %s runs did not measure %s.\n%s"
                             .formatted(missingCount, readings.size(), metric, text()));
         for (Reading reading : readings)
-            if (!id.unit().isNarrow(reading) || leavesLimitUndecided(id, reading))
+            if (!id.isNarrow(reading) || leavesLimitUndecided(id, reading))
                 throw new IllegalStateException(
                         "A run shows only that %s is %s: %s. Use a limit, which can judge a range.\n%s"
                                 .formatted(

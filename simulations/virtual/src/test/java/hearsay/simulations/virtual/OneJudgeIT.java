@@ -130,7 +130,7 @@ class OneJudgeIT {
 
     private static void assertJavaAgrees(Results java, MetricId id, Reading reading) {
         var metric = Metric.named(id.name());
-        if (id.unit().isNarrow(reading))
+        if (id.isNarrow(reading))
             assertThat(java.metric(metric).worst()).as(id.name()).isEqualTo(reading.value());
         else
             assertThatThrownBy(() -> java.metric(metric), id.name())
