@@ -318,7 +318,8 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
         Reading worst = Aggregate.MAXIMUM.of(readings);
         if (worst.value() == 0) return Optional.empty();
         Unit unit = metric.unit();
-        String amount = metric.isNarrow(worst) ? unit.format(worst.value()) : unit.formatRange(worst);
+        String amount =
+                metric.isNarrow(worst) ? unit.format(worst.value()) : unit.formatRange(worst);
         return Optional.of(
                 "no limit covers the %s; at worst: %s.".formatted(metric.name(), amount));
     }

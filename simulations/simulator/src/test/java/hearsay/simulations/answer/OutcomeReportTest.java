@@ -2,9 +2,7 @@ package hearsay.simulations.answer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.check.ClientCall;
 import hearsay.simulations.check.Evidence;
-import hearsay.simulations.check.History;
 import hearsay.simulations.check.Invariant;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;

@@ -196,6 +196,15 @@ class OneJudgeIT {
         assertThat(output.text()).contains(words);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"worst latency longest < 1s", "worst refused operations = 0"})
+    void fault_that_no_client_saw_leaves_their_metrics_undecided(String limit) throws IOException {
+        var output = CommandOutput.of(new SimCommand(), write(UNSEEN_FAULT), "--limit", limit);
+
+        assertThat(output.exitCode()).isEqualTo(2);
+        assertThat(output.text()).contains("the clients had stopped before a fault");
+    }
+
     @Test
     void sweep_does_not_pass_if_it_approves_no_setting() throws IOException {
         var output =
