@@ -71,7 +71,7 @@ final class LimitCheck {
     }
 
     private Outcome judge(int plannedCount) {
-        List<Run> measured = runs.stream().filter(run -> run.reading.hasValue()).toList();
+        List<Run> measured = runs.stream().filter(run -> run.reading.isMeasured()).toList();
         int unneededCount = all.size() - runs.size();
         int missingCount = plannedCount - unneededCount - measured.size();
         if (missingCount > 0) return judgeWithMissing(measured, missingCount, plannedCount);
@@ -120,7 +120,8 @@ final class LimitCheck {
                 "%s of %s runs did not measure it, or were inconclusive"
                         .formatted(missingCount, plannedCount));
         runs.stream()
-                .filter(run -> !run.reading.hasValue() && !run.reading.equals(Reading.unmeasured()))
+                .filter(run ->
+                        !run.reading.isMeasured() && !run.reading.equals(Reading.unmeasured()))
                 .findFirst()
                 .ifPresent(run -> details.add(explain(run)));
         int beyondCount = shareBeyond(measured).count();
@@ -259,7 +260,7 @@ final class LimitCheck {
                     .filter(run -> run.judgement == Judgement.FAILS)
                     .max(
                             Comparator.comparingDouble(
-                                    run -> Math.abs(run.reading.value() - limit.bound().limit())))
+                                    run -> Math.abs(run.reading.low() - limit.bound().limit())))
                     .ifPresent(run -> details.add("see seed " + run.row.seed()));
     }
 

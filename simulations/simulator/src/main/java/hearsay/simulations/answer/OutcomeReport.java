@@ -390,10 +390,7 @@ public final class OutcomeReport {
             addSentence(
                     "%s%s keys could not be read back, so their acknowledged writes may be lost."
                             .formatted(runs.size() > 1 ? "up to " : "", unreadKeys));
-        boolean mayHideLoss =
-                measuredRuns.stream()
-                        .anyMatch(run ->
-                                run.verdict().doubts().contains(RunDoubts.UNANSWERED_ATTEMPTS));
+        boolean mayHideLoss = measuredRuns.stream().anyMatch(RunSummary::mayHideLoss);
         if (mayHideLoss) addSentence(RunDoubts.UNANSWERED_ATTEMPTS.text());
         if (lossyRuns.isEmpty()) {
             if (unreadKeys == 0 && !mayHideLoss && memory().evictedOrLost() == 0)

@@ -95,6 +95,11 @@ public record RunSummary(
         return alarms.stream().findFirst();
     }
 
+    boolean mayHideLoss() {
+        return !evidence.contains(Evidence.WRITES)
+                || verdict.doubts().contains(RunDoubts.UNANSWERED_ATTEMPTS);
+    }
+
     public Readings readings(List<Metric> metrics) {
         return new Readings(metrics, evidence, verdict::breaches);
     }

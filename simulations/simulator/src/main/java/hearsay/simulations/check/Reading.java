@@ -69,6 +69,11 @@ public record Reading(double seen, double low, double high, String why, boolean 
         return !Double.isNaN(value());
     }
 
+    /// Returns whether the run has shown anything, if only for how long something was unfinished.
+    public boolean isMeasured() {
+        return needed && low > -INFINITY;
+    }
+
     public boolean isExact() {
         return needed && low == high;
     }

@@ -34,7 +34,11 @@ public record Aggregate(String prefix) {
     /// range are the statistics of the ends.
     public Reading of(List<Reading> readings) {
         double[] seen =
-                readings.stream().filter(Reading::hasValue).mapToDouble(Reading::value).toArray();
+                readings.stream()
+                        .filter(Reading::isMeasured)
+                        .mapToDouble(
+                                reading -> reading.hasValue() ? reading.value() : reading.low())
+                        .toArray();
         double low = of(Sample.of(readings, Reading::low));
         return Reading.between(
                 seen.length == 0 ? Double.NaN : of(Sample.of(seen)),

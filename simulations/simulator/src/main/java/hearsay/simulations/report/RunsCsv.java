@@ -78,7 +78,7 @@ public final class RunsCsv {
     }
 
     private static Stream<MetricId> idsWithValue(Readings run) {
-        return run.ids().stream().filter(id -> run.of(id).hasValue());
+        return run.ids().stream().filter(id -> run.of(id).isMeasured());
     }
 
     /// Lists the values that are not exact, as in `outage=200..inf|availability=0..99`.
@@ -86,7 +86,7 @@ public final class RunsCsv {
         var ranges = new StringJoiner("|");
         for (MetricId id : metrics) {
             Reading reading = run.of(id);
-            if (reading.hasValue() && !reading.isExact())
+            if (reading.isMeasured() && !reading.isExact())
                 ranges.add(id.name() + "=" + format(reading.low()) + ".." + format(reading.high()));
         }
         return ranges.toString();

@@ -1,9 +1,5 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.check.Metric;
-import hearsay.simulations.check.MetricId;
-import hearsay.simulations.check.InvariantResult;
-import hearsay.simulations.check.Invariants;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.fault.Quantities;

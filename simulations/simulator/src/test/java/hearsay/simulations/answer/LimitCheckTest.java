@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.check.Evidence;
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Readings;
 import hearsay.simulations.check.StandardMetrics;
 import hearsay.simulations.limit.Criteria;
@@ -172,5 +173,18 @@ class LimitCheckTest {
                 .isEqualTo(Outcome.VIOLATED);
         assertThat(check("worst outage < 10", Criteria.NONE, 9, Double.NaN).outcome())
                 .isEqualTo(Outcome.UNDECIDED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5s, VIOLATED", "20s, UNDECIDED"})
+    void unfinished_work_exceeds_a_bound_that_it_has_outlasted(String bound, Outcome outcome) {
+        Limit limit = Limit.parse("median longest full sync < " + bound);
+        var unfinished = Reading.between(Double.NaN, 9000, Double.POSITIVE_INFINITY, "unfinished");
+        var readings =
+                new Readings(List.of(limit.metric().of(unfinished)), List.of(Evidence.values()));
+        var row = new RunRow(1, Outcome.PASSED, readings, Optional.empty(), Optional.empty());
+
+        assertThat(LimitCheck.of(limit, Criteria.NONE, List.of(row), 1, List.of()).outcome())
+                .isEqualTo(outcome);
     }
 }

@@ -176,7 +176,7 @@ record ExperimentAnswer(
             throw new IllegalStateException(
                     "No run needed a failover, or had anything else to measure as %s.\n%s"
                             .formatted(metric, text()));
-        long missingCount = readings.stream().filter(reading -> !reading.hasValue()).count();
+        long missingCount = readings.stream().filter(reading -> !reading.isMeasured()).count();
         if (missingCount > 0)
             throw new IllegalStateException(
                     "%s of %s runs did not measure %s.\n%s"

@@ -119,8 +119,8 @@ class OneJudgeIT {
             boolean holds = id.isLowWorse() ? reading.low() > limit : reading.high() < limit;
             boolean fails = id.isLowWorse() ? reading.high() <= limit : reading.low() >= limit;
             Judgement judgement = Judgement.UNDECIDED;
-            if (reading.hasValue() && holds) judgement = Judgement.HOLDS;
-            if (reading.hasValue() && fails) judgement = Judgement.FAILS;
+            if (reading.isMeasured() && holds) judgement = Judgement.HOLDS;
+            if (reading.isMeasured() && fails) judgement = Judgement.FAILS;
             String words =
                     id.isLowWorse() ? "least " + id.name() + " > " : "most " + id.name() + " < ";
             bounds.put(words + limit + id.unit().symbol(), judgement);

@@ -43,7 +43,7 @@ public record MetricQuery(Aggregate aggregate, MetricId id, boolean isTally) {
     }
 
     public long measuredCount(List<RunMetrics> runs) {
-        return readings(runs).stream().filter(Reading::hasValue).count();
+        return readings(runs).stream().filter(Reading::isMeasured).count();
     }
 
     private List<Reading> readings(List<RunMetrics> runs) {
