@@ -107,12 +107,8 @@ final class NodeStatuses {
         return entry.serverEvent() == ServerEvent.FULL_SYNC_LOADED;
     }
 
-    static boolean isEndOfPartialSync(EventLogEntry entry) {
-        return entry.serverEvent() == ServerEvent.PARTIAL_SYNC_ACCEPTED;
-    }
-
     static boolean isEndOfSync(EventLogEntry entry) {
-        return isEndOfFullSync(entry) || isEndOfPartialSync(entry);
+        return isEndOfFullSync(entry) || entry.serverEvent() == ServerEvent.PARTIAL_SYNC_ACCEPTED;
     }
 
     /// Returns the host and port of the master that the entry reports a connection to.

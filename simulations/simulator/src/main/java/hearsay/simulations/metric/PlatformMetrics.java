@@ -1,5 +1,6 @@
 package hearsay.simulations.metric;
 
+import hearsay.simulations.shard.ServiceHistory;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Reading;
@@ -29,8 +30,7 @@ public final class PlatformMetrics {
 
     private PlatformMetrics() {}
 
-    /// @param healedNanos when the scenario ended, and its faults were healed
-    public static List<Metric> of(World world, long healedNanos) {
+    public static List<Metric> of(World world, ServiceHistory service) {
         var platform = world.plan().platform();
         if (!platform.hasDataOrKubernetes()) return List.of();
         var metrics = new PlatformMetrics();
@@ -46,8 +46,8 @@ public final class PlatformMetrics {
                             MetricId.MOST_PODS_UNAVAILABLE)) metrics.values.put(id, 0.0);
         var entries = world.eventLog().entries();
         entries.forEach(metrics::onEntry);
-        var end = RunEnd.of(entries, healedNanos, world.nanos());
-        var syncs = new SyncMetrics(world, end);
+        var end = RunEnd.of(entries, service.shards().endNanos(), world.nanos());
+        var syncs = new SyncMetrics(world, service.replicas(), end);
         List<Metric> all = new ArrayList<>(syncs.counts());
         metrics.values.forEach((id, value) -> all.add(id.of(value)));
         all.addAll(syncs.durations());

@@ -21,10 +21,10 @@ final class SyncMetrics {
     private final RunEnd end;
     private final List<ReplicaTimeline> nodes;
 
-    SyncMetrics(World world, RunEnd end) {
+    SyncMetrics(World world, ReplicaHistory replicas, RunEnd end) {
         this.world = world;
         this.end = end;
-        nodes = ReplicaHistory.of(world.eventLog().entries()).nodes();
+        nodes = replicas.nodes();
     }
 
     List<Metric> counts() {

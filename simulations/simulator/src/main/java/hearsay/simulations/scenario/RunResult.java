@@ -96,7 +96,7 @@ public record RunResult(
         var service = ServiceHistory.of(entries, history, scenario.world(), nemesis, world.hosts());
         List<Metric> metrics = new ArrayList<>(FailoverMetrics.of(service, history, entries));
         metrics.addAll(ClientMetrics.of(service, history, scenario.world()));
-        metrics.addAll(PlatformMetrics.of(world, nemesis.endNanos()));
+        metrics.addAll(PlatformMetrics.of(world, service));
         MemoryReport memory = world.memoryReport();
         metrics.addAll(MemoryMetrics.of(memory, metrics));
         load.map(LoadMetrics::of).ifPresent(metrics::addAll);
@@ -175,9 +175,7 @@ public record RunResult(
         return Long.rotateLeft(hash, 21) ^ world.network().fingerprint();
     }
 
-    public ReplicaHistory replicas() {
-        return ReplicaHistory.of(eventLog.entries());
-    }
+    
 
     /// Returns the texts of the doubts.
     public List<String> caveats() {

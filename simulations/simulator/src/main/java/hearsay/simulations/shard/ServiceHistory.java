@@ -1,5 +1,6 @@
 package hearsay.simulations.shard;
 
+import hearsay.simulations.replica.ReplicaHistory;
 import hearsay.gossip.routing.HashSlot;
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.Request;
@@ -39,14 +40,16 @@ public final class ServiceHistory {
     }
 
     private final ShardHistory shards;
+    private final ReplicaHistory replicas;
     private final boolean limitsThroughput;
     private final List<RangeHistory> ranges = new ArrayList<>();
     private final Map<String, Integer> rangeIndices = new HashMap<>(); // never iterated
     private final List<Request> requests;
     private final Fate[] fates;
 
-    private ServiceHistory(ShardHistory shards, RequestLog log, NodeObstacles obstacles) {
+    private ServiceHistory(ShardHistory shards, ReplicaHistory replicas, RequestLog log, NodeObstacles obstacles) {
         this.shards = shards;
+this.replicas = replicas;
         limitsThroughput = obstacles.limitsThroughput();
         var due = IntStream.builder();
         var writesByRange = new Groups(log);
@@ -79,7 +82,7 @@ public final class ServiceHistory {
             List<Host> hosts) {
         var obstacles = new NodeObstacles(world, faults, hosts);
         return new ServiceHistory(
-                ShardTracker.of(entries, world, obstacles, faults), history.requests(), obstacles);
+                ShardTracker.of(entries, world, obstacles, faults), ReplicaHistory.of(entries), history.requests(), obstacles);
     }
 
     /// Returns only the masters' part of a world's history so far.
@@ -92,7 +95,9 @@ public final class ServiceHistory {
         return shards;
     }
 
-    /// Returns the ranges of slots in order; none if the run had no requests.
+    public ReplicaHistory replicas() { return replicas; }
+
+/// Returns the ranges of slots in order; none if the run had no requests.
     public List<RangeHistory> ranges() {
         return requests.isEmpty() ? List.of() : Collections.unmodifiableList(ranges);
     }
