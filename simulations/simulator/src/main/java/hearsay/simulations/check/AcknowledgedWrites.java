@@ -1,5 +1,6 @@
 package hearsay.simulations.check;
 
+import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.check.Incidents.Incident;
 import hearsay.simulations.eventlog.EventLogEntry;
 import java.util.HashSet;
@@ -124,8 +125,7 @@ final class AcknowledgedWrites extends InvariantCheck {
         for (var write : accounting.coveredWrites()) {
             var fate = hiddenLosses.fateOf(write);
             if (fate == HiddenLosses.Fate.SURVIVED) continue;
-            if (fate == HiddenLosses.Fate.LOST
-                    && findMasterLoss(write, history, incidents) != null) {
+            if (fate == HiddenLosses.Fate.LOST && !history.operatorWrites().mayHaveRemoved(write) && findMasterLoss(write, history, incidents) != null) {
                 losses.addLost(accounting.isConfirmed(write));
                 explainLoss(write, losses, history, incidents);
             } else if (fate == HiddenLosses.Fate.LOST || isAtRisk(write, history, incidents)) {
@@ -142,17 +142,19 @@ final class AcknowledgedWrites extends InvariantCheck {
             return true;
         return findMasterLoss(write, history, incidents) != null
                 && !custody.wasPassedOn(write, history, incidents)
-                && !wasSyncedAtOnce(write, history, incidents);
+                && !wasSynced(write, history, incidents);
     }
 
-    private boolean wasSyncedAtOnce(Operation write, History history, Incidents incidents) {
-        var durability = context.durabilityOf(write.node());
-        return durability.maxLossWindowNanos(0) == 0
-                && !durability.pauses()
-                && incidents.crashBeforeReload(write, durability, history) != null;
-    }
+    /// Returns whether a write was in the AOF that its master has loaded. A shutdown syncs that file.
+private boolean wasSynced(Operation write, History history, Incidents incidents) {
+var node = context.nodes().stream().filter(each -> each.name().equals(write.node())).findFirst().orElse(null);
+if (node == null || node.durability().pauses()) return false;
+long windowNanos = node.durability().maxLossWindowNanos(node.longestSyncNanos());
+var exit = windowNanos == Long.MAX_VALUE ? null : incidents.crashBeforeReload(write, node.durability(), history);
+return exit != null && (exit.type().equals(WorldEvent.EXITED) || Math.max(0, exit.nanos() - write.completedNanos()) >= windowNanos);
+}
 
-    /// In an overload, any unanswered attempt may be executed late. Otherwise an increment can hide
+/// In an overload, any unanswered attempt may be executed late. Otherwise an increment can hide
     /// a loss only if it was sent when the new master had taken over.
     private boolean attemptsMayHideLoss(
             List<Operation> operations, History history, Incidents incidents) {
@@ -164,16 +166,19 @@ final class AcknowledgedWrites extends InvariantCheck {
                         operations,
                         (write, next) ->
                                 mayBeLostBefore(write, next, history, incidents)
-                                        && followsUnanswered(next, operations));
+                                        && mayBeRefilled(write, next, operations));
     }
 
-    private boolean followsUnanswered(Operation reply, List<Operation> operations) {
+    /// Once a counter has fallen back, each later unanswered increment can pass for a lost one.
+private boolean mayBeRefilled(Operation write, Operation reply, List<Operation> operations) {
+boolean hasFallenBack = WriteAccounting.sum(reply) <= WriteAccounting.sum(write);
+long untilNanos = hasFallenBack ? Operation.NEVER : reply.completedNanos();
         long termNanos = hiddenLosses.lastChangeNanos(reply.node(), reply.completedNanos());
         return operations.stream()
                 .filter(each -> each.call().writes() && UnansweredAttempts.isUnanswered(each))
                 .anyMatch(each ->
                         each.invokedNanos() >= termNanos
-                                && each.invokedNanos() <= reply.completedNanos());
+                                && each.invokedNanos() <= untilNanos);
     }
 
     private boolean mayBeLostBefore(

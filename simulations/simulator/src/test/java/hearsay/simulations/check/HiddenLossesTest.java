@@ -79,8 +79,13 @@ class HiddenLossesTest {
         assertThat(WriteAccounting.of(run.history).isConfirmed(run.history.get(0))).isFalse();
     }
 
-    @Test
-    void a_flush_loses_nothing() {
+    @Test void unanswered_increments_may_hide_how_far_a_counter_fell_back() {
+run.request(1, "b", ClientCall.INCR, 1, Ok.number(1)).request(1, "b", ClientCall.INCR, 1, Ok.number(2)); restart();
+run.request(1, "b", ClientCall.INCR, 1, Ok.number(1)).request(1, "b", ClientCall.INCR, 1, OperationOutcome.PENDING);
+assertLost(2, "7000", 1, 2);
+}
+
+@Test void a_flush_loses_nothing() {
         run.request(1, "b", ClientCall.SADD, 1, Ok.number(1))
                 .logCommand("7000", "flushall async")
                 .readBack("b", ClientCall.SMEMBERS, Ok.numbers())
