@@ -27,7 +27,7 @@ final class AcknowledgedWrites extends InvariantCheck {
     private final MigratedWrites migratedWrites;
     private final AffectedShards affectedShards;
     private final WriteCustody custody;
-    private final HiddenLosses hiddenLosses = new HiddenLosses();
+    private final HiddenLosses hiddenLosses;
     private final InvariantContext context;
 
     /// Counters that have lost an increment however their replies are read.
@@ -41,6 +41,7 @@ final class AcknowledgedWrites extends InvariantCheck {
     AcknowledgedWrites(InvariantContext context) {
         super(INVARIANT, EventKind.EVENT_LOG, EventKind.TIME);
         this.context = context;
+hiddenLosses = new HiddenLosses(context);
         migratedWrites = new MigratedWrites(context);
         affectedShards = new AffectedShards(context.nodes());
         custody = new WriteCustody(context, affectedShards);
@@ -125,7 +126,7 @@ final class AcknowledgedWrites extends InvariantCheck {
         for (var write : accounting.coveredWrites()) {
             var fate = hiddenLosses.fateOf(write);
             if (fate == HiddenLosses.Fate.SURVIVED) continue;
-            if (fate == HiddenLosses.Fate.LOST && !history.operatorWrites().mayHaveRemoved(write) && findMasterLoss(write, history, incidents) != null) {
+            if (fate == HiddenLosses.Fate.LOST && !history.operatorWrites().mayHaveRemoved(write) && !history.evictions().hasUntracedSince(write.key(), write.invokedNanos()) && findMasterLoss(write, history, incidents) != null) {
                 losses.addLost(accounting.isConfirmed(write));
                 explainLoss(write, losses, history, incidents);
             } else if (fate == HiddenLosses.Fate.LOST || isAtRisk(write, history, incidents)) {

@@ -1,5 +1,7 @@
 package hearsay.simulations.check;
 
+import hearsay.simulations.serverlog.ServerEvent;
+import hearsay.simulations.status.Durability.PersistenceMode;
 import hearsay.simulations.check.RedisReply.Number;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.WorldEvent;
@@ -38,13 +40,22 @@ final class HiddenLosses {
     private final Map<String, TreeMap<Long, Operation>> survivors =
             new HashMap<>(); // never iterated
 
-    void onLogEntry(EventLogEntry entry) {
+    /// The last exit of each node that has got no data from a file or a master since.
+private final Map<String, Long> emptiedNanos = new HashMap<>(); // never iterated
+
+private final InvariantContext context;
+
+HiddenLosses(InvariantContext context) { this.context = context; }
+
+void onLogEntry(EventLogEntry entry) {
         var incident = new Incidents.Incident(entry.nanos(), entry.type(), entry.source());
         if (incident.isRoleChangeOrCrash()
                 || entry.is(WorldEvent.BECOMES_MASTER)
                 || entry.is(WorldEvent.BECOMES_REPLICA))
             changesOf(entry.source()).add(entry.nanos());
-    }
+if (incident.isTermination() && context.durabilityOf(entry.source()).mode() == PersistenceMode.NOT) emptiedNanos.put(entry.source(), entry.nanos());
+else if (emptiedNanos.containsKey(entry.source()) && (entry.is(WorldEvent.BECOMES_REPLICA) || entry.serverEvent() == ServerEvent.DATA_LOADED)) emptiedNanos.remove(entry.source());
+}
 
     /// Collects the evidence for [#fateOf].
     void examine(History history, Incidents incidents) {
@@ -92,7 +103,8 @@ final class HiddenLosses {
         if (term == null) return Fate.UNKNOWN;
         if (write.invokedNanos() > term.sinceNanos)
             return write.node().equals(term.master) ? Fate.SURVIVED : Fate.LOST;
-        boolean isReadLater =
+        if (write.completedNanos() < emptiedNanos.getOrDefault(term.master, Long.MIN_VALUE)) return Fate.LOST;
+boolean isReadLater =
                 term.firstRead
                         .filter(read -> read.invokedNanos() >= write.completedNanos())
                         .isPresent();

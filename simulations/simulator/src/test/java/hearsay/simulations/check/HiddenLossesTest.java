@@ -17,7 +17,7 @@ class HiddenLossesTest {
     }
 
     private void restart() {
-        run.logWorldEvent("7000", WorldEvent.CRASH).advance(1);
+        run.logWorldEvent("7000", WorldEvent.CRASH).logLine("7000", "DB loaded from disk: 0.001 seconds").advance(1);
     }
 
     private void assertLost(long finalValue, String master, int low, int high) {
@@ -51,8 +51,12 @@ class HiddenLossesTest {
         assertLost(4, "7000", 1, 1);
     }
 
-    @Test
-    void a_write_to_a_replaced_master_is_lost() {
+    @Test void a_master_that_restarts_empty_has_lost_all_earlier_writes() {
+set(1, "7000"); run.logWorldEvent("7000", WorldEvent.CRASH).advance(1); set(2, "7000");
+assertLost(2, "7000", 1, 1);
+}
+
+@Test void a_write_to_a_replaced_master_is_lost() {
         run.logEvent(run.node(7003), new ClusterLogEvent.ElectionWon()).advance(1);
         set(1, "7000");
         restart();
