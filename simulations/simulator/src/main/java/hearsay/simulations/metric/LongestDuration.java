@@ -32,7 +32,10 @@ final class LongestDuration {
         unfinishedNanos = Math.max(unfinishedNanos, untilNanos - fromNanos);
     }
 
-    /// Adds an attempt that was given up, and was then repeated or no longer needed.
+    /// Adds a task that remains to be done.
+void addOutstanding() { addUnfinished(0, 0); }
+
+/// Adds an attempt that was given up, and was then repeated.
     void addAborted(long fromNanos, long untilNanos) {
         abortedNanos = Math.max(abortedNanos, untilNanos - fromNanos);
     }

@@ -41,9 +41,9 @@ final class SyncMetrics {
         var syncs = new LongestDuration("a full sync", end);
         var loads = new LongestDuration("a load", end);
         for (var node : nodes) {
-            add(syncsOf(node), node, syncs);
-            add(node.loads(), node, loads);
-            if (endsInLoop(node)) syncs.addUnfinished(end.nanos(), end.nanos());
+            add(syncsOf(node), syncs);
+            add(node.loads(), loads);
+            if (endsInLoop(node) || node.state() == ReplicaTimeline.State.SYNCING) syncs.addOutstanding();
         }
         List<Metric> metrics = new ArrayList<>();
         syncs.reading().map(MetricId.LONGEST_FULL_SYNC::of).ifPresent(metrics::add);
@@ -62,14 +62,11 @@ final class SyncMetrics {
                 .toList();
     }
 
-    private void add(List<DataTransfer> transfers, ReplicaTimeline node, LongestDuration longest) {
+    private void add(List<DataTransfer> transfers, LongestDuration longest) {
         for (var transfer : transfers) {
             long untilNanos = Math.min(transfer.endNanos(), end.nanos());
-            boolean isOutstanding =
-                    transfer.equals(transfers.getLast())
-                            && node.state() != ReplicaTimeline.State.IN_SYNC;
             if (transfer.isFinished()) longest.addFinished(transfer.startNanos(), untilNanos);
-            else if (isOutstanding) longest.addUnfinished(transfer.startNanos(), untilNanos);
+            else if (transfer.equals(transfers.getLast())) longest.addUnfinished(transfer.startNanos(), untilNanos);
             else longest.addAborted(transfer.startNanos(), untilNanos);
         }
     }
