@@ -1,8 +1,8 @@
 package hearsay.simulations.check;
 
-import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.check.Incidents.Incident;
 import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.eventlog.WorldEvent;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -41,7 +41,7 @@ final class AcknowledgedWrites extends InvariantCheck {
     AcknowledgedWrites(InvariantContext context) {
         super(INVARIANT, EventKind.EVENT_LOG, EventKind.TIME);
         this.context = context;
-hiddenLosses = new HiddenLosses(context);
+        hiddenLosses = new HiddenLosses(context);
         migratedWrites = new MigratedWrites(context);
         affectedShards = new AffectedShards(context.nodes());
         custody = new WriteCustody(context, affectedShards);
@@ -126,7 +126,10 @@ hiddenLosses = new HiddenLosses(context);
         for (var write : accounting.coveredWrites()) {
             var fate = hiddenLosses.fateOf(write);
             if (fate == HiddenLosses.Fate.SURVIVED) continue;
-            if (fate == HiddenLosses.Fate.LOST && !history.operatorWrites().mayHaveRemoved(write) && !history.evictions().hasUntracedSince(write.key(), write.invokedNanos()) && findMasterLoss(write, history, incidents) != null) {
+            if (fate == HiddenLosses.Fate.LOST
+                    && !history.operatorWrites().mayHaveRemoved(write)
+                    && !history.evictions().hasUntracedSince(write.key(), write.invokedNanos())
+                    && findMasterLoss(write, history, incidents) != null) {
                 losses.addLost(accounting.isConfirmed(write));
                 explainLoss(write, losses, history, incidents);
             } else if (fate == HiddenLosses.Fate.LOST || isAtRisk(write, history, incidents)) {
@@ -146,16 +149,26 @@ hiddenLosses = new HiddenLosses(context);
                 && !wasSynced(write, history, incidents);
     }
 
-    /// Returns whether a write was in the AOF that its master has loaded. A shutdown syncs that file.
-private boolean wasSynced(Operation write, History history, Incidents incidents) {
-var node = context.nodes().stream().filter(each -> each.name().equals(write.node())).findFirst().orElse(null);
-if (node == null || node.durability().pauses()) return false;
-long windowNanos = node.durability().maxLossWindowNanos(node.longestSyncNanos());
-var exit = windowNanos == Long.MAX_VALUE ? null : incidents.crashBeforeReload(write, node.durability(), history);
-return exit != null && (exit.type().equals(WorldEvent.EXITED) || Math.max(0, exit.nanos() - write.completedNanos()) >= windowNanos);
-}
+    /// Returns whether a write was in the AOF that its master has loaded. A shutdown syncs that
+    /// file.
+    private boolean wasSynced(Operation write, History history, Incidents incidents) {
+        var node =
+                context.nodes().stream()
+                        .filter(each -> each.name().equals(write.node()))
+                        .findFirst()
+                        .orElse(null);
+        if (node == null || node.durability().pauses()) return false;
+        long windowNanos = node.durability().maxLossWindowNanos(node.longestSyncNanos());
+        var exit =
+                windowNanos == Long.MAX_VALUE
+                        ? null
+                        : incidents.crashBeforeReload(write, node.durability(), history);
+        return exit != null
+                && (exit.type().equals(WorldEvent.EXITED)
+                        || Math.max(0, exit.nanos() - write.completedNanos()) >= windowNanos);
+    }
 
-/// In an overload, any unanswered attempt may be executed late. Otherwise an increment can hide
+    /// In an overload, any unanswered attempt may be executed late. Otherwise an increment can hide
     /// a loss only if it was sent when the new master had taken over.
     private boolean attemptsMayHideLoss(
             List<Operation> operations, History history, Incidents incidents) {
@@ -171,15 +184,14 @@ return exit != null && (exit.type().equals(WorldEvent.EXITED) || Math.max(0, exi
     }
 
     /// Once a counter has fallen back, each later unanswered increment can pass for a lost one.
-private boolean mayBeRefilled(Operation write, Operation reply, List<Operation> operations) {
-boolean hasFallenBack = WriteAccounting.sum(reply) <= WriteAccounting.sum(write);
-long untilNanos = hasFallenBack ? Operation.NEVER : reply.completedNanos();
+    private boolean mayBeRefilled(Operation write, Operation reply, List<Operation> operations) {
+        boolean hasFallenBack = WriteAccounting.sum(reply) <= WriteAccounting.sum(write);
+        long untilNanos = hasFallenBack ? Operation.NEVER : reply.completedNanos();
         long termNanos = hiddenLosses.lastChangeNanos(reply.node(), reply.completedNanos());
         return operations.stream()
                 .filter(each -> each.call().writes() && UnansweredAttempts.isUnanswered(each))
                 .anyMatch(each ->
-                        each.invokedNanos() >= termNanos
-                                && each.invokedNanos() <= untilNanos);
+                        each.invokedNanos() >= termNanos && each.invokedNanos() <= untilNanos);
     }
 
     private boolean mayBeLostBefore(

@@ -1,10 +1,10 @@
 package hearsay.simulations.check;
 
-import hearsay.simulations.serverlog.ServerEvent;
-import hearsay.simulations.status.Durability.PersistenceMode;
 import hearsay.simulations.check.RedisReply.Number;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.serverlog.ServerEvent;
+import hearsay.simulations.status.Durability.PersistenceMode;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -41,21 +41,28 @@ final class HiddenLosses {
             new HashMap<>(); // never iterated
 
     /// The last exit of each node that has got no data from a file or a master since.
-private final Map<String, Long> emptiedNanos = new HashMap<>(); // never iterated
+    private final Map<String, Long> emptiedNanos = new HashMap<>(); // never iterated
 
-private final InvariantContext context;
+    private final InvariantContext context;
 
-HiddenLosses(InvariantContext context) { this.context = context; }
+    HiddenLosses(InvariantContext context) {
+        this.context = context;
+    }
 
-void onLogEntry(EventLogEntry entry) {
+    void onLogEntry(EventLogEntry entry) {
         var incident = new Incidents.Incident(entry.nanos(), entry.type(), entry.source());
         if (incident.isRoleChangeOrCrash()
                 || entry.is(WorldEvent.BECOMES_MASTER)
                 || entry.is(WorldEvent.BECOMES_REPLICA))
             changesOf(entry.source()).add(entry.nanos());
-if (incident.isTermination() && context.durabilityOf(entry.source()).mode() == PersistenceMode.NOT) emptiedNanos.put(entry.source(), entry.nanos());
-else if (emptiedNanos.containsKey(entry.source()) && (entry.is(WorldEvent.BECOMES_REPLICA) || entry.serverEvent() == ServerEvent.DATA_LOADED)) emptiedNanos.remove(entry.source());
-}
+        if (incident.isTermination()
+                && context.durabilityOf(entry.source()).mode() == PersistenceMode.NOT)
+            emptiedNanos.put(entry.source(), entry.nanos());
+        else if (emptiedNanos.containsKey(entry.source())
+                && (entry.is(WorldEvent.BECOMES_REPLICA)
+                        || entry.serverEvent() == ServerEvent.DATA_LOADED))
+            emptiedNanos.remove(entry.source());
+    }
 
     /// Collects the evidence for [#fateOf].
     void examine(History history, Incidents incidents) {
@@ -103,8 +110,9 @@ else if (emptiedNanos.containsKey(entry.source()) && (entry.is(WorldEvent.BECOME
         if (term == null) return Fate.UNKNOWN;
         if (write.invokedNanos() > term.sinceNanos)
             return write.node().equals(term.master) ? Fate.SURVIVED : Fate.LOST;
-        if (write.completedNanos() < emptiedNanos.getOrDefault(term.master, Long.MIN_VALUE)) return Fate.LOST;
-boolean isReadLater =
+        if (write.completedNanos() < emptiedNanos.getOrDefault(term.master, Long.MIN_VALUE))
+            return Fate.LOST;
+        boolean isReadLater =
                 term.firstRead
                         .filter(read -> read.invokedNanos() >= write.completedNanos())
                         .isPresent();

@@ -33,9 +33,11 @@ final class LongestDuration {
     }
 
     /// Adds a task that remains to be done.
-void addOutstanding() { addUnfinished(0, 0); }
+    void addOutstanding() {
+        addUnfinished(0, 0);
+    }
 
-/// Adds an attempt that was given up, and was then repeated.
+    /// Adds an attempt that was given up, and was then repeated.
     void addAborted(long fromNanos, long untilNanos) {
         abortedNanos = Math.max(abortedNanos, untilNanos - fromNanos);
     }

@@ -1,6 +1,5 @@
 package hearsay.simulations.metric;
 
-import hearsay.simulations.shard.ServiceHistory;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Reading;
@@ -8,6 +7,7 @@ import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.eventlog.PlatformEvents.Cause;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.shard.ServiceHistory;
 import hearsay.simulations.world.Host;
 import hearsay.simulations.world.World;
 import java.util.ArrayList;

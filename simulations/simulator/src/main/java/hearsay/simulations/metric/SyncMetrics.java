@@ -43,7 +43,8 @@ final class SyncMetrics {
         for (var node : nodes) {
             add(syncsOf(node), syncs);
             add(node.loads(), loads);
-            if (endsInLoop(node) || node.state() == ReplicaTimeline.State.SYNCING) syncs.addOutstanding();
+            if (endsInLoop(node) || node.state() == ReplicaTimeline.State.SYNCING)
+                syncs.addOutstanding();
         }
         List<Metric> metrics = new ArrayList<>();
         syncs.reading().map(MetricId.LONGEST_FULL_SYNC::of).ifPresent(metrics::add);
@@ -66,7 +67,8 @@ final class SyncMetrics {
         for (var transfer : transfers) {
             long untilNanos = Math.min(transfer.endNanos(), end.nanos());
             if (transfer.isFinished()) longest.addFinished(transfer.startNanos(), untilNanos);
-            else if (transfer.equals(transfers.getLast())) longest.addUnfinished(transfer.startNanos(), untilNanos);
+            else if (transfer.equals(transfers.getLast()))
+                longest.addUnfinished(transfer.startNanos(), untilNanos);
             else longest.addAborted(transfer.startNanos(), untilNanos);
         }
     }

@@ -19,7 +19,6 @@ import hearsay.simulations.metric.MemoryMetrics;
 import hearsay.simulations.metric.PlatformMetrics;
 import hearsay.simulations.nemesis.FaultScheduler;
 import hearsay.simulations.recovery.LoadReport;
-import hearsay.simulations.replica.ReplicaHistory;
 import hearsay.simulations.shard.LossCause;
 import hearsay.simulations.shard.ServiceHistory;
 import hearsay.simulations.shard.ShardHistory;
@@ -174,8 +173,6 @@ public record RunResult(
         hash = Long.rotateLeft(hash, 21) ^ history.hash();
         return Long.rotateLeft(hash, 21) ^ world.network().fingerprint();
     }
-
-    
 
     /// Returns the texts of the doubts.
     public List<String> caveats() {

@@ -1,6 +1,5 @@
 package hearsay.simulations.shard;
 
-import hearsay.simulations.replica.ReplicaHistory;
 import hearsay.gossip.routing.HashSlot;
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.Request;
@@ -8,6 +7,7 @@ import hearsay.simulations.check.RequestLog;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.nemesis.FaultScheduler;
+import hearsay.simulations.replica.ReplicaHistory;
 import hearsay.simulations.world.Host;
 import hearsay.simulations.world.World;
 import hearsay.simulations.world.WorldPlan;
@@ -47,9 +47,10 @@ public final class ServiceHistory {
     private final List<Request> requests;
     private final Fate[] fates;
 
-    private ServiceHistory(ShardHistory shards, ReplicaHistory replicas, RequestLog log, NodeObstacles obstacles) {
+    private ServiceHistory(
+            ShardHistory shards, ReplicaHistory replicas, RequestLog log, NodeObstacles obstacles) {
         this.shards = shards;
-this.replicas = replicas;
+        this.replicas = replicas;
         limitsThroughput = obstacles.limitsThroughput();
         var due = IntStream.builder();
         var writesByRange = new Groups(log);
@@ -82,7 +83,10 @@ this.replicas = replicas;
             List<Host> hosts) {
         var obstacles = new NodeObstacles(world, faults, hosts);
         return new ServiceHistory(
-                ShardTracker.of(entries, world, obstacles, faults), ReplicaHistory.of(entries), history.requests(), obstacles);
+                ShardTracker.of(entries, world, obstacles, faults),
+                ReplicaHistory.of(entries),
+                history.requests(),
+                obstacles);
     }
 
     /// Returns only the masters' part of a world's history so far.
@@ -95,9 +99,11 @@ this.replicas = replicas;
         return shards;
     }
 
-    public ReplicaHistory replicas() { return replicas; }
+    public ReplicaHistory replicas() {
+        return replicas;
+    }
 
-/// Returns the ranges of slots in order; none if the run had no requests.
+    /// Returns the ranges of slots in order; none if the run had no requests.
     public List<RangeHistory> ranges() {
         return requests.isEmpty() ? List.of() : Collections.unmodifiableList(ranges);
     }

@@ -17,7 +17,9 @@ class HiddenLossesTest {
     }
 
     private void restart() {
-        run.logWorldEvent("7000", WorldEvent.CRASH).logLine("7000", "DB loaded from disk: 0.001 seconds").advance(1);
+        run.logWorldEvent("7000", WorldEvent.CRASH)
+                .logLine("7000", "DB loaded from disk: 0.001 seconds")
+                .advance(1);
     }
 
     private void assertLost(long finalValue, String master, int low, int high) {
@@ -51,12 +53,16 @@ class HiddenLossesTest {
         assertLost(4, "7000", 1, 1);
     }
 
-    @Test void a_master_that_restarts_empty_has_lost_all_earlier_writes() {
-set(1, "7000"); run.logWorldEvent("7000", WorldEvent.CRASH).advance(1); set(2, "7000");
-assertLost(2, "7000", 1, 1);
-}
+    @Test
+    void a_master_that_restarts_empty_has_lost_all_earlier_writes() {
+        set(1, "7000");
+        run.logWorldEvent("7000", WorldEvent.CRASH).advance(1);
+        set(2, "7000");
+        assertLost(2, "7000", 1, 1);
+    }
 
-@Test void a_write_to_a_replaced_master_is_lost() {
+    @Test
+    void a_write_to_a_replaced_master_is_lost() {
         run.logEvent(run.node(7003), new ClusterLogEvent.ElectionWon()).advance(1);
         set(1, "7000");
         restart();
@@ -83,13 +89,18 @@ assertLost(2, "7000", 1, 1);
         assertThat(WriteAccounting.of(run.history).isConfirmed(run.history.get(0))).isFalse();
     }
 
-    @Test void unanswered_increments_may_hide_how_far_a_counter_fell_back() {
-run.request(1, "b", ClientCall.INCR, 1, Ok.number(1)).request(1, "b", ClientCall.INCR, 1, Ok.number(2)); restart();
-run.request(1, "b", ClientCall.INCR, 1, Ok.number(1)).request(1, "b", ClientCall.INCR, 1, OperationOutcome.PENDING);
-assertLost(2, "7000", 1, 2);
-}
+    @Test
+    void unanswered_increments_may_hide_how_far_a_counter_fell_back() {
+        run.request(1, "b", ClientCall.INCR, 1, Ok.number(1))
+                .request(1, "b", ClientCall.INCR, 1, Ok.number(2));
+        restart();
+        run.request(1, "b", ClientCall.INCR, 1, Ok.number(1))
+                .request(1, "b", ClientCall.INCR, 1, OperationOutcome.PENDING);
+        assertLost(2, "7000", 1, 2);
+    }
 
-@Test void a_flush_loses_nothing() {
+    @Test
+    void a_flush_loses_nothing() {
         run.request(1, "b", ClientCall.SADD, 1, Ok.number(1))
                 .logCommand("7000", "flushall async")
                 .readBack("b", ClientCall.SMEMBERS, Ok.numbers())
