@@ -62,11 +62,12 @@ public final class ReplicaHistory {
             case FULL_SYNC_LOADED -> node(source).onFullSyncLoaded(nanos);
             case MASTER_LINK_LOST -> node(source).onLinkLost(nanos);
             case REPLICA_TIMED_OUT ->
-                    replicaIn(entry).ifPresent(replica -> replica.onDropped(Setback.TIMEOUT));
+                    replicaIn(entry)
+                            .ifPresent(replica -> replica.onDropped(Setback.TIMEOUT, nanos));
             case REPLICA_OVERFLOWED ->
                     replicaIn(entry)
                             .ifPresentOrElse(
-                                    replica -> replica.onDropped(Setback.BUFFER_OVERFLOW),
+                                    replica -> replica.onDropped(Setback.BUFFER_OVERFLOW, nanos),
                                     () -> unnamedOverflows.merge(source, 1, Integer::sum));
             case REPLICA_LINK_LOST -> onReplicaLost(entry);
             default ->
@@ -78,7 +79,8 @@ public final class ReplicaHistory {
     private void onReplicaLost(EventLogEntry entry) {
         if (unnamedOverflows.getOrDefault(entry.source(), 0) == 0) return;
         unnamedOverflows.merge(entry.source(), -1, Integer::sum);
-        replicaIn(entry).ifPresent(replica -> replica.onDropped(Setback.BUFFER_OVERFLOW));
+        replicaIn(entry)
+                .ifPresent(replica -> replica.onDropped(Setback.BUFFER_OVERFLOW, entry.nanos()));
     }
 
     private void onMasterNamed(EventLogEntry entry, int port) {

@@ -142,11 +142,12 @@ public final class ReplicaTimeline {
         recoveredNanos = Math.min(recoveredNanos, nanos);
     }
 
-    void onDropped(Setback reason) {
+    void onDropped(Setback reason, long nanos) {
         drop = Optional.of(reason);
         isLinked = false;
         recoveredNanos = DataTransfer.NEVER;
         if (sync != null) sync.setback = drop;
+        else if (hasJustLoaded(nanos)) syncs.getLast().setback = drop;
     }
 
     void onProbeKill() {
@@ -155,10 +156,13 @@ public final class ReplicaTimeline {
 
     void onLinkLost(long nanos) {
         isLinked = false;
-        if (!syncs.isEmpty()
+        if (hasJustLoaded(nanos)) syncs.getLast().hasLostLink = true;
+    }
+
+    private boolean hasJustLoaded(long nanos) {
+        return !syncs.isEmpty()
                 && syncs.getLast().isLoaded
-                && nanos - syncs.getLast().endNanos < DROP_NOTICED_NANOS)
-            syncs.getLast().hasLostLink = true;
+                && nanos - syncs.getLast().endNanos < DROP_NOTICED_NANOS;
     }
 
     void onDisconnected(long nanos) {

@@ -71,6 +71,16 @@ class ReplicaHistoryTest {
     }
 
     @Test
+    void a_replica_that_is_dropped_right_after_its_load_has_not_finished() {
+        log("7001", STARTED, LOADED);
+        log(
+                "7000",
+                "Client id #5 (replica 10.0.0.2:7001) closed for overcoming of output buffer limits.");
+
+        assertThat(replica().fullSyncs().getFirst().isFinished()).isFalse();
+    }
+
+    @Test
     void a_loop_is_no_progress() {
         overflowDuringLoad();
         overflowDuringLoad();
