@@ -133,15 +133,15 @@ public final class Downtime {
         if (isOpen) horizonNanos = Math.min(horizonNanos, until);
         if (isOpen || (!isExplained && !gap.isLast())) add(from, until, seen, possible);
         if (!endsWithUnexplainedFailure(gap)) return;
-        add(
-                isExplained ? from : gap.servedNanos() + 1,
-                gap.isLast() ? until : gap.untilNanos(),
-                possible);
-        mayBeOpen |=
-                gap.isLast()
-                        && shards.endNanos() - from >= MIN_ONGOING_NANOS
-                        && !isOpen
-                        && until < latest - MIN_ONGOING_NANOS;
+        // Clients take a moment to find a new master, and the history shows that it served.
+        boolean isAftermath =
+                isExplained && tested - vacant.lastEndAt(until) < shards.failoverNanos();
+        if (!isAftermath)
+            add(
+                    isExplained ? from : gap.servedNanos() + 1,
+                    gap.isLast() ? until : gap.untilNanos(),
+                    possible);
+        mayBeOpen |= gap.isLast() && until < latest - MIN_ONGOING_NANOS;
     }
 
     /// Failures in two different vacancies say nothing about the time between them.

@@ -1,3 +1,3 @@
-/// The history of each shard, from which failovers and outages are measured.
+/// The history of the service: its masters, its outages and the requests of its clients.
 @org.jspecify.annotations.NullMarked
 package hearsay.simulations.shard;

@@ -104,6 +104,14 @@ class ServiceMetricsIT {
     }
 
     @Test
+    void standalone_clients_cannot_reach_a_successor() {
+        String text =
+                "world.standalone = yes, faults = [{ at = 5s, send = 7000, command = FAILOVER }], workloads = [{ kind = counters, until = 2s }]";
+
+        assertThat(read(MetricId.OUTAGE, text).isNever()).isTrue();
+    }
+
+    @Test
     void polls_and_waits_are_no_requests() {
         RunResult run =
                 run(
