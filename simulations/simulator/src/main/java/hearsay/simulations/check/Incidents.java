@@ -114,11 +114,14 @@ final class Incidents {
     private boolean hasSupervisor;
 
     private final Set<String> damagedNodes = new HashSet<>(); // never iterated
+    private final Set<String> unreadableNodes = new HashSet<>(); // never iterated
     private SlotSet movedSlots = SlotSet.EMPTY;
     private boolean hasOrderedRoles;
 
     void onLogEntry(EventLogEntry entry) {
-        if (damagesFiles(entry) || PlatformEvents.has(entry, PlatformEvents.HAS_EMPTY_VOLUME, true))
+        if (entry.is(Fact.Kind.FILE_UNREADABLE)) unreadableNodes.add(entry.source());
+        else if (damagesFiles(entry)
+                || PlatformEvents.has(entry, PlatformEvents.HAS_EMPTY_VOLUME, true))
             damagedNodes.add(entry.source());
         if (entry.fact() instanceof Fact.SlotsMoving(int first, int last))
             movedSlots = movedSlots.union(SlotSet.range(first, last));
@@ -258,7 +261,7 @@ final class Incidents {
                         .filter(incident -> incident.subject.equals(write.node()))
                         .anyMatch(incident ->
                                 incident.isPromotion() || incident.type.equals(FOLLOWS));
-        if (hasChangedRole || mayHaveBeenMoved(write.key())) return null;
+        if (hasChangedRole || unreadableNodes.contains(write.node()) || mayHaveBeenMoved(write.key())) return null;
         return WriteAccounting.finalReaderOf(write.key(), history).equals(write.node())
                 ? crash
                 : null;
