@@ -96,7 +96,7 @@ public record RunSummary(
     }
 
     boolean mayHideLoss() {
-        return !evidence.contains(Evidence.WRITES)
+        return evidence.isEmpty()
                 || verdict.doubts().contains(RunDoubts.UNANSWERED_ATTEMPTS);
     }
 
