@@ -96,8 +96,7 @@ public record RunSummary(
     }
 
     boolean mayHideLoss() {
-        return evidence.isEmpty()
-                || verdict.doubts().contains(RunDoubts.UNANSWERED_ATTEMPTS);
+        return evidence.isEmpty() || verdict.doubts().contains(RunDoubts.UNANSWERED_ATTEMPTS);
     }
 
     public Readings readings(List<Metric> metrics) {

@@ -18,7 +18,6 @@ import java.util.OptionalDouble;
 final class FailoverMetrics {
 
     static final MetricId FATAL = MetricId.percent("fatal");
-    static final MetricId OTHER_SHARDS_OUTAGE = MetricId.millis("outage of other shards");
     static final MetricId MINORITY_SERVICE = MetricId.millis("served while cut off");
     static final MetricId MASTER_DISCOVERY =
             MetricId.millis("from the promotion to the first write");
@@ -44,11 +43,11 @@ final class FailoverMetrics {
         return List.of(FATAL.of(fatal ? 100 : 0));
     }
 
-    /// Measures the longest write outage among the shards whose masters are alive.
+    /// A run measures the outage of other shards itself. If it has only one shard, that is 0.
     static List<Metric> otherShardsOutage(RunResult run) {
-        List<Outage> outages = RunSummary.of(run).outages();
-        return List.of(
-                OTHER_SHARDS_OUTAGE.of(outages.size() < 2 ? 0 : outages.get(1).nanos() / 1e6));
+        return run.service().rangesByShard().size() > 1
+                ? List.of()
+                : List.of(MetricId.OTHER_SHARDS_OUTAGE.of(0));
     }
 
     /// Measures how long the first node cut off by a partition kept acknowledging writes.

@@ -17,7 +17,7 @@ public enum MetricCollector {
     REDIRECTS        ("redirects",             LoadMetrics::redirects,           LoadMetrics.REDIRECT_RATE),
     ROUND_TRIPS      ("round-trips",           LoadMetrics::roundTrips,          LoadMetrics.ROUND_TRIPS),
     FATAL_LOSS       ("fatal-loss",            FailoverMetrics::fatalLoss,       FailoverMetrics.FATAL),
-    OTHER_SHARDS     ("other-shards",          FailoverMetrics::otherShardsOutage,     FailoverMetrics.OTHER_SHARDS_OUTAGE),
+    OTHER_SHARDS     ("other-shards",          FailoverMetrics::otherShardsOutage,     MetricId.OTHER_SHARDS_OUTAGE),
     MINORITY_SERVICE ("minority-service",      FailoverMetrics::minorityWriteTime, FailoverMetrics.MINORITY_SERVICE),
     MASTER_DISCOVERY ("search-for-the-master", FailoverMetrics::masterDiscovery, FailoverMetrics.MASTER_DISCOVERY),
     SENTINEL_STEPS   ("sentinel-steps",        FailoverMetrics::sentinelSteps,   FailoverMetrics.SENTINEL_STEPS),
