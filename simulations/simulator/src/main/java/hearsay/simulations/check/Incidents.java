@@ -261,7 +261,9 @@ final class Incidents {
                         .filter(incident -> incident.subject.equals(write.node()))
                         .anyMatch(incident ->
                                 incident.isPromotion() || incident.type.equals(FOLLOWS));
-        if (hasChangedRole || unreadableNodes.contains(write.node()) || mayHaveBeenMoved(write.key())) return null;
+        if (hasChangedRole
+                || unreadableNodes.contains(write.node())
+                || mayHaveBeenMoved(write.key())) return null;
         return WriteAccounting.finalReaderOf(write.key(), history).equals(write.node())
                 ? crash
                 : null;

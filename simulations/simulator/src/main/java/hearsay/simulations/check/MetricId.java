@@ -73,7 +73,7 @@ public record MetricId(String name, Unit unit, Direction worse, Evidence needs) 
     public static final MetricId LOST_WRITES_PERCENT   = register(PERCENT,   HIGH, WRITES,      "lost of what was acknowledged");
     public static final MetricId MEDIAN_LOST_WRITE_AGE = register(MILLIS,    HIGH, WRITES,      "lost before the failover, median");
     public static final MetricId MAX_LOST_WRITE_AGE    = register(MILLIS,    HIGH, WRITES,      "lost before the failover, at most");
-    public static final MetricId STALE_MASTER_WRITES   = register(COUNT,     HIGH, WRITES,      "acknowledged after the failover by the old master");
+    public static final MetricId STALE_MASTER_WRITES   = register(COUNT,     HIGH, WHOLE_RUN,   "acknowledged after the failover by the old master");
     public static final MetricId LOST_CONFIRMED_WRITES = register(COUNT,     HIGH, WRITES,      "lost although WAIT confirmed them");
     public static final MetricId CONFIRMED_WRITES      = register(COUNT,     LOW,  WHOLE_RUN,   "writes confirmed by WAIT");
     public static final MetricId UNREADABLE_KEYS       = register(COUNT,     HIGH, WHOLE_RUN,   "keys that could not be read back");

@@ -74,7 +74,8 @@ public final class MemoryMetrics {
                         seen, seen, seen / (1 - MemoryModel.MARGIN), "it is too close to tell");
     }
 
-    /// Near its limit, a real server may be killed where the model is not, and the reverse.
+    /// Near its limit, a real server may be killed where the model is not, and the reverse. The
+    /// range covers that first kill, and not what would follow from it.
     private static Reading kills(MemoryReport memory, double needPercent, boolean lacksSync) {
         int count = memory.kills().size();
         String need = describeNeed(needPercent);
@@ -83,13 +84,13 @@ public final class MemoryMetrics {
                         .formatted(need, Math.round(100 * MemoryModel.MARGIN));
         if (count > 0)
             return isTooClose(needPercent) ? Reading.atMost(count, tooClose) : Reading.exact(count);
-        if (lacksSync) return Reading.atLeast(0, need + " so far, but " + NO_SYNC);
+        if (lacksSync) return Reading.between(0, 0, 1, need + " so far, but " + NO_SYNC);
         if (!memory.rising().isEmpty())
-            return Reading.atLeast(
-                    0, need + " so far, but its memory was still rising, so raise lasts");
+            return Reading.between(
+                    0, 0, 1, need + " so far, but its memory was still rising, so raise lasts");
         return switch (MemoryModel.fit(needPercent / 100)) {
             case FITS -> Reading.exact(0);
-            case TOO_CLOSE -> Reading.atLeast(0, tooClose);
+            case TOO_CLOSE -> Reading.between(0, 0, 1, tooClose);
             case EXCEEDS -> Reading.between(0, 1, Double.POSITIVE_INFINITY, need);
         };
     }

@@ -318,6 +318,15 @@ class MemoryLimitTest {
     }
 
     @Test
+    void a_possible_kill_does_not_count_against_a_limit_that_allows_some() {
+        var result = run("world.memory = 1500mb", "limits = [\"worst oom kills <= 3\"]");
+
+        assertThat(Verdict.of(result).limits())
+                .extracting(limit -> limit.outcome())
+                .containsExactly(Outcome.PASSED, Outcome.UNDECIDED);
+    }
+
+    @Test
     void a_bound_in_bytes_is_not_taken_for_megabytes() {
         assertThatThrownBy(() -> parse("limits = [\"worst peak memory < 4000000000\"]"))
                 .hasMessageContaining("counts megabytes");
