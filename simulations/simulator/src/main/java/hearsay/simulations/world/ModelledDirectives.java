@@ -69,6 +69,12 @@ public final class ModelledDirectives {
         return caveats;
     }
 
+    /// Returns whether a directive is left out of redis.conf. The model has no TLS, but with these
+    /// directives its nodes would announce a TLS port, at which nobody could reach them.
+    static boolean isWithheld(String name, WorldPlan plan) {
+        return name.startsWith("tls-") && isIgnored(name, plan);
+    }
+
     /// Returns whether some node of a world is modelled, and ignores a directive.
     public static boolean isIgnored(String name, WorldPlan plan) {
         if (plan.platform().capacity().hasCosts()

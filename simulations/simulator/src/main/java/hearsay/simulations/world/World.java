@@ -450,9 +450,10 @@ public final class World implements AutoCloseable {
         return plan.isCluster();
     }
 
-    private static String formatDirectives(SortedMap<String, String> directives) {
+    private String formatDirectives(SortedMap<String, String> directives) {
         var text = new StringBuilder();
         directives.forEach((name, values) -> {
+            if (ModelledDirectives.isWithheld(name, plan)) return;
             for (String value : WorldPlan.valuesOf(values))
                 text.append(name).append(' ').append(value).append('\n');
         });

@@ -3,11 +3,14 @@ package hearsay.simulations.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.config.Directives;
+import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.scenario.ScenarioRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -43,5 +46,18 @@ class ModelledDirectivesTest {
                 unread.add(directive.name());
         }
         assertThat(unread).as("directives that no simulated code reads").isEmpty();
+    }
+
+    /// With `tls-replication`, a replica would announce a port on which nothing listens.
+    @Test
+    void ignored_tls_directives_do_not_reach_the_nodes() {
+        assertThat(hashWith("tls-replication = yes, tls-port = 6380")).isEqualTo(hashWith(""));
+    }
+
+    private static long hashWith(String directives) {
+        String text =
+                "about = test, lasts = 1s, settles = 1s, world { masters = 1, sentinels.count = 1, redis-conf { %s } }"
+                        .formatted(directives);
+        return ScenarioRun.of(ScenarioFile.read(text, "test.conf", new TreeMap<>()), 1).hash();
     }
 }
