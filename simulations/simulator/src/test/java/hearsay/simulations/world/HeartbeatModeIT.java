@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import hearsay.gossip.member.Member;
+import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.fault.TargetSelector;
@@ -49,7 +50,7 @@ class HeartbeatModeIT {
         try (var exact = new World(WorldPlan.DEFAULT, 1);
                 var fast = new World(WorldPlan.DEFAULT.withHeartbeats(HeartbeatMode.FAST), 1)) {
             assertThat(exact.caveats()).isEmpty();
-            assertThat(fast.caveats()).containsExactly(HeartbeatMode.FAST_NOTICE);
+            assertThat(fast.caveats()).map(Doubt::text).containsExactly(HeartbeatMode.FAST_NOTICE);
         }
     }
 
