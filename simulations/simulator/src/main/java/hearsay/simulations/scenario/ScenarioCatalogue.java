@@ -1,12 +1,12 @@
 package hearsay.simulations.scenario;
 
+import static hearsay.simulations.scenario.BuiltInSources.DIRECTORY;
+import static hearsay.simulations.scenario.BuiltInSources.SUFFIX;
+
 import hearsay.simulations.story.BadStory;
 import hearsay.simulations.syntax.SpellingSuggester;
 import hearsay.simulations.text.InputException;
 import hearsay.simulations.text.TextFileReader;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,8 +18,6 @@ import java.util.TreeMap;
 /// start with `museum/`.
 public final class ScenarioCatalogue {
 
-    private static final String DIRECTORY = "/scenarios";
-    private static final String SUFFIX = ".conf";
     private static final String KNOWN_BUG_PREFIX = "museum/";
 
     /// The tests of the protocol specification have names such as `protocol/election/majority`.
@@ -91,12 +89,8 @@ public final class ScenarioCatalogue {
     ///
     /// @throws BadStory if no scenario has that name
     public static String readSource(String name) {
-        try (InputStream file =
-                ScenarioCatalogue.class.getResourceAsStream(DIRECTORY + "/" + name + SUFFIX)) {
-            if (file != null) return TextFileReader.decodeHocon(file.readAllBytes(), name + SUFFIX);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        var source = BuiltInSources.find(name);
+        if (source.isPresent()) return source.get();
         List<String> candidates =
                 name.startsWith(KNOWN_BUG_PREFIX)
                         ? knownBugNames()

@@ -45,10 +45,7 @@ public record ScenarioTargets(SortedSet<String> words, boolean isBuiltIn) {
     /// description must match too.
     static boolean isBuiltIn(ScenarioSection document, String file) {
         String name = file.replaceFirst("\\.conf$", "");
-        return (ScenarioCatalogue.names().contains(name)
-                        || ScenarioCatalogue.knownBugNames().contains(name)
-                        || ScenarioCatalogue.protocolNames().contains(name))
-                && ScenarioCatalogue.readSource(name)
-                        .contains('"' + document.text("about", "") + '"');
+        String about = '"' + document.text("about", "") + '"';
+        return BuiltInSources.find(name).filter(source -> source.contains(about)).isPresent();
     }
 }

@@ -1,0 +1,26 @@
+package hearsay.simulations.scenario;
+
+import hearsay.simulations.text.TextFileReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+
+/// The texts of the scenarios that ship with Hearsay.
+final class BuiltInSources {
+
+    static final String DIRECTORY = "/scenarios";
+    static final String SUFFIX = ".conf";
+
+    private BuiltInSources() {}
+
+    static Optional<String> find(String name) {
+        try (InputStream file =
+                BuiltInSources.class.getResourceAsStream(DIRECTORY + "/" + name + SUFFIX)) {
+            if (file == null) return Optional.empty();
+            return Optional.of(TextFileReader.decodeHocon(file.readAllBytes(), name + SUFFIX));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
