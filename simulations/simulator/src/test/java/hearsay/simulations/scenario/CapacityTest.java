@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.MetricId;
-import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.story.BadStory;
 import hearsay.simulations.testbed.RuntimeKind;
 import java.util.List;
@@ -59,7 +58,7 @@ class CapacityTest {
                                         List.of(passed, Verdict.of(stopped)),
                                         List.of(),
                                         2,
-                                        Criteria.NONE)
+                                        stopped.scenario())
                                 .outcome())
                 .isNotEqualTo(Outcome.PASSED);
     }
