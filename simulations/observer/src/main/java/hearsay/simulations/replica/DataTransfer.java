@@ -20,6 +20,7 @@ public final class DataTransfer {
     long endNanos = NEVER;
     boolean isLoaded;
     boolean hasLostLink;
+    boolean hasLostMaster;
     Optional<Setback> cause = Optional.empty();
     Optional<Setback> setback = Optional.empty();
 

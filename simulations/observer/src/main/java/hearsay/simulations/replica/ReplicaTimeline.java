@@ -29,8 +29,7 @@ public final class ReplicaTimeline {
     private final List<DataTransfer> syncs = new ArrayList<>();
     private final List<DataTransfer> loads = new ArrayList<>();
 
-    /// The full syncs and the loads of its own files in one order, without those that a failover
-    /// has cut off.
+    /// The full syncs and the loads of its own files, oldest first.
     private final List<DataTransfer> attempts = new ArrayList<>();
 
     private @Nullable DataTransfer sync;
@@ -71,24 +70,36 @@ public final class ReplicaTimeline {
         return recoveredNanos;
     }
 
-    /// Returns whether the node was still getting its data at a deadline, and nothing shows that it
-    /// would fail. After a transfer, it has as long again to apply the writes that piled up.
-    ///
-    /// @param calmNanos the end of the faults, which explain the failure of earlier attempts
-    public boolean isCatchingUp(long calmNanos, long deadlineNanos) {
+    /// Returns whether the node was still getting its data at a deadline. After a transfer, it has
+    /// as long again to apply the writes that piled up.
+    public boolean isCatchingUp(long deadlineNanos) {
         if (attempts.isEmpty()) return false;
         DataTransfer last = attempts.getLast();
-        if (last.isFinished())
-            return deadlineNanos - last.endNanos < last.endNanos - last.startNanos;
-        if (!last.isRunning() || last.setback.isPresent()) return false;
+        return last.isRunning()
+                || (last.isFinished()
+                        && deadlineNanos - last.endNanos < last.endNanos - last.startNanos);
+    }
+
+    /// Returns whether the node's attempts to get its data fail in a way that no fault explains.
+    ///
+    /// @param calmNanos the end of the faults
+    public boolean keepsFailing(long calmNanos) {
+        if (state() == State.IN_SYNC) return false;
         var failures =
                 attempts.reversed().stream()
-                        .skip(1)
                         .takeWhile(attempt -> !attempt.isFinished())
+                        .filter(attempt -> !attempt.isRunning() || attempt.hasSetback())
                         .toList();
-        return failures.stream().allMatch(attempt -> attempt.requestedNanos < calmNanos)
-                && failures.stream().filter(attempt -> attempt.setback.isPresent()).count()
-                        < SETBACKS_IN_LOOP;
+        // The fork of each sync can cause the failover that ends it.
+        var failovers = failures.stream().filter(attempt -> attempt.hasLostMaster).toList();
+        if (failovers.size() >= SETBACKS_IN_LOOP && failovers.getFirst().endNanos > calmNanos)
+            return true;
+        return failures.stream().filter(DataTransfer::hasSetback).count() >= SETBACKS_IN_LOOP
+                || failures.stream()
+                        .anyMatch(attempt ->
+                                attempt.isRunning()
+                                        || (attempt.requestedNanos >= calmNanos
+                                                && !attempt.hasLostMaster));
     }
 
     /// Returns whether the node's latest transfer is a load of its own files.
@@ -181,10 +192,9 @@ public final class ReplicaTimeline {
         endLoad(nanos);
     }
 
-    /// A sync that a failover cuts off has not failed by itself.
     void onNewMaster(long nanos) {
+        if (sync != null) sync.hasLostMaster = true;
         onDisconnected(nanos);
-        attempts.removeIf(attempt -> !attempt.isRunning() && !attempt.isFinished());
     }
 
     void onMaster(long nanos) {

@@ -59,15 +59,15 @@ class ReplicaHistoryTest {
         log("7000", "Replica 10.0.0.2:7001 asks for synchronization");
 
         assertThat(replica().state()).isEqualTo(State.SYNCING);
-        assertThat(replica().isCatchingUp(0, 99)).isTrue();
+        assertThat(replica().isCatchingUp(99)).isTrue();
     }
 
     @Test
     void only_a_fault_excuses_a_failed_attempt() {
         log("7001", STARTED, STARTED);
 
-        assertThat(replica().isCatchingUp(1, 99)).isTrue();
-        assertThat(replica().isCatchingUp(0, 99)).isFalse();
+        assertThat(replica().keepsFailing(1)).isFalse();
+        assertThat(replica().keepsFailing(0)).isTrue();
     }
 
     @Test
@@ -81,11 +81,20 @@ class ReplicaHistoryTest {
     }
 
     @Test
+    void failovers_that_go_on_ending_its_syncs_after_the_faults_are_a_loop() {
+        for (int master = 7002; master <= 7004; master++)
+            log("7001", "Connecting to MASTER 10.0.0.1:" + master, STARTED);
+
+        assertThat(replica().keepsFailing(3)).isTrue();
+        assertThat(replica().keepsFailing(50)).isFalse();
+    }
+
+    @Test
     void a_loop_is_no_progress() {
         overflowDuringLoad();
         overflowDuringLoad();
         log("7001", STARTED);
 
-        assertThat(replica().isCatchingUp(50, 99)).isFalse();
+        assertThat(replica().keepsFailing(50)).isTrue();
     }
 }

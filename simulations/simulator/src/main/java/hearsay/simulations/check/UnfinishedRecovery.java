@@ -37,9 +37,11 @@ record UnfinishedRecovery(InvariantContext context, List<EventLogEntry> entries,
     private Optional<String> findTransfer(String subject) {
         long deadlineNanos =
                 Math.min(context.nanos(), healedNanos + context.convergenceTimeoutNanos());
-        return ReplicaHistory.of(entries).nodes().stream()
-                .filter(node ->
-                        node.isCatchingUp(healedNanos, deadlineNanos) && canDelay(node, subject))
+        var nodes = ReplicaHistory.of(entries).nodes();
+        if (nodes.stream().anyMatch(node -> node.keepsFailing(healedNanos)))
+            return Optional.empty();
+        return nodes.stream()
+                .filter(node -> node.isCatchingUp(deadlineNanos) && canDelay(node, subject))
                 .findFirst()
                 .map(node ->
                         "the %s of %s was unfinished, so raise settles"
