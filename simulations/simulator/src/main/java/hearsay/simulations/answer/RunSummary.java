@@ -181,7 +181,9 @@ public record RunSummary(
         return switch (evidence) {
             case WHOLE_RUN -> run.operations().stream().allMatch(OperationResult::isCompleted);
             case REQUESTS -> run.unobservedFault().isEmpty();
-            case WRITES -> MetricId.ACKNOWLEDGED_WRITES.find(run.metrics()).orElse(0) > 0;
+            case WRITES ->
+                    MetricId.ACKNOWLEDGED_WRITES.find(run.metrics()).orElse(0) > 0
+                            || MetricId.UNREADABLE_KEYS.find(run.metrics()).isPresent();
             case MEMORY_PEAK -> run.memory().kills().isEmpty() && run.memory().rising().isEmpty();
         };
     }

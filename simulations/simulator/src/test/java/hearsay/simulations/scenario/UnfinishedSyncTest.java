@@ -61,6 +61,19 @@ class UnfinishedSyncTest {
     }
 
     @Test
+    void writes_to_a_master_that_still_loads_may_be_lost() {
+        String text =
+                """
+                world { data.size = 40gb, redis-conf.appendonly = yes }
+                workloads = [{ kind = sets, rate = 10, keys = 1 }]
+                faults = [{ at = 1s, kill = 7000, for = 100ms }]
+                limits = ["worst lost writes = 0"]
+                """;
+
+        assertThat(ScenarioFixture.answer(run(text))).contains("some keys could not be read back");
+    }
+
+    @Test
     void a_sync_loop_has_no_longest_sync_and_does_not_converge() {
         var result = run(RESTART + LOOP);
 
