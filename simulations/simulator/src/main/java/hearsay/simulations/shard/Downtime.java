@@ -122,6 +122,10 @@ public final class Downtime {
         return until > request.deadlineNanos() || until >= horizonNanos;
     }
 
+    boolean isVacantAtEnd() {
+        return vacant.overlaps(shards.endNanos(), shards.endNanos());
+    }
+
     private void addGap(Gap gap, long usualWaitNanos) {
         long from = gap.fromNanos();
         long tested = gap.testedUntilNanos();

@@ -96,9 +96,17 @@ final class NodeObstacles {
     boolean limitsThroughput() {
         return world.hasCapacity()
                 || attempts.stream()
-                        .anyMatch(each ->
-                                each.injection().fault() instanceof Fault.Bandwidth
-                                        && !each.injection().target().isLink());
+                        .map(Attempt::injection)
+                        .anyMatch(each -> queuesRequests(each.fault()) && !each.target().isLink());
+    }
+
+    private static boolean queuesRequests(Fault fault) {
+        if (fault instanceof Fault.Client(var rule))
+            return rule.action() instanceof ClientFaultRule.SlowReply
+                    || rule.action() instanceof ClientFaultRule.DelayCommand;
+        return fault instanceof Fault.Bandwidth
+                || fault instanceof Fault.SlowDisk
+                || (fault instanceof Fault.Loss && !stopsAllPackets(fault));
     }
 
     private boolean keepsClientsFrom(int port, Attempt attempt) {

@@ -62,6 +62,17 @@ final class NodeTimeline {
                 .toList();
     }
 
+    /// Returns the latest exit after which the node was still down at some time.
+    Optional<Onset> findExitSince(long nanos, long masterSinceNanos) {
+        List<Interval> failures =
+                since(masterSinceNanos).stream().filter(Interval::isFailure).toList();
+        return failures.reversed().stream()
+                .filter(each -> each.cause == LossCause.DOWN && each.untilNanos >= nanos)
+                .findFirst()
+                .map(exit -> Math.max(masterSinceNanos, startOfChain(exit, failures)))
+                .map(from -> new Onset(LossCause.DOWN, OptionalLong.of(from)));
+    }
+
     /// Finds out why this master is being replaced. A failure that has ended can still be the
     /// cause, because an election goes on when the master returns.
     ///

@@ -51,7 +51,7 @@ public final class ServiceHistory {
             ShardHistory shards, ReplicaHistory replicas, RequestLog log, NodeObstacles obstacles) {
         this.shards = shards;
         this.replicas = replicas;
-        limitsThroughput = obstacles.limitsThroughput();
+        boolean hasSlowWait = false;
         var due = IntStream.builder();
         var writesByRange = new Groups(log);
         var readsByRange = new Groups(log);
@@ -60,9 +60,15 @@ public final class ServiceHistory {
             Request request = log.get(i);
             if (request.dueNanos() <= shards.endNanos()) due.add(i);
             if (!request.wasSent()) continue;
+            // A WAIT blocks all later requests on its connection.
+            hasSlowWait |=
+                    request.outcome().isServed()
+                            && request.endNanos() - request.operation().completedNanos()
+                                    >= Gap.MIN_NANOS;
             (request.writes() ? writesByRange : readsByRange).add(rangeIndexOf(request), i);
             byClient.add(request.operation().client(), i);
         }
+        limitsThroughput = hasSlowWait || obstacles.limitsThroughput();
         long unobservedSince = obstacles.unobservedSinceNanos();
         for (var range : shards.ranges()) {
             List<Request> reads = readsByRange.take(ranges.size());
@@ -166,7 +172,7 @@ public final class ServiceHistory {
         if (!isServed && (request.wasSent() || !request.isUnfinished())) return Fate.FAILED;
         boolean isInTime = isServed && request.endNanos() <= request.deadlineNanos();
         if (isInTime && request.endNanos() <= shards.endNanos()) return Fate.SUCCEEDED;
-        if (rangeOf(request).blocks(request)) return Fate.FAILED;
+        if (rangeOf(request).blocks(request) || awaitedHealing(request)) return Fate.FAILED;
         if (isInTime) return Fate.SUCCEEDED;
         boolean wasSlow =
                 request.endNanos() - request.sentNanos()
@@ -176,6 +182,14 @@ public final class ServiceHistory {
                                 .blocks(request, rangeOf(request))
                 ? Fate.FAILED
                 : Fate.WAITED;
+    }
+
+    /// A request need not go to the master of its slot, as with PUBLISH or a read from a replica.
+    private boolean awaitedHealing(Request request) {
+        long end = shards.endNanos();
+        return request.sentNanos() < end - Gap.MIN_NANOS
+                && Gap.testedUntil(request) > end
+                && ranges.stream().anyMatch(range -> range.downtime().isVacantAtEnd());
     }
 
     private RangeHistory rangeOf(Request request) {

@@ -293,14 +293,7 @@ final class ShardTracker {
 
     private void replace(Shard shard, Node successor, long nanos) {
         if (shard.master == successor) return;
-        // A managed service logs when it gives up.
-        var order =
-                shard.order.filter(unused ->
-                        world.managed().isPresent()
-                                || nanos - shard.orderedNanos <= ORDER_VALIDITY_NANOS);
-        Onset onset =
-                shard.master.timeline.explain(
-                        shard.sinceNanos, nanos, world.detectionTimeout().toNanos(), order);
+        Onset onset = explainReplacement(shard, nanos);
         boolean isNeedless =
                 onset.cause() != LossCause.DOWN
                         && onset.cause() != LossCause.ORDERED
@@ -319,6 +312,19 @@ final class ShardTracker {
         shard.master = successor;
         shard.sinceNanos = nanos;
         shard.order = Optional.empty();
+    }
+
+    /// A managed service logs when it gives up an order, and needs no timeout to notice an exit.
+    private Onset explainReplacement(Shard shard, long nanos) {
+        boolean isManaged = world.managed().isPresent();
+        long timeoutNanos = world.detectionTimeout().toNanos();
+        NodeTimeline timeline = shard.master.timeline;
+        var order =
+                shard.order.filter(
+                        unused -> isManaged || nanos - shard.orderedNanos <= ORDER_VALIDITY_NANOS);
+        return timeline.findExitSince(nanos - timeoutNanos, shard.sinceNanos)
+                .filter(exit -> isManaged && order.isEmpty())
+                .orElseGet(() -> timeline.explain(shard.sinceNanos, nanos, timeoutNanos, order));
     }
 
     private void endTenure(Shard shard, long nanos, Optional<Onset> onset) {

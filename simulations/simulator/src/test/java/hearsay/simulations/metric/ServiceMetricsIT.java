@@ -158,6 +158,26 @@ class ServiceMetricsIT {
         assertThat(MetricId.NEEDLESS_FAILOVERS.require(run.metrics())).isEqualTo(count);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"crash = 7000", "power-cut = 7000, for = 300ms"})
+    void managed_failover_begins_with_the_exit_and_not_with_an_earlier_pause(String fault) {
+        RunResult run =
+                run(
+                        "world.managed.down-after = 2s, faults = [{ at = 1s, pause = 7000, for = 1s }, { at = 6s, %s }]"
+                                .formatted(fault));
+
+        assertThat(MetricId.FAILOVER.require(run.metrics())).isLessThan(3000);
+        assertThat(MetricId.NEEDLESS_FAILOVERS.require(run.metrics())).isZero();
+    }
+
+    @Test
+    void requests_behind_waits_that_time_out_are_not_known_to_be_available() {
+        String text =
+                "world.standalone = yes, workloads = [{ kind = counters, clients = 2, wait.replicas = 1 }], faults = [{ at = 1s, crash = 7001 }]";
+
+        assertThat(read(MetricId.AVAILABILITY, text).low()).isLessThan(20);
+    }
+
     private static Reading read(MetricId metric, String text) {
         return metric.read(run(text).metrics());
     }
