@@ -36,11 +36,9 @@ public final class KeyspaceView {
 
     /// Returns the number that a string starts with, or null for any other value.
     public static @Nullable Long numberIn(@Nullable Value value) {
-        return switch (value) {
-            case StringValue.Int integer -> Long.valueOf(integer.number());
-            case StringValue string -> parseNumber(string.bytes());
-            case null, default -> null;
-        };
+        // This runs twice for each write, and the JVM is slow to run a type switch.
+        if (value instanceof StringValue.Int integer) return integer.number();
+        return value instanceof StringValue string ? parseNumber(string.bytes()) : null;
     }
 
     /// Returns whether a list or set contains this element.

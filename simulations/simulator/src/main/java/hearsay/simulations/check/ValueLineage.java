@@ -2,6 +2,7 @@ package hearsay.simulations.check;
 
 import hearsay.node.replication.ReplicationHistory;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -104,12 +105,11 @@ public final class ValueLineage {
     }
 
     private Optional<List<Operation>> match(List<Operation> writes) {
+        if (haveAllSurvived(writes)) return Optional.of(List.of());
         var unmatched = indexByEffect(writes.getFirst());
         List<Operation> discarded = new ArrayList<>();
         for (var write : writes) {
-            long effect =
-                    write.call() == ClientCall.INCR ? WriteAccounting.sum(write) : write.argument();
-            var candidates = unmatched.getOrDefault(effect, List.of());
+            var candidates = unmatched.getOrDefault(effectOf(write), List.of());
             var executed = takeExecution(write, candidates);
             if (executed == null) return Optional.empty();
             if (executed.survives) continue;
@@ -119,6 +119,25 @@ public final class ValueLineage {
                 discarded.add(write);
         }
         return Optional.of(discarded);
+    }
+
+    /// Recognizes the usual case without an index: the key has only one branch, with every value.
+    private boolean haveAllSurvived(List<Operation> writes) {
+        List<Version> versions = versionsOf(writes.getFirst().key());
+        if (writes.getFirst().call() == ClientCall.TRANSFER || versions.size() < writes.size())
+            return false;
+        var values = new long[versions.size()];
+        for (int i = 0; i < values.length; i++) {
+            if (!versions.get(i).survives) return false;
+            values[i] = versions.get(i).value;
+        }
+        Arrays.sort(values);
+        for (var write : writes) if (Arrays.binarySearch(values, effectOf(write)) < 0) return false;
+        return true;
+    }
+
+    private static long effectOf(Operation write) {
+        return write.call() == ClientCall.INCR ? WriteAccounting.sum(write) : write.argument();
     }
 
     /// Groups the versions of a write's key by what its client knows of them: the new value, or the
