@@ -1,0 +1,78 @@
+package hearsay.simulations.generated;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.json.JSONArray;
+import org.json.JSONObject;
+
+/// The output of `sim` for a scenario with these limits.
+record Answer(int exitCode, JSONObject json, String text, List<Rung> limits) {
+
+    static final String MET = "passed";
+    static final String EXCEEDED = "violated";
+    static final String UNDECIDED = "undecided";
+
+    JSONObject result() {
+        return json.getJSONObject("result");
+    }
+
+    String hash() {
+        return json.getString("hash");
+    }
+
+    Map<String, Object> figures() {
+        return new TreeMap<>(json.getJSONObject("figures").toMap());
+    }
+
+    /// Returns NaN if the answer lacks the metric.
+    double figure(String metric) {
+        JSONObject figures = json.getJSONObject("figures");
+        return Stream.of("", " ms", " %", " MB")
+                .map(metric::concat)
+                .filter(figures::has)
+                .map(figures::getDouble)
+                .findFirst()
+                .orElse(Double.NaN);
+    }
+
+    List<Rung> limitsOn(String metric) {
+        return limits.stream().filter(limit -> limit.metric().equals(metric)).toList();
+    }
+
+    String outcomeOf(Rung limit) {
+        return resultOf(limit).getString("outcome");
+    }
+
+    String describe(Rung limit) {
+        return "'%s' is %s (%s)"
+                .formatted(limit, outcomeOf(limit), resultOf(limit).getString("detail"));
+    }
+
+    boolean haveAllFaultsHit() {
+        return objects(result(), "faults").stream().allMatch(fault -> fault.optLong("hits") > 0);
+    }
+
+    boolean isInconclusive() {
+        return !result().getJSONArray("inconclusiveBecause").isEmpty();
+    }
+
+    List<String> violatedInvariants() {
+        return result().getJSONArray("violated").toList().stream().map(String::valueOf).toList();
+    }
+
+    static List<JSONObject> objects(JSONObject parent, String key) {
+        JSONArray array = parent.optJSONArray(key, new JSONArray());
+        return IntStream.range(0, array.length()).mapToObj(array::getJSONObject).toList();
+    }
+
+    private JSONObject resultOf(Rung limit) {
+        String wanted = limit.toString();
+        for (Object each : json.getJSONArray("limits"))
+            if (each instanceof JSONObject result && result.getString("limit").equals(wanted))
+                return result;
+        throw new IllegalStateException("The answer lacks the limit " + limit);
+    }
+}

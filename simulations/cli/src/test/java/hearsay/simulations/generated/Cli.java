@@ -1,0 +1,94 @@
+package hearsay.simulations.generated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.simulations.JsonResult;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Runs `hearsay` commands on drafts, in this JVM and in one directory.
+final class Cli {
+
+    private static final int USAGE_ERROR = 64;
+    private static final Pattern START = Pattern.compile("it runs from ([0-9.]+)");
+
+    /// Hearsay has refused a scenario as invalid.
+    static final class RefusedException extends RuntimeException {
+        RefusedException(String message) {
+            super(message);
+        }
+    }
+
+    private final Path directory;
+    private final List<Rung> ladder;
+
+    Cli(Path directory) {
+        this.directory = directory;
+        for (String input : List.of("info.txt", "nodes.txt", "places.txt"))
+            TextFiles.write(directory.resolve(input), TextFiles.resource(input));
+        // An earlier build lacks the newer metrics. Its error lists those that it has.
+        String known =
+                execute("about = x, limits = [\"worst unheard < 1\"]").errors().strip() + ",";
+        ladder =
+                Rung.ladder().stream()
+                        .filter(rung -> known.contains(" " + rung.metric() + ","))
+                        .toList();
+        assertThat(ladder).as(known).isNotEmpty();
+    }
+
+    /// Returns the limits on the metrics whose names match a regular expression.
+    List<Rung> ladder(String metrics) {
+        var isWanted = Pattern.compile(metrics).asMatchPredicate();
+        return ladder.stream().filter(rung -> isWanted.test(rung.metric())).toList();
+    }
+
+    /// Runs a scenario with limits on all metrics, and reads the files that it saves.
+    Run record(Draft draft) {
+        return record(draft, ladder, findStart(draft));
+    }
+
+    /// @param start see [#findStart]; it depends only on the world and the seed
+    Run record(Draft draft, List<Rung> limits, double start) {
+        Path saved = directory.resolve("run");
+        Answer answer = ask(draft, limits, "--out", saved.toString());
+        return new Run(
+                draft,
+                answer,
+                start,
+                TextFiles.read(saved.resolve("history.txt")).stream().map(Call::parse).toList(),
+                TextFiles.read(saved.resolve("diary.jsonl")).stream().map(Event::parse).toList(),
+                String.join("\n", TextFiles.read(saved.resolve("story.conf"))));
+    }
+
+    Answer ask(Draft draft, List<Rung> limits, String... options) {
+        var quoted = limits.stream().map(limit -> "\"" + limit + "\"").toList();
+        JsonResult result = execute(draft + "\nlimits = " + quoted, options);
+        if (result.exitCode() >= USAGE_ERROR) throw toException(result);
+        return new Answer(result.exitCode(), result.json(), result.errors(), limits);
+    }
+
+    JsonResult execute(String scenario, String... options) {
+        Path file = directory.resolve("drawn.conf");
+        TextFiles.write(file, List.of(scenario));
+        return JsonResult.run(
+                Stream.concat(Stream.of("sim", file.toString()), Stream.of(options))
+                        .toArray(String[]::new));
+    }
+
+    /// Returns time 0 on the clock of the saved files. Only the refusal of a branch states it.
+    double findStart(Draft draft) {
+        JsonResult result = execute(draft.toString(), "--at", "9999", "--fault", "crash = all");
+        Matcher start = START.matcher(result.errors());
+        if (!start.find()) throw toException(result);
+        return Double.parseDouble(start.group(1));
+    }
+
+    private static RuntimeException toException(JsonResult result) {
+        return result.exitCode() == USAGE_ERROR
+                ? new RefusedException(result.errors())
+                : new IllegalStateException(result.errors());
+    }
+}

@@ -1,0 +1,14 @@
+package hearsay.simulations.generated;
+
+/// A finding with the scenario that shows it.
+record Failure(Oracle oracle, String kind, String detail, Draft draft) {
+
+    String title() {
+        return oracle + ": " + kind;
+    }
+
+    @Override
+    public String toString() {
+        return title() + "\n    " + detail + "\n    " + draft;
+    }
+}

@@ -1,0 +1,131 @@
+package hearsay.simulations.generated;
+
+import static java.lang.Double.POSITIVE_INFINITY;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/// Bounds the outage from the saved history and event log.
+final class OutageRecount {
+
+    /// Failures that are further apart may belong to separate outages.
+    private static final double MAX_GAP_SECONDS = 0.6;
+
+    /// A client notices a recovery late, because it has to reconnect or to find the new master.
+    private static final double CLIENT_DELAY_SECONDS = 1;
+
+    /// A write with a faster reply was served. This is the default timeout of a workload.
+    private static final double SERVED_SECONDS = 2;
+
+    private OutageRecount() {}
+
+    static void check(Run run, Findings findings) {
+        checkFailures(run.answer(), failingMillis(run, run.requests(), run.end()), findings);
+        findings.checkLimits(run.answer(), Range.atLeast("outage", absentMillis(run)));
+        if (endsUnserved(run)) findings.addEstimate(Range.atLeast("outage", POSITIVE_INFINITY));
+        double most = mostMillis(run);
+        if (run.answer().figure("outage") > most)
+            findings.report(
+                    "outage while writes succeeded",
+                    run.answer().figure("outage") + ", but the oracle has at most " + most);
+    }
+
+    static void checkFailures(Answer answer, double failingMillis, Findings findings) {
+        findings.addEstimate(Range.atLeast("outage", failingMillis));
+        findings.checkLimits(
+                answer, Range.atLeast("outage", failingMillis - 1000 * CLIENT_DELAY_SECONDS));
+    }
+
+    /// Returns the longest time for which the first master was down, paused or in the state `fail`
+    /// before any failover.
+    private static double absentMillis(Run run) {
+        double until =
+                run.promotions().stream().mapToDouble(Event::time).reduce(run.end(), Math::min);
+        Set<String> obstacles = new TreeSet<>();
+        double since = 0;
+        double longest = 0;
+        for (Event event : run.events(".*")) {
+            if (!event.node().equals("7000") || event.time() >= until) continue;
+            if (obstacles.isEmpty()) since = event.time();
+            longest = Math.max(longest, event.time() - since);
+            switch (event.word()) {
+                case "crash", "power-cut", "ended", "gave-up", "pause", "state-fail" ->
+                        obstacles.add(event.word());
+                case "resume" -> obstacles.remove("pause");
+                case "state-ok" -> obstacles.remove("state-fail");
+                case "start", "restart" -> obstacles.clear();
+                default -> {}
+            }
+        }
+        return Math.floor(1000 * Math.max(longest, obstacles.isEmpty() ? 0 : until - since));
+    }
+
+    /// Returns whether the last two writes to some key had not succeeded by the end.
+    private static boolean endsUnserved(Run run) {
+        double end = run.end();
+        return writesByKey(run.requests()).stream()
+                .filter(writes -> writes.size() > 1)
+                .anyMatch(writes ->
+                        writes.reversed().stream()
+                                .limit(2)
+                                .noneMatch(write -> write.isServed() && write.end() <= end));
+    }
+
+    /// Returns the longest time between successful writes to a key, if the keys cover all shards.
+    private static double mostMillis(Run run) {
+        var keys = writesByKey(run.requests());
+        if (keys.size() < 6 || run.draft().has("slots") || run.draft().mayEndEarly())
+            return POSITIVE_INFINITY;
+        double longest = 0;
+        for (List<Call> writes : keys) {
+            double previous = run.start();
+            for (Call write : writes) {
+                // A late reply may have slipped through between two obstacles.
+                if (!write.isOk() || write.end() - write.start() > 0.1) continue;
+                longest = Math.max(longest, write.end() - previous);
+                previous = write.start();
+            }
+            longest = Math.max(longest, run.end() - previous);
+        }
+        return 1000 * (longest + CLIENT_DELAY_SECONDS);
+    }
+
+    /// Returns the longest time in which frequent writes to one key all failed.
+    ///
+    /// @param lastStart outages that begin after this time are ignored
+    static double failingMillis(Run run, List<Call> requests, double lastStart) {
+        // A fault on the names of keys leaves the other keys of their slots served.
+        if (run.draft().has(", key =")) return 0;
+        double end = run.end();
+        double longest = 0;
+        for (List<Call> writes : writesByKey(requests)) {
+            var successes =
+                    new TreeSet<>(writes.stream().filter(Call::isServed).map(Call::end).toList());
+            double first = -1;
+            double previous = -1;
+            for (Call write : writes) {
+                if (write.start() > end
+                        || (write.isServed() && write.end() - write.start() < SERVED_SECONDS))
+                    continue;
+                if (write.start() - previous > MAX_GAP_SECONDS
+                        || !successes.subSet(previous, write.start()).isEmpty())
+                    first = write.start();
+                previous = write.start();
+                if (first <= lastStart) longest = Math.max(longest, previous - first);
+            }
+        }
+        return 1000 * longest;
+    }
+
+    private static Collection<List<Call>> writesByKey(List<Call> requests) {
+        return requests.stream()
+                .filter(Call::isWrite)
+                .sorted(Comparator.comparingDouble(Call::start))
+                .collect(Collectors.groupingBy(Call::key))
+                .values();
+    }
+}

@@ -1,0 +1,138 @@
+package hearsay.simulations.generated;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// Repeats a scenario for longer, with clients that cannot hide harm. A limit that this reference
+/// clearly exceeds must not be met in the original.
+///
+/// The scenario's own clients no longer wait for replies, which gives their availability. A probe
+/// adds frequent, independent, unique writes without retries, which give the outage and the losses.
+/// All three are recounted from the history, so the reference does not rely on any metric.
+final class ReferenceRun {
+
+    private static final int PROBE_RATE = 40;
+
+    /// The first four keys of a workload cover all three shards.
+    private static final String PROBE =
+            "load = kind = sets, reads = 0, clients = 2, keys = 4, rate = %d, retry { attempts = 1, reconnect = yes }, connection.on-readonly = reconnect"
+                    .formatted(PROBE_RATE);
+
+    private static final int EXTRA_SECONDS = 6;
+    private static final double AVAILABILITY_MARGIN = 8;
+
+    /// Other clients change the outcome of races, so a finding must recur with this many seeds.
+    private static final int CONFIRMATIONS = 3;
+
+    /// Matches the entries under which the probe would change the harm, or meet other faults.
+    private static final String DEPENDS_ON_LOAD =
+            "capacity|maxclients|bandwidth = .*bytes|slow-(disk|reply)|disk.sync|times = 3|skip =|paired-faults = off";
+
+    private ReferenceRun() {}
+
+    static void check(Run run, Cli cli, Findings findings) {
+        Draft draft = run.draft();
+        if (draft.mayEndEarly() || draft.has(DEPENDS_ON_LOAD)) return;
+        compare(draft, run.start(), run.answer(), cli, findings);
+        for (int i = 1; i <= CONFIRMATIONS && !findings.byKind().isEmpty(); i++) {
+            Draft reseeded = draft.withSeed(draft.seed() + i);
+            var again = new Findings();
+            compare(
+                    reseeded,
+                    cli.findStart(reseeded),
+                    cli.ask(reseeded, cli.ladder(Draw.MAIN_METRICS)),
+                    cli,
+                    again);
+            findings.retainKindsOf(again);
+        }
+    }
+
+    /// Returns the ranges of one reference, even if it is too rough a comparison to raise alarms.
+    static Findings estimate(Run run, Cli cli) {
+        var findings = new Findings();
+        compare(run.draft(), run.start(), run.answer(), cli, findings);
+        return findings;
+    }
+
+    private static void compare(
+            Draft draft, double start, Answer answer, Cli cli, Findings findings) {
+        Draft longer =
+                draft.with("lasts = " + (draft.lasts() + EXTRA_SECONDS) + "s")
+                        .with(
+                                "workload.until = "
+                                        + draft.seconds("workload.until", draft.lasts())
+                                        + "s")
+                        .with("workload.arrivals = independent")
+                        .with("settles = 3s")
+                        .with("invariants.linearizable = off")
+                        .with(PROBE);
+        Run reference = cli.record(longer, List.of(), start);
+        double end = reference.start() + draft.lasts();
+        String probeKeys = draft.has("workload.kind = sets") ? "set-2:" : "set:";
+        var probes =
+                reference.requests().stream()
+                        .filter(call -> call.key().startsWith(probeKeys))
+                        .toList();
+        var own =
+                reference.requests().stream()
+                        .filter(call -> !call.key().startsWith(probeKeys) && call.start() < end)
+                        .toList();
+
+        OutageRecount.checkFailures(
+                answer, OutageRecount.failingMillis(reference, probes, end - 0.5), findings);
+        if (reference.requests().stream()
+                        .allMatch(call -> call.isServed() && call.end() - call.start() < 0.1)
+                && reference.promotions().isEmpty()
+                && !draft.has("slots|masters = 4"))
+            findings.checkLimits(answer, new Range("outage", 0, 900));
+        if (own.isEmpty()) return;
+        Range availability = RequestRecount.availability(reference, own, end);
+        double served = 100.0 * own.stream().filter(Call::isServed).count() / own.size();
+        findings.addEstimate(new Range("availability", served, served));
+        // The second term is two standard errors of a share.
+        double margin = AVAILABILITY_MARGIN + 100 / Math.sqrt(own.size());
+        findings.checkLimits(
+                answer,
+                new Range(
+                        "availability", availability.low() - margin, availability.high() + margin));
+        if (draft.has(LossRecount.DELETES)) return;
+        double lost = (double) countAmidLosses(reference, probes, own);
+        long acknowledged = own.stream().filter(call -> call.isWrite() && call.isOk()).count();
+        findings.addEstimate(Range.atLeast(LossRecount.LOST, lost));
+        findings.addEstimate(
+                Range.atLeast(LossRecount.LOST_SHARE, 100 * lost / Math.max(1, acknowledged)));
+        // The original heals its faults at its end, so a later change of master cannot affect it.
+        boolean changesLater =
+                reference.promotions().stream().anyMatch(event -> event.time() > end);
+        if (lost >= 10 && !changesLater)
+            findings.checkLimits(answer, Range.atLeast(LossRecount.LOST, 1));
+    }
+
+    /// Counts the scenario's own writes that a node acknowledged between two lost writes of the
+    /// probe.
+    private static long countAmidLosses(Run reference, List<Call> probes, List<Call> own) {
+        Map<String, Set<String>> kept = new HashMap<>();
+        for (Call read : reference.calls())
+            if (read.isFinalRead() && read.isOk() && read.command().equals("SMEMBERS"))
+                kept.put(read.key(), read.elements());
+        Map<String, TreeMap<Double, Boolean>> isLostByNode = new HashMap<>();
+        for (Call probe : probes)
+            if (probe.isOk() && kept.containsKey(probe.key()))
+                isLostByNode
+                        .computeIfAbsent(probe.node(), node -> new TreeMap<>())
+                        .put(probe.end(), !kept.get(probe.key()).contains(probe.argument()));
+        long count = 0;
+        for (Call write : own) {
+            var isLost = isLostByNode.get(write.node());
+            // A client that waits would not have sent the writes that piled up in a stall.
+            if (!write.isWrite() || isLost == null || write.end() - write.start() > 0.1) continue;
+            var before = isLost.floorEntry(write.end());
+            var after = isLost.ceilingEntry(write.end());
+            if (before != null && after != null && before.getValue() && after.getValue()) count++;
+        }
+        return count;
+    }
+}

@@ -1,0 +1,117 @@
+package hearsay.simulations.generated;
+
+import static java.lang.Double.POSITIVE_INFINITY;
+
+import java.util.List;
+import java.util.function.Predicate;
+
+/// Recounts the requests, their outcomes and their latencies from the saved history.
+final class RequestRecount {
+
+    private RequestRecount() {}
+
+    static void check(Run run, Findings findings) {
+        List<Call> requests = run.requests();
+        // After an early end, the history does not show which requests were still due.
+        if (requests.isEmpty() || run.draft().mayEndEarly()) return;
+        Answer answer = run.answer();
+        findings.checkValue(answer, count("operations", run, call -> true));
+        findings.checkValue(answer, count("refused operations", run, Call::isRefused));
+        findings.checkValue(
+                answer,
+                count(
+                        "operations without answer",
+                        run,
+                        call -> !call.isServed() && !call.isRefused()));
+
+        double end = run.end();
+        double slowest =
+                requests.stream()
+                        .filter(call -> call.end() <= end)
+                        .mapToDouble(call -> call.end() - call.start())
+                        .max()
+                        .orElse(0);
+        findings.checkValue(answer, Range.atLeast("latency longest", 1000 * slowest));
+
+        for (Range latency : latencies(requests))
+            findings.checkLimits(answer, Range.atLeast(latency.metric(), latency.low() - 0.01));
+
+        // A request that only the final healing released would have waited for ever.
+        if (requests.stream()
+                .anyMatch(
+                        call -> !call.isServed() || (call.start() < end - 0.5 && call.end() > end)))
+            findings.addEstimate(Range.atLeast("latency longest", POSITIVE_INFINITY));
+
+        // The history lacks the due times of waiting clients, so ReferenceRun judges those.
+        if (!run.draft().hasIndependentArrivals()) return;
+        findings.checkValue(answer, availability(run, requests, end));
+        if (run.draft().has("workload.wait")
+                || !requests.stream().allMatch(call -> call.isOk() && call.end() <= end)) return;
+        for (Range latency : latencies(requests)) findings.checkValue(answer, latency);
+    }
+
+    private static List<Range> latencies(List<Call> requests) {
+        return List.of(
+                percentile("latency median", 0.5, requests),
+                percentile("latency p99", 0.99, requests));
+    }
+
+    /// A request that failed never got what it waited for.
+    private static Range percentile(String metric, double share, List<Call> requests) {
+        double[] millis =
+                requests.stream()
+                        .mapToDouble(call ->
+                                call.isServed()
+                                        ? 1000 * (call.end() - call.start())
+                                        : POSITIVE_INFINITY)
+                        .sorted()
+                        .toArray();
+        int rank = (int) (share * millis.length);
+        return new Range(metric, millis[(int) Math.ceil(share * millis.length) - 1], millis[rank]);
+    }
+
+    /// Returns the share of requests that succeeded by the end. A request whose timeout had not
+    /// passed by then may count either way, and so may a retry that did not need the final healing.
+    static Range availability(Run run, List<Call> requests, double end) {
+        Draft draft = run.draft();
+        boolean endsWithHealing =
+                run.events("fault|heal|start|resume").stream()
+                        .anyMatch(event -> Math.abs(event.time() - end) < 0.001);
+        double timeout = draft.seconds("workload.timeout", 2);
+        long succeeded =
+                requests.stream().filter(call -> call.isServed() && call.end() <= end).count();
+        var serving =
+                requests.stream()
+                        .filter(call -> call.isOk() && call.end() <= end && call.end() > end - 0.5)
+                        .map(Call::node)
+                        .toList();
+        long open =
+                requests.stream()
+                        .filter(call ->
+                                call.end() > end
+                                        && (call.start() + timeout > end
+                                                || serving.contains(call.node())
+                                                || (call.isOk() && !endsWithHealing)))
+                        .count();
+        // The history lacks dropped requests, and a write may fail in its WAIT.
+        double low = draft.has("^workload.(queue|wait)") ? 0 : 100.0 * succeeded / requests.size();
+        return new Range("availability", low, 100.0 * (succeeded + open) / requests.size());
+    }
+
+    /// A request that was pending at the end may count either way, and so may one whose WAIT
+    /// failed.
+    private static Range count(String metric, Run run, Predicate<Call> counts) {
+        double end = run.end();
+        long certain =
+                run.requests().stream()
+                        .filter(counts)
+                        .filter(call -> call.end() <= end || Double.isInfinite(call.end()))
+                        .count();
+        long possible =
+                run.requests().stream().filter(counts.or(call -> call.end() > end)).count()
+                        + run.calls().stream()
+                                .filter(call -> call.command().equals("WAIT") && !call.isOk())
+                                .count();
+        return new Range(metric, (double) certain, (double) possible);
+    }
+}

@@ -1,0 +1,44 @@
+package hearsay.simulations.generated;
+
+import java.util.List;
+import java.util.regex.Pattern;
+
+/// An answer with the files that `--out` has saved.
+///
+/// @param start time 0 of the scenario on the clock of those files, in seconds
+record Run(
+        Draft draft,
+        Answer answer,
+        double start,
+        List<Call> calls,
+        List<Event> log,
+        String savedScenario) {
+
+    /// Returns the time of the final healing.
+    double end() {
+        if (!draft.mayEndEarly()) return start + draft.lasts();
+        return requests().stream().mapToDouble(Call::start).max().orElse(start);
+    }
+
+    List<Call> requests() {
+        return calls.stream().filter(Call::isRequest).toList();
+    }
+
+    /// Returns the events from time 0 on whose word matches a regular expression.
+    List<Event> events(String words) {
+        var isWanted = Pattern.compile(words).asMatchPredicate();
+        return log.stream()
+                .filter(event -> event.time() >= start && isWanted.test(event.word()))
+                .toList();
+    }
+
+    List<Event> promotions() {
+        return events("becomes-master").stream()
+                .filter(event -> !event.text().startsWith("starts"))
+                .toList();
+    }
+
+    boolean hasExits() {
+        return !events("crash|power-cut|ended|gave-up|start|restart").isEmpty();
+    }
+}

@@ -1,0 +1,92 @@
+package hearsay.simulations.generated;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// Checks that the stock protocol violates no invariant, and that every world converges.
+final class Safety {
+
+    private static final Set<String> EVENTUAL =
+            Set.of(
+                    "views-converge",
+                    "one-master-in-the-end",
+                    "replicas-equal-master",
+                    "greatest-epoch-wins",
+                    "epochs-differ");
+
+    private Safety() {}
+
+    static void check(Run run, Cli cli, Findings findings) {
+        List<String> violated = new ArrayList<>(run.answer().violatedInvariants());
+        violated.removeIf(invariant -> isAllowed(invariant, run));
+        for (String invariant : violated)
+            if (!EVENTUAL.contains(invariant))
+                findings.report("violation of " + invariant, describe(invariant, run.answer()));
+        violated.retainAll(EVENTUAL);
+        if (violated.isEmpty()) return;
+
+        // Recovery may wait for a timeout of Redis, such as the 60 s of repl-timeout.
+        Answer later = cli.ask(run.draft().with("settles = 200s"), List.of());
+        String invariant = violated.getFirst();
+        if (isOverloaded(run.draft(), later)) return;
+        if (later.violatedInvariants().contains(invariant))
+            findings.report("no convergence of " + invariant, describe(invariant, later));
+        else if (endsDuringSync(run))
+            findings.report("a running sync is a violation", describe(invariant, run.answer()));
+    }
+
+    /// Declared writes can outrun the link or the output buffer, so that syncs fail for ever.
+    private static boolean isOverloaded(Draft draft, Answer answer) {
+        return draft.has("writes = 20mb|buffer-limit")
+                && answer.figure("unfinished full syncs") > 1;
+    }
+
+    private static boolean isAllowed(String invariant, Run run) {
+        // The patterns exist to show how faults break their promises.
+        if (invariant.equals("kept-promises")) return true;
+        // A client that resends applies writes twice, which these invariants exist to show.
+        if (invariant.matches("nothing-twice|stream-groups"))
+            return run.draft().has("resend = yes") && !run.draft().has("workload.retry");
+        // A real Redis 7.2 cannot load the snapshot of a newer master either.
+        if (EVENTUAL.contains(invariant) && hasRefusedSnapshot(run)) return true;
+        if (invariant.equals("one-master-in-the-end")) return defeatsRealSentinels(run);
+        // Real servers count a replica that still loads, if a master without an AOF took the write
+        // before its first replica connected.
+        return invariant.equals("wait-is-true")
+                && !run.draft().has("appendonly")
+                && !run.events("becomes-master").equals(run.promotions());
+    }
+
+    /// Redis 7.2 does not converge in two cases, as `--server` shows. Sentinels lose a pod that has
+    /// a new address and announces no name, and they cannot demote a master that is full.
+    private static boolean defeatsRealSentinels(Run run) {
+        Draft draft = run.draft();
+        boolean hasMovedPod =
+                !run.events("pod-created").isEmpty()
+                        && !draft.has("announce = hostname|kubernetes.address = kept");
+        boolean hasFullMaster = draft.has("maxmemory (= |1)") && !run.promotions().isEmpty();
+        return draft.has("sentinels.count") && (hasMovedPod || hasFullMaster);
+    }
+
+    private static boolean hasRefusedSnapshot(Run run) {
+        return run.events("log").stream()
+                .anyMatch(line -> line.text().contains("Can't handle RDB format version"));
+    }
+
+    private static boolean endsDuringSync(Run run) {
+        Map<String, String> states = new TreeMap<>();
+        for (Event event : run.events("syncing|loading|serving|crash"))
+            states.put(event.node(), event.word());
+        return states.containsValue("syncing") || states.containsValue("loading");
+    }
+
+    private static String describe(String invariant, Answer answer) {
+        return Answer.objects(answer.json(), "verdicts").stream()
+                .filter(verdict -> verdict.getString("law").equals(invariant))
+                .toList()
+                .toString();
+    }
+}
