@@ -64,7 +64,8 @@ final class Draw {
             Failure smallest =
                     Collections.min(
                             group, Comparator.comparingInt(each -> each.draft().entries().size()));
-            System.out.println(shrinks ? Shrinker.shrink(smallest, cli) : smallest);
+            if (shrinks && !smallest.isKnown()) smallest = Shrinker.shrink(smallest, cli);
+            System.out.println(smallest);
             System.out.println(
                     "    seeds: " + group.stream().map(each -> each.draft().seed()).toList());
         }

@@ -7,6 +7,10 @@ record Failure(Oracle oracle, String kind, String detail, Draft draft) {
         return oracle + ": " + kind;
     }
 
+    boolean isKnown() {
+        return TextFiles.resource("known-faults.txt").contains(draft.seed() + " " + title());
+    }
+
     @Override
     public String toString() {
         return title() + "\n    " + detail + "\n    " + draft;

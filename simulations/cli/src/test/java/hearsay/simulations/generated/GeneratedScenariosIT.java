@@ -33,8 +33,7 @@ class GeneratedScenariosIT {
         if (file != null) TextFiles.write(Path.of(file), saved);
         draw.printSummary(Boolean.parseBoolean(System.getProperty("hearsay.draw.shrink", "true")));
 
-        var found = draw.failures().stream().map(each -> each.draft().seed() + " " + each.title());
-        assertThat(found).isSubsetOf(TextFiles.resource("known-faults.txt"));
+        assertThat(draw.failures().stream().filter(failure -> !failure.isKnown())).isEmpty();
     }
 
     /// Parses a list of seeds and ranges, such as `7,100..199`.
