@@ -52,6 +52,8 @@ final class Safety {
             return run.draft().has("resend = yes") && !run.draft().has("workload.retry");
         // A real Redis 7.2 cannot load the snapshot of a newer master either.
         if (EVENTUAL.contains(invariant) && hasRefusedSnapshot(run)) return true;
+        // Real servers do not survive a power cut that tears nodes.conf either.
+        if (invariant.matches("whole-files|views-converge") && hasTornNodesConf(run)) return true;
         if (invariant.equals("one-master-in-the-end")) return defeatsRealSentinels(run);
         // Real servers count a replica that still loads, if a master without an AOF took the write
         // before its first replica connected.
@@ -74,6 +76,11 @@ final class Safety {
     private static boolean hasRefusedSnapshot(Run run) {
         return run.events("log").stream()
                 .anyMatch(line -> line.text().contains("Can't handle RDB format version"));
+    }
+
+    private static boolean hasTornNodesConf(Run run) {
+        return run.draft().has("file-system = worst")
+                && describe("whole-files", run.answer()).contains("nodes.conf");
     }
 
     private static boolean endsDuringSync(Run run) {
