@@ -36,7 +36,8 @@ final class FixedRateWriter {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i < REQUESTS; i++) {
                 String key = "key" + i;
-                long dueNanos = startNanos + i * 1_000_000_000L / OutageSetting.RATE;
+                // Faults begin at whole seconds, and would otherwise always race with a request.
+                long dueNanos = startNanos + (long) ((i + 0.5) * 1e9 / OutageSetting.RATE);
                 Thread.sleep(Duration.ofNanos(dueNanos - System.nanoTime()));
                 var unused = threads.submit(() -> write(key, dueNanos) && acknowledged.add(key));
             }
