@@ -54,9 +54,7 @@ public record Bound(String metric, String comparison, String number, String suff
     ///
     /// @throws IllegalArgumentException if it has another unit
     public Bound on(MetricId id) {
-        // No share is above the whole, so "> 1" can only mean 1 %.
-        boolean isAboveOne = id.unit() == Unit.SHARE && comparison.equals(">") && limit == 1;
-        OptionalDouble value = (isAboveOne ? Unit.PERCENT : id.unit()).parse(number, suffix);
+        OptionalDouble value = id.unit().parse(number, suffix);
         if (value.isEmpty())
             throw new IllegalArgumentException(
                     "'%s %s %s%s' has the wrong unit for %s"

@@ -58,7 +58,7 @@ class LimitCheckTest {
                     max latency < 1s                  | maximum | latency longest          | <  | 1000
                     longest failover < 9s             | median  | longest failover         | <  | 9000
                     worst useful share > 0.95         | minimum | useful share             | >  | 95
-                    worst useful share > 1            | minimum | useful share             | >  | 1
+                    worst useful share > 1            | minimum | useful share             | >  | 100
                     worst peak memory share < 0.8     | maximum | peak memory share        | <  | 80
                     lost of what was acknowledged < 1 | median  | lost of what was acknowledged | < | 1
                     worst peak memory < 2G            | maximum | peak memory              | <  | 1907.3486328125
