@@ -8,6 +8,8 @@ import hearsay.simulations.check.Reading;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.Table;
 import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Doubt.Kind;
+import hearsay.simulations.doubt.Doubt.Level;
 import hearsay.simulations.doubt.StrictLevel;
 import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.limit.Limit;
@@ -302,11 +304,24 @@ public record Verdict(
 
     /// Returns a sentence for each rejected warning, and one about how to accept them.
     public List<String> describeRejected() {
-        if (rejected.isEmpty()) return List.of();
-        String advice =
+        return Stream.concat(rejected.stream().map(Doubt::describe), acceptAdvice().stream())
+                .toList();
+    }
+
+    public List<Doubt> doubts(Level level) {
+        return doubts.stream().filter(doubt -> doubt.level() == level).toList();
+    }
+
+    public boolean has(Kind kind) {
+        return doubts.stream().anyMatch(doubt -> doubt.kind() == kind);
+    }
+
+    /// Returns a sentence about how to accept the rejected warnings, if there are any.
+    public Optional<String> acceptAdvice() {
+        if (rejected.isEmpty()) return Optional.empty();
+        return Optional.of(
                 "The strict level all fails on every warning. If one is intended, name it with --accept, or in the scenario: accept = %s."
-                        .formatted(rejectedNames());
-        return Stream.concat(rejected.stream().map(Doubt::describe), Stream.of(advice)).toList();
+                        .formatted(rejectedNames()));
     }
 
     private List<String> rejectedNames() {
@@ -420,7 +435,8 @@ public record Verdict(
                         .put(
                                 "operations",
                                 operations.stream().map(OperationResult::toJson).toList())
-                        .put("limits", limitsJson());
+                        .put("limits", limitsJson())
+                        .put("doubts", doubts.stream().map(Doubt::toJson).toList());
         return rejected.isEmpty() ? json : json.put("unacceptedWarnings", rejectedNames());
     }
 

@@ -1,11 +1,32 @@
 package hearsay.simulations.doubt;
 
+import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.syntax.ScenarioSection;
 import java.util.Collection;
 import java.util.List;
 
 /// A reason why an answer may mean less than it seems to.
-public record Doubt(Kind kind, String text) {
+///
+/// @param subject the fault, limit, directive or other thing that it is about; empty for the whole
+///   run
+/// @param text whole sentences. Those of a warning say what to do
+public record Doubt(Kind kind, String subject, String text) {
+
+    /// The weight of a doubt, in descending order.
+    public enum Level {
+        /// The runs lacked something that the scenario set out to try.
+        INCONCLUSIVE,
+        /// A limit, a step or an invariant lacks its evidence.
+        UNDECIDED,
+        /// Something in these runs could change this answer.
+        WARNING,
+        /// A statement that is true of every such run.
+        ASSUMPTION;
+
+        public String keyword() {
+            return ScenarioSection.keyword(this);
+        }
+    }
 
     /// The names by which scenarios accept doubts. A new kind is a warning that fails
     /// [StrictLevel#ALL], and no other level.
@@ -48,7 +69,11 @@ public record Doubt(Kind kind, String text) {
         }
 
         public Doubt of(String text) {
-            return new Doubt(this, text);
+            return about("", text);
+        }
+
+        public Doubt about(String subject, String text) {
+            return new Doubt(this, subject, text);
         }
 
         public List<Doubt> ofEach(Collection<String> texts) {
@@ -56,8 +81,21 @@ public record Doubt(Kind kind, String text) {
         }
     }
 
-    /// Returns the text with the name that accepts it.
+    public Level level() {
+        return kind == Kind.ASSUMPTION ? Level.ASSUMPTION : Level.WARNING;
+    }
+
+    /// Returns the text after its level and name: `Warning (no-effect): The fault …`.
     public String describe() {
-        return "Warning (%s): %s".formatted(kind.keyword(), text.replaceFirst("^Warning:? ", ""));
+        String level = level().name().charAt(0) + level().keyword().substring(1);
+        return "%s (%s): %s".formatted(level, kind.keyword(), text);
+    }
+
+    public JsonObject toJson() {
+        return new JsonObject()
+                .put("kind", kind.keyword())
+                .put("level", level().keyword())
+                .put("subject", subject)
+                .put("text", text);
     }
 }
