@@ -5,6 +5,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /// Standard output in UTF-8. A closed pipe is no error, because a reader such as `head` may leave
 /// when it has seen enough.
@@ -17,6 +18,11 @@ public final class StandardOutput extends PrintWriter {
 
     public StandardOutput() {
         super(System.out, true, StandardCharsets.UTF_8);
+    }
+
+    Terminal terminal() {
+        return Terminal.detect(
+                Optional.ofNullable(System.getProperty("hearsay.columns")), System.getenv());
     }
 
     @Override

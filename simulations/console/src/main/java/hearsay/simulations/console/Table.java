@@ -1,7 +1,11 @@
 package hearsay.simulations.console;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// A text table whose columns are as wide as their widest cell.
 public final class Table {
@@ -21,19 +25,63 @@ public final class Table {
     /// Formats one row per line, without trailing spaces.
     @Override
     public String toString() {
+        return format(Integer.MAX_VALUE);
+    }
+
+    /// Formats the table within a width, as far as wrapping its cells can achieve that.
+    public String format(int maxWidth) {
         int[] widths = columnWidths();
-        var text = new StringBuilder();
-        for (List<String> row : rows) {
-            var line = new StringBuilder();
-            for (int column = 0; column < row.size(); column++) {
-                String cell = row.get(column);
-                line.append(cell)
-                        .append(" ".repeat(widths[column] - cell.length()))
-                        .append(COLUMN_SEPARATOR);
+        while (IntStream.of(widths).sum() + COLUMN_SEPARATOR.length() * (widths.length - 1)
+                > maxWidth) if (!narrowOneColumn(widths)) break;
+        return rows.stream()
+                .flatMap(row -> linesOf(row, widths).stream())
+                .map(line -> line + "\n")
+                .collect(Collectors.joining());
+    }
+
+    /// Takes one character from the column in which that adds the fewest lines, and among those
+    /// from the widest. The first column names the rows, so it stays whole.
+    private boolean narrowOneColumn(int[] widths) {
+        Optional<Integer> best =
+                IntStream.range(1, widths.length)
+                        .boxed()
+                        .filter(column -> widths[column] > longestWordIn(column))
+                        .min(
+                                Comparator.<Integer>comparingInt(
+                                                column -> heightIfNarrowed(widths, column))
+                                        .thenComparingInt(column -> -widths[column]));
+        best.ifPresent(column -> widths[column]--);
+        return best.isPresent();
+    }
+
+    private int longestWordIn(int column) {
+        return rows.stream()
+                .filter(row -> column < row.size())
+                .flatMap(row -> Terminal.wordsOf(row.get(column)).stream())
+                .mapToInt(word -> word.strip().length())
+                .max()
+                .orElse(0);
+    }
+
+    private int heightIfNarrowed(int[] widths, int column) {
+        int[] narrowed = widths.clone();
+        narrowed[column]--;
+        return rows.stream().mapToInt(row -> linesOf(row, narrowed).size()).sum();
+    }
+
+    private static List<String> linesOf(List<String> row, int[] widths) {
+        List<StringBuilder> lines = new ArrayList<>(List.of(new StringBuilder()));
+        int start = 0;
+        for (int column = 0; column < row.size(); column++) {
+            List<String> parts = Terminal.breakLine(row.get(column), widths[column], "");
+            for (int i = 0; i < parts.size(); i++) {
+                if (i == lines.size()) lines.add(new StringBuilder());
+                StringBuilder line = lines.get(i);
+                line.append(" ".repeat(Math.max(0, start - line.length()))).append(parts.get(i));
             }
-            text.append(line.toString().stripTrailing()).append('\n');
+            start += widths[column] + COLUMN_SEPARATOR.length();
         }
-        return text.toString();
+        return lines.stream().map(line -> line.toString().stripTrailing()).toList();
     }
 
     /// Returns an object for each row, whose keys are the headings; an empty heading becomes

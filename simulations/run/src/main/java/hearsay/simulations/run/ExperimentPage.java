@@ -103,7 +103,7 @@ public final class ExperimentPage {
                 results.runs().stream()
                         .map(runResult -> new Run(runResult.seed(), runResult.metrics()))
                         .toList();
-        List<String> answer = results.answer();
+        List<String> answer = results.answer().sentences();
         page.add(
                 new World(
                         world.toString(),

@@ -15,7 +15,7 @@ public final class RealRunReport {
     /// Prints the conclusion of all runs, and the statistics of each metric.
     public static void print(VariantResults results, boolean showsEvidence, PrintWriter out) {
         out.println();
-        results.answer().forEach(out::println);
+        results.answer().sentences().forEach(out::println);
         if (results.scenario().fix().isPresent())
             out.println(
                     "The scenario's fix was not run; only sim does that. To try it here, pass its parameters with --set.");

@@ -248,10 +248,10 @@ final class LimitCheck {
         details.add(limit.aggregate().name() + ": " + format(value));
         if (limit.text().startsWith("all ") && limit.metric().unit() != Unit.COUNT)
             details.add("all means the sum, and worst every run");
-        if (!limit.appliesToEachRun()) return;
+        if (!limit.appliesToEachRun() || all.size() == 1) return;
         String count = "%s of %s runs %s it".formatted(beyond.count(), beyond.runCount(), verb());
         details.add(
-                maxShare == 1
+                maxShare == 1 || (beyond.count() > 0 && limit.isBrokenByOneRun())
                         ? count
                         : "%s, so at most %s %% of all seeds would"
                                 .formatted(count, Share.formatPercent(Share.roundUp(maxShare))));

@@ -73,6 +73,40 @@ public record LimitResult(
         return Stream.concat(Stream.of(describe()), describeWarning().stream()).toList();
     }
 
+    /// Returns why this limit fails the runs, as the reason of a [Headline].
+    String explain() {
+        if (!isExceededByValue()) return "%s (%s).".formatted(limit, detail);
+        Evidence shown = evidence.orElseThrow();
+        return limit
+                + " is required, but "
+                + (Double.isInfinite(shown.value)
+                        ? "the wait never ends."
+                        : "the result is " + shown.formatted + ".");
+    }
+
+    private boolean isExceededByValue() {
+        return outcome == Outcome.VIOLATED && evidence.isPresent();
+    }
+
+    /// @param isInHeadline whether the answer starts with [#explain]
+    Answer.Row toRow(boolean isInHeadline) {
+        String shown = isInHeadline && !isExceededByValue() ? "" : detail;
+        return new Answer.Row(
+                List.of(
+                        Answer.Cell.plain(limit),
+                        new Answer.Cell(word(), Tone.of(outcome)),
+                        Answer.Cell.plain(shown)));
+    }
+
+    /// Returns the outcome as a table shows it.
+    public String word() {
+        return switch (outcome) {
+            case PASSED -> "met";
+            case VIOLATED -> "EXCEEDED";
+            case UNDECIDED, INCONCLUSIVE -> "undecided";
+        };
+    }
+
     public JsonObject toJson() {
         var json =
                 new JsonObject()

@@ -1,8 +1,8 @@
 package hearsay.simulations.answer;
 
 import hearsay.simulations.check.Invariants;
+import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.metric.FailoverTimeline;
-import hearsay.simulations.scenario.FaultResult;
 import hearsay.simulations.scenario.OperationResult;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.statistics.Distribution;
@@ -20,6 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
@@ -46,46 +47,55 @@ public final class OutcomeReport {
         runs = all.stream().filter(run -> run.verdict().gaps().isEmpty()).toList();
     }
 
-    /// Returns the summary of one run.
+    /// Returns the sentences of the answer to one run.
     public static List<String> of(RunResult result) {
-        RunSummary summary = RunSummary.of(result);
-        return Verdict.of(result, summary).addLimitsTo(of(List.of(summary)));
+        return Answer.of(result).sentences();
     }
 
-    /// Returns the summary of one or more runs of a scenario with different seeds, one sentence per
-    /// element.
-    public static List<String> of(List<RunSummary> runs) {
+    /// Describes one or more runs of a scenario with different seeds.
+    static Findings findings(List<RunSummary> runs) {
         var report = new OutcomeReport(List.copyOf(runs));
-        var recovery = new RecoveryFindings(runs);
-        boolean isDown =
-                runs.stream()
-                        .flatMap(run -> run.recovery().stream())
-                        .anyMatch(found -> found.downCount() > 0);
-        if (isDown) recovery.sentences().forEach(report::addSentence);
-        report.reportAlarms();
-        report.reportInvariants(Verdict::violated, "Violated: ", "violated ");
-        report.reportInconclusive();
-        if (!isDown) recovery.sentences().forEach(report::addSentence);
-        report.memory().sentences(runs.size() > 1 ? "up to " : "").forEach(report::addSentence);
-        if (!report.runs.isEmpty()) {
-            report.reportSteps();
-            report.reportIneffectiveFaults();
-            report.reportGuarantees();
-            report.reportUpgrade();
-            report.reportOperations();
-            report.reportOutages();
-            report.reportFailovers();
-            report.reportConnections();
-            report.reportLosses();
-            report.reportAdvice();
-        }
-        report.memory().peak().ifPresent(peak -> report.addSentence(peak.describe()));
-        report.reportInvariants(Verdict::undecided, "Undecided: ", "left undecided ");
+        return new Findings(
+                report.collect(report::reportServers),
+                report.collect(report::reportClients),
+                report.collect(report::reportAdvice),
+                report.collect(report::reportDetails));
+    }
+
+    private List<String> collect(Runnable section) {
+        sentences.clear();
+        section.run();
+        return List.copyOf(sentences);
+    }
+
+    private void reportServers() {
+        reportAlarms();
+        new RecoveryFindings(all).sentences().forEach(this::addSentence);
+        reportGuarantees();
+        reportUpgrade();
+        reportOperations();
+        reportFailovers();
+        memory().peak().ifPresent(peak -> addSentence(peak.describe()));
+    }
+
+    private void reportClients() {
+        memory().sentences(all.size() > 1 ? "up to " : "").forEach(this::addSentence);
+        reportOutages();
+        reportConnections();
+        reportLosses();
+    }
+
+    private void reportDetails() {
         runs.stream()
-                .flatMap(run -> run.caveats().stream())
-                .distinct()
-                .forEach(report::addSentence);
-        return List.copyOf(report.sentences);
+                .filter(run -> run.lost().orElse(0) > 0 && run.emptyRestarts().isEmpty())
+                .findFirst()
+                .ifPresent(run ->
+                        addSentence(
+                                "The number of lost writes depends on the load: here "
+                                        + run.clientLoad()
+                                        + "."));
+        String costs = AdviceCollector.describeCosts(remedies()).strip();
+        if (!costs.isEmpty()) addSentence(costs);
     }
 
     private void reportAlarms() {
@@ -104,53 +114,11 @@ public final class OutcomeReport {
                                     String.join(" ", first.alarms())));
     }
 
-    /// Reports inconclusive runs: without a fault or without clients, a run looks fine but shows
-    /// nothing.
-    private void reportInconclusive() {
-        int count = all.size() - runs.size();
-        if (count == 0) return;
-        var detail = new TreeSet<String>();
-        for (RunSummary run : all) detail.addAll(run.verdict().gaps());
-        String subject =
-                all.size() == 1 ? "This run" : "%s of %s runs".formatted(count, all.size());
-        addSentence(
-                subject
-                        + (count == 1 ? " is" : " are")
-                        + " inconclusive: "
-                        + String.join(" ", detail));
-    }
-
     /// Includes the inconclusive runs, because a full node may be why no write was acknowledged.
     private MemoryFindings memory() {
         return all.stream()
                 .map(RunSummary::memory)
                 .reduce(MemoryFindings.NONE, MemoryFindings::max);
-    }
-
-    private void reportSteps() {
-        if (runs.stream()
-                .allMatch(run -> run.verdict().held().containsKey(Invariants.STEPS.name())))
-            addSentence(
-                    all.size() == 1
-                            ? "All steps passed."
-                            : "All steps passed in %s of %s runs."
-                                    .formatted(runs.size(), all.size()));
-    }
-
-    private void reportIneffectiveFaults() {
-        List<FaultResult> ineffective =
-                Verdict.ofAll(runs.stream().map(RunSummary::verdict).toList()).faults().stream()
-                        .filter(fault -> fault.hits() == 0)
-                        .toList();
-        if (!ineffective.isEmpty())
-            addSentence(
-                    String.join(" ", ineffective.stream().map(FaultResult::describeMiss).toList()));
-        findUnobservedFault()
-                .ifPresent(fault -> addSentence(RunDoubts.unobservedFault(fault).text()));
-    }
-
-    private Optional<String> findUnobservedFault() {
-        return runs.stream().flatMap(run -> run.unobservedFault().stream()).findFirst();
     }
 
     /// Reports each guarantee. A run lacks those of sandboxed code that never started.
@@ -273,7 +241,8 @@ public final class OutcomeReport {
         var slowest = new Distribution();
         for (RunSummary run : runs)
             if (run.slowestWriteNanos() > 0) slowest.add(run.slowestWriteNanos(), run.seed());
-        if (!slowest.isEmpty() && findUnobservedFault().isEmpty())
+        if (!slowest.isEmpty()
+                && runs.stream().noneMatch(run -> run.verdict().has(Doubt.Kind.UNOBSERVED_FAULT)))
             addSentence(
                     "Writes are never interrupted: the slowest write takes "
                             + describe(slowest)
@@ -386,12 +355,9 @@ public final class OutcomeReport {
         List<RunSummary> lossyRuns =
                 measuredRuns.stream().filter(run -> lost.applyAsDouble(run) > 0).toList();
         int unreadKeys = measuredRuns.stream().mapToInt(RunSummary::unreadKeyCount).max().orElse(0);
-        if (unreadKeys > 0)
-            addSentence(
-                    "%s%s keys could not be read back, so their acknowledged writes may be lost."
-                            .formatted(runs.size() > 1 ? "up to " : "", unreadKeys));
+
         boolean mayHideLoss = measuredRuns.stream().anyMatch(RunSummary::mayHideLoss);
-        if (mayHideLoss) addSentence(RunDoubts.UNANSWERED_ATTEMPTS.text());
+
         if (lossyRuns.isEmpty()) {
             if (unreadKeys == 0 && !mayHideLoss && memory().evictedOrLost() == 0)
                 addSentence("Nothing that was acknowledged was lost.");
@@ -435,7 +401,7 @@ public final class OutcomeReport {
                 runs.size() == 1 ? worst.staleMaster() : Optional.empty();
         if (emptiedNodes.isEmpty()) {
             staleMaster.ifPresent(cause -> addSentence(cause.describe()));
-            addSentence("The number depends on the load: here " + worst.clientLoad() + ".");
+
             return;
         }
         if (!wasCopied) {
@@ -449,30 +415,14 @@ public final class OutcomeReport {
     }
 
     private void reportAdvice() {
-        var all = new LinkedHashSet<String>();
-        for (RunSummary run : runs) all.addAll(run.remedies());
-        if (!all.isEmpty())
-            addSentence(
-                    "What helps: "
-                            + String.join(", or ", all)
-                            + "."
-                            + AdviceCollector.describeCosts(all));
+        if (!remedies().isEmpty())
+            addSentence("What helps: " + String.join(", or ", remedies()) + ".");
     }
 
-    private void reportInvariants(
-            Function<Verdict, List<String>> which, String singleRunPrefix, String multiRunVerb) {
-        var names = new TreeSet<String>();
-        int count = 0;
-        for (RunSummary run : all) {
-            names.addAll(which.apply(run.verdict()));
-            if (!which.apply(run.verdict()).isEmpty()) count++;
-        }
-        if (count == 0) return;
-        String invariants = String.join(", ", names);
-        if (all.size() == 1) addSentence(singleRunPrefix + invariants + ".");
-        else
-            addSentence(
-                    "%s of %s runs %s%s.".formatted(count, all.size(), multiRunVerb, invariants));
+    private Set<String> remedies() {
+        var remedies = new LinkedHashSet<String>();
+        for (RunSummary run : runs) remedies.addAll(run.remedies());
+        return remedies;
     }
 
     /// Formats nanoseconds as `8.7 s (median; 9.6 s at worst, with seed 3)`.

@@ -3,8 +3,11 @@ package hearsay.simulations.answer;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Readings;
+import hearsay.simulations.limit.Aggregate;
 import hearsay.simulations.recovery.RecoverySummary;
 import hearsay.simulations.scenario.OperationResult;
+import hearsay.simulations.scenario.RunResult;
+import java.util.List;
 import java.util.Optional;
 
 /// One run, as limits and comparisons see it.
@@ -18,6 +21,16 @@ public record RunRow(
         Optional<OperationResult> incomplete,
         Optional<RecoverySummary> recovery) {
 
+    static RunRow of(RunResult result, RunSummary summary) {
+        Verdict verdict = summary.verdict();
+        return new RunRow(
+                result.seed(),
+                verdict.outcome(),
+                summary.readings(result.metrics()),
+                verdict.incompleteOperation(),
+                summary.recovery());
+    }
+
     /// An inconclusive run has measured something other than what was asked.
     public Reading reading(MetricId metric) {
         return outcome == Outcome.INCONCLUSIVE ? Reading.unmeasured() : readings.of(metric);
@@ -30,5 +43,14 @@ public record RunRow(
 
     public boolean staysDown() {
         return recovery.filter(found -> found.downCount() > 0).isPresent();
+    }
+
+    /// Returns the worst reading of the runs that needed what the metric times, if it has a value.
+    public static Optional<Reading> worst(MetricId metric, List<RunRow> rows) {
+        List<Reading> readings =
+                rows.stream().map(row -> row.reading(metric)).filter(Reading::needed).toList();
+        if (readings.isEmpty()) return Optional.empty();
+        Aggregate worst = metric.isLowWorse() ? Aggregate.MINIMUM : Aggregate.MAXIMUM;
+        return Optional.of(worst.of(readings)).filter(Reading::hasValue);
     }
 }

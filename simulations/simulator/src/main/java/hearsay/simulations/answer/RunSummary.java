@@ -66,7 +66,8 @@ public record RunSummary(
         boolean lacksFailover,
         List<Evidence> evidence,
         MemoryFindings memory,
-        Optional<RecoverySummary> recovery) {
+        Optional<RecoverySummary> recovery,
+        List<Harm> harms) {
 
     public RunSummary {
         guarantees = List.copyOf(guarantees);
@@ -79,6 +80,10 @@ public record RunSummary(
         caveats = List.copyOf(caveats);
         // The runs of 8fc7ff73a and earlier name no evidence, so none of their readings is exact.
         evidence = List.copyOf(Objects.requireNonNullElse(evidence, List.of()));
+        harms =
+                List.copyOf(
+                        Objects.requireNonNullElse(
+                                harms, Harm.ofClients(lost, verdict.endsInOutage())));
         // Those of 6e5424234 and earlier also lack this field.
         memory = Objects.requireNonNullElse(memory, MemoryFindings.NONE);
     }
@@ -174,7 +179,8 @@ public record RunSummary(
                         || MetricId.LONGEST_FAILOVER.read(result.metrics()).isNever(),
                 Stream.of(Evidence.values()).filter(each -> has(result, each)).toList(),
                 MemoryFindings.of(result),
-                result.load().map(LoadReport::summary));
+                result.load().map(LoadReport::summary),
+                Harm.of(result.metrics(), mechanisms, guarantees));
     }
 
     private static boolean has(RunResult run, Evidence evidence) {

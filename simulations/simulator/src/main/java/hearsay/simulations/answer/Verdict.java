@@ -72,13 +72,7 @@ public record Verdict(
     static Verdict of(RunResult result, RunSummary summary) {
         Verdict verdict = summary.verdict();
         Criteria criteria = result.scenario().criteria();
-        var row =
-                new RunRow(
-                        result.seed(),
-                        verdict.outcome(),
-                        summary.readings(result.metrics()),
-                        verdict.incompleteOperation(),
-                        summary.recovery());
+        var row = RunRow.of(result, summary);
         return verdict.with(verdict.gaps, checkLimits(result.scenario(), List.of(row), 1))
                 .judgeDoubts(RunDoubts.ofAll(List.of(verdict)), criteria);
     }

@@ -95,7 +95,7 @@ public final class VirtualTime {
         if (failures.isEmpty()) {
             if (results.verdict().outcome() != Outcome.PASSED)
                 throw new AssertionError(
-                        String.join("\n", results.answer())
+                        String.join("\n", results.answer().sentences())
                                 + "\n"
                                 + commandOf(scenario, parsed).seeds(variant.seeds().toString()));
             results.verdict()

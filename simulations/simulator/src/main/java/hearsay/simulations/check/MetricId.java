@@ -191,6 +191,15 @@ public record MetricId(String name, Unit unit, Direction worse, Evidence needs) 
         return reading.high() - reading.value() <= unit.resolutionAt(reading.value());
     }
 
+    /// Formats a reading that has a value: as one number if it is narrow, and otherwise as its
+    /// range.
+    public String format(Reading reading) {
+        if (isNarrow(reading)) return unit.format(reading.value());
+        return reading.low() < 0
+                ? "at most " + unit.format(reading.value())
+                : unit.formatRange(reading);
+    }
+
     /// Returns a measurement of this metric.
     public Metric of(double value) {
         return new Metric(name, value, unit.symbol());

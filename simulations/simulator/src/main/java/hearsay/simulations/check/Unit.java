@@ -120,6 +120,8 @@ public enum Unit {
     /// Uses as many digits as it takes to show on which side of a bound the value is.
     public String formatAgainst(double value, double bound) {
         if (Double.isInfinite(value)) return "never";
+        if (!format(value).equals(format(bound)) || (this == COUNT && value == Math.rint(value)))
+            return format(value);
         var exact = BigDecimal.valueOf(value);
         int digits = this == MILLIS ? 3 : Math.max(5, exact.precision() - exact.scale());
         BigDecimal rounded;

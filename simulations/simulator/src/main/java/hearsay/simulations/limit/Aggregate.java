@@ -16,7 +16,7 @@ public record Aggregate(String prefix) {
 
     static final Aggregate UNNAMED = new Aggregate("");
     public static final Aggregate MAXIMUM = new Aggregate("most ");
-    static final Aggregate MINIMUM = new Aggregate("least ");
+    public static final Aggregate MINIMUM = new Aggregate("least ");
     static final Aggregate SUM = new Aggregate("all ");
 
     private static final Pattern PREFIX =

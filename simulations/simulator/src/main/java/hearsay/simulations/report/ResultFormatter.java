@@ -108,7 +108,7 @@ public final class ResultFormatter {
     /// @param isBrief true to keep the report within one screen
     public static String of(VariantResults results, boolean showAll, boolean isBrief) {
         var text = new StringBuilder();
-        results.answer().forEach(sentence -> text.append(sentence).append('\n'));
+        results.answer().sentences().forEach(sentence -> text.append(sentence).append('\n'));
         text.append('\n');
         var violations = new ViolationTable(results.runs());
         if (!isBrief || violations.isEmpty())

@@ -77,7 +77,7 @@ public final class SeedsPage {
                         "",
                         "seed",
                         command.watchCommandPrefix(),
-                        results.answer(),
+                        results.answer().sentences(),
                         runs));
     }
 

@@ -1,6 +1,6 @@
 package hearsay.simulations.runner;
 
-import hearsay.simulations.answer.OutcomeReport;
+import hearsay.simulations.answer.Answer;
 import hearsay.simulations.answer.RunRow;
 import hearsay.simulations.answer.RunSummary;
 import hearsay.simulations.answer.Verdict;
@@ -10,7 +10,6 @@ import hearsay.simulations.check.Reading;
 import hearsay.simulations.limit.Estimate;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -89,17 +88,13 @@ public final class VariantResults {
         return runs.stream().map(SeedResult::metrics).toList();
     }
 
-    /// Returns the sentences that summarize the runs and their limits.
-    public List<String> answer() {
-        List<RunSummary> summaries =
-                runs.stream().flatMap(run -> run.runSummary().stream()).toList();
-        List<String> sentences = new ArrayList<>();
-        if (summaries.size() < runs.size())
-            sentences.add(
-                    "%s of %s runs did not reach their end."
-                            .formatted(runs.size() - summaries.size(), runs.size()));
-        if (!summaries.isEmpty()) sentences.addAll(OutcomeReport.of(summaries));
-        return verdict.addLimitsTo(sentences);
+    public Answer answer() {
+        return Answer.of(verdict, summaries(), rows);
+    }
+
+    /// Returns the summaries of the runs that reached their end.
+    public List<RunSummary> summaries() {
+        return runs.stream().flatMap(run -> run.runSummary().stream()).toList();
     }
 
     /// Returns NaN for a run that has not measured the metric.

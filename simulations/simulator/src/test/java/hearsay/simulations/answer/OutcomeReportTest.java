@@ -3,7 +3,6 @@ package hearsay.simulations.answer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.check.Evidence;
-import hearsay.simulations.check.Invariant;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.Metric;
@@ -20,7 +19,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -31,8 +29,7 @@ class OutcomeReportTest {
     private static final String CLIENTS_DESCRIPTION =
             "10 clients, which send 500 requests per second and time out after 2.0 s";
 
-    private static RunSummary run(
-            long seed, double outageSeconds, double lost, String... violatedInvariants) {
+    private static RunSummary run(long seed, double outageSeconds, double lost) {
         return new RunSummary(
                 seed,
                 List.of(),
@@ -54,13 +51,7 @@ class OutcomeReportTest {
                 Optional.empty(),
                 List.of(),
                 List.of(),
-                Verdict.of(
-                        Stream.of(violatedInvariants)
-                                .<InvariantResult>map(name ->
-                                        new InvariantResult.Violated(
-                                                new Invariant(name, ""), "", 0, ""))
-                                .toList(),
-                        List.of()),
+                Verdict.of(List.of(), List.of()),
                 Optional.empty(),
                 List.of(),
                 0,
@@ -68,31 +59,31 @@ class OutcomeReportTest {
                 false,
                 List.of(Evidence.values()),
                 MemoryFindings.NONE,
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     @Test
     void single_run_reports_outage_failover_and_losses() {
-        assertThat(OutcomeReport.of(List.of(run(7, 8.7, 0))))
+        assertThat(describe(List.of(run(7, 8.7, 0))))
                 .containsExactly(
-                        "The shard of slot 0 refuses writes for 8.7 s.",
                         "A replica takes over after 8.5 s.",
+                        "The shard of slot 0 refuses writes for 8.7 s.",
                         "Nothing that was acknowledged was lost.");
     }
 
     @Test
     void multiple_runs_report_median_and_worst_seed() {
-        assertThat(OutcomeReport.of(List.of(run(1, 8.7, 0), run(2, 9.6, 12), run(3, 8.0, 0))))
+        assertThat(describe(List.of(run(1, 8.7, 0), run(2, 9.6, 12), run(3, 8.0, 0))))
                 .containsExactly(
-                        "The shard of slot 0 refuses writes for 8.7 s (median; 9.6 s at worst, with seed 2).",
                         "A replica takes over after 8.5 s (median; 9.4 s at worst, with seed 2).",
-                        "In 1 of 3 runs acknowledged writes were lost: at worst 12 of 40,000 acknowledged writes, with seed 2.",
-                        "The number depends on the load: here " + CLIENTS_DESCRIPTION + ".");
+                        "The shard of slot 0 refuses writes for 8.7 s (median; 9.6 s at worst, with seed 2).",
+                        "In 1 of 3 runs acknowledged writes were lost: at worst 12 of 40,000 acknowledged writes, with seed 2.");
     }
 
     @Test
     void run_without_outage_reports_slowest_write() {
-        assertThat(OutcomeReport.of(List.of(run(7, 0, 0))))
+        assertThat(describe(List.of(run(7, 0, 0))))
                 .containsExactly(
                         "Writes are never interrupted: the slowest write takes 3 ms.",
                         "Nothing that was acknowledged was lost.");
@@ -114,64 +105,13 @@ class OutcomeReportTest {
                         new TreeMap<>());
         var first = RunSummary.of(ScenarioRun.of(scenario, 1));
 
-        assertThat(OutcomeReport.of(List.of(first)).getFirst())
+        assertThat(describe(List.of(first)).getFirst())
                 .matches(
                         "No outage lasts 500 ms or longer, but \\d+ of \\d+ operations got no reply.");
-        assertThat(OutcomeReport.of(List.of(first, run(7, 0, 0))).getFirst())
+        assertThat(describe(List.of(first, run(7, 0, 0))).getFirst())
                 .startsWith(
                         "No outage lasts 500 ms or longer, but in 1 of 2 runs operations failed: at worst ")
                 .endsWith(" got no reply, with seed 1.");
-    }
-
-    @Test
-    void reports_violated_invariant_first() {
-        assertThat(OutcomeReport.of(List.of(run(7, 8.7, 0, "one-vote-per-epoch"))))
-                .startsWith("Violated: one-vote-per-epoch.");
-        assertThat(OutcomeReport.of(List.of(run(7, 8.7, 0), run(8, 8.7, 0, "one-vote-per-epoch"))))
-                .startsWith("1 of 2 runs violated one-vote-per-epoch.");
-    }
-
-    @Test
-    void run_is_inconclusive_when_fault_hits_no_node() {
-        var inconclusiveRun =
-                new RunSummary(
-                        1,
-                        List.of(),
-                        Optional.empty(),
-                        List.of(),
-                        3_000_000,
-                        new FailedOperations(0, 0, 40_000),
-                        List.of(),
-                        OptionalDouble.empty(),
-                        Optional.empty(),
-                        OptionalDouble.of(40_000),
-                        OptionalDouble.of(0),
-                        CLIENTS_DESCRIPTION,
-                        Optional.empty(),
-                        Optional.empty(),
-                        List.of(),
-                        List.of(),
-                        Verdict.of(
-                                List.of(),
-                                List.of("The fault 'at = 2s, crash = 7000' hit no node.")),
-                        Optional.empty(),
-                        List.of(),
-                        0,
-                        List.of(),
-                        false,
-                        List.of(Evidence.values()),
-                        MemoryFindings.NONE,
-                        Optional.empty());
-
-        assertThat(OutcomeReport.of(List.of(inconclusiveRun)))
-                .containsExactly(
-                        "This run is inconclusive: The fault 'at = 2s, crash = 7000' hit no node.");
-        assertThat(OutcomeReport.of(List.of(inconclusiveRun, run(7, 8.7, 0))))
-                .containsExactly(
-                        "1 of 2 runs is inconclusive: The fault 'at = 2s, crash = 7000' hit no node.",
-                        "The shard of slot 0 refuses writes for 8.7 s.",
-                        "A replica takes over after 8.5 s.",
-                        "Nothing that was acknowledged was lost.");
     }
 
     @Test
@@ -301,5 +241,9 @@ class OutcomeReportTest {
                                 Metric.count("keys not linearizable", 0),
                                 List.of(new InvariantResult.Satisfied(invariant, 1))))
                 .isEmpty();
+    }
+
+    private static List<String> describe(List<RunSummary> runs) {
+        return OutcomeReport.findings(runs).main();
     }
 }

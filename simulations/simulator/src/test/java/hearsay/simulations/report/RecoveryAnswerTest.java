@@ -88,7 +88,7 @@ class RecoveryAnswerTest {
         assertThat(new Decision(results, (variant, seed) -> "").format())
                 .contains("STAYS DOWN", "a capacity of 50")
                 .doesNotContain("no overload");
-        assertThat(String.join("\n", results.first().answer()))
+        assertThat(String.join("\n", results.first().answer().sentences()))
                 .contains("stays down in 1 of 3 runs");
         assertThat(new MetricTable(results.first().runs()).format(false))
                 .containsPattern("recovery time \\(ms\\).*never");

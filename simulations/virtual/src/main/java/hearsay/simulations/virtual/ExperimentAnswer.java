@@ -121,7 +121,7 @@ record ExperimentAnswer(
             if (rule.isEmpty()
                     && (point.verdict().hasAllowedFailure()
                             || point.verdict().incompleteOperation().isPresent()))
-                warnings.add(prefix + "Warning: " + String.join(" ", point.answer()));
+                warnings.add(prefix + "Warning: " + String.join(" ", point.answer().sentences()));
         }
         warnings.addAll(testCaveats);
         knownFailure().ifPresent(warnings::add);

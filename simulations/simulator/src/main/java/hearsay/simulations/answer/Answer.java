@@ -1,0 +1,95 @@
+package hearsay.simulations.answer;
+
+import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.scenario.RunResult;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The answer to a run, many seeds, a sweep or a protocol test. Every output shows its parts in
+/// this order, and then the warnings of the verdict.
+///
+/// @param table a row for each limit, or else headings and a row for each setting or test
+public record Answer(Headline headline, List<Row> table, Findings findings, Verdict verdict) {
+
+    public record Row(List<Cell> cells) {
+        public static Row plain(List<String> texts) {
+            return new Row(texts.stream().map(Cell::plain).toList());
+        }
+    }
+
+    public record Cell(String text, Tone tone) {
+        public static Cell plain(String text) {
+            return new Cell(text, Tone.PLAIN);
+        }
+
+        private JsonObject toJson() {
+            return new JsonObject().put("text", text).put("tone", tone.keyword());
+        }
+    }
+
+    public static Answer of(RunResult result) {
+        RunSummary run = RunSummary.of(result);
+        return of(Verdict.of(result, run), List.of(run), List.of(RunRow.of(result, run)));
+    }
+
+    /// Returns the answer to the runs of one scenario.
+    ///
+    /// @param runs those that reached their end
+    /// @param rows all runs
+    public static Answer of(Verdict verdict, List<RunSummary> runs, List<RunRow> rows) {
+        Optional<LimitResult> deciding = Headline.decidingLimit(verdict);
+        List<Row> limits =
+                verdict.limits().stream()
+                        .sorted(Comparator.comparing(LimitResult::outcome).reversed())
+                        .map(limit -> limit.toRow(deciding.equals(Optional.of(limit))))
+                        .toList();
+        return new Answer(
+                Headline.of(verdict, runs, rows), limits, OutcomeReport.findings(runs), verdict);
+    }
+
+    /// Returns the doubts that a reader must see, apart from those in the headline and the table.
+    public List<String> warnings() {
+        var gaps =
+                verdict.doubts(Doubt.Level.INCONCLUSIVE).stream()
+                        .skip(verdict.outcome() == Outcome.INCONCLUSIVE ? 1 : 0);
+        var doubts = Stream.concat(gaps, verdict.doubts(Doubt.Level.WARNING).stream());
+        return Stream.concat(doubts.map(Doubt::describe), verdict.acceptAdvice().stream()).toList();
+    }
+
+    /// Returns the sentences that are shown only on request.
+    public List<String> details() {
+        return Stream.concat(
+                        findings.details().stream(),
+                        verdict.doubts(Doubt.Level.ASSUMPTION).stream().map(Doubt::text))
+                .toList();
+    }
+
+    /// Returns the whole answer for an output that has no tables.
+    public List<String> sentences() {
+        List<String> limits = verdict.limits().stream().map(LimitResult::describe).toList();
+        return Stream.of(List.of(headline.text()), limits, findings.main(), warnings(), details())
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
+    }
+
+    public JsonObject toJson() {
+        return new JsonObject()
+                .put("tone", headline.tone().keyword())
+                .put("label", headline.label())
+                .put("reason", headline.reason())
+                .put(
+                        "table",
+                        table.stream()
+                                .map(row -> row.cells.stream().map(Cell::toJson).toList())
+                                .toList())
+                .put("happened", findings.happened())
+                .put("clients", findings.clients())
+                .put("advice", findings.advice())
+                .put("details", findings.details())
+                .put("doubts", verdict.doubts().stream().map(Doubt::toJson).toList());
+    }
+}

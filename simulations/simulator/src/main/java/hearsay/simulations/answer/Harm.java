@@ -1,0 +1,137 @@
+package hearsay.simulations.answer;
+
+import hearsay.simulations.check.Metric;
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Unit;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Damage that an answer reports in its first lines, whether or not a limit covers it.
+///
+/// @param clause says what happened, and starts in lower case
+/// @param size orders the harms of one kind
+public record Harm(Kind kind, String clause, double size) {
+
+    /// The kinds, the most serious first.
+    public enum Kind {
+        LOST_DATA_SET("LOSES DATA"),
+        ENDLESS_OUTAGE("STAYS DOWN"),
+        LOST_WRITES("LOSES WRITES"),
+        OUT_OF_MEMORY("OUT OF MEMORY"),
+        SYNC_LOOP("SYNC LOOP"),
+        BROKEN_GUARANTEE("BREAKS A GUARANTEE"),
+        OTHER("GOES WRONG");
+
+        private final String label;
+
+        Kind(String label) {
+            this.label = label;
+        }
+
+        public String label() {
+            return label;
+        }
+
+        private Harm of(String clause) {
+            return new Harm(this, clause, 0);
+        }
+    }
+
+    static List<Harm> of(
+            List<Metric> metrics, List<Mechanism> mechanisms, List<GuaranteeResult> guarantees) {
+        List<Harm> harms =
+                ofClients(
+                        MetricId.LOST_WRITES.find(metrics),
+                        MetricId.OUTAGE.read(metrics).isNever());
+        if (MetricId.SHARDS_DOWN.find(metrics).orElse(0) > 0)
+            harms.addFirst(Kind.ENDLESS_OUTAGE.of("the service stays down under its load"));
+        if (MetricId.EMPTIED_SHARDS.find(metrics).orElse(0) > 0)
+            harms.add(Kind.LOST_DATA_SET.of("a shard lost all its data"));
+        for (GuaranteeResult guarantee : guarantees)
+            if (!guarantee.isSatisfied())
+                harms.add(Kind.BROKEN_GUARANTEE.of(guarantee.violation()));
+        mechanisms.forEach(mechanism -> harms.add(ofMechanism(mechanism.kind())));
+        return worstOfEachKind(harms.stream());
+    }
+
+    static List<Harm> ofClients(OptionalDouble lostWrites, boolean endsInOutage) {
+        List<Harm> harms = new ArrayList<>();
+        if (endsInOutage) harms.add(Kind.ENDLESS_OUTAGE.of("an outage does not end"));
+        double lost = lostWrites.orElse(0);
+        if (lost > 0)
+            harms.add(
+                    new Harm(
+                            Kind.LOST_WRITES,
+                            "%s acknowledged %s lost"
+                                    .formatted(
+                                            Unit.COUNT.format(lost),
+                                            lost == 1 ? "write was" : "writes were"),
+                            lost));
+        return harms;
+    }
+
+    private static Harm ofMechanism(Mechanism.Kind mechanism) {
+        return switch (mechanism) {
+            case OUT_OF_MEMORY -> Kind.OUT_OF_MEMORY.of("a node ran out of memory");
+            case SYNC_LOOP -> Kind.SYNC_LOOP.of("a replica got into a full-sync loop");
+            case PROBE_KILL -> Kind.OTHER.of("a probe killed a node");
+            case READY_TOO_EARLY ->
+                    Kind.OTHER.of("a master was deleted before a replica had its data");
+            case GRACE_PERIOD_KILL -> Kind.OTHER.of("a node was killed while it shut down");
+            case SHARD_EVICTED -> Kind.OTHER.of("a whole shard was evicted");
+            case MAJORITY_EVICTED -> Kind.OTHER.of("a majority was evicted");
+            case UNFINISHED -> Kind.OTHER.of("a rolling update or a drain did not finish");
+            case STALE_ADDRESSES, STALE_NAME -> Kind.OTHER.of("an outdated address stayed in use");
+            case ADDRESS_REUSED -> Kind.OTHER.of("a node's address went to another node");
+            case RETURNED_EMPTY -> Kind.OTHER.of("a node returned empty");
+            case STALL_FAILOVER -> Kind.OTHER.of("a master that had only stalled was replaced");
+        };
+    }
+
+    /// Returns the worst harm of each kind in these runs, the most serious first.
+    public static List<Harm> worstIn(List<RunSummary> runs) {
+        return worstOfEachKind(runs.stream().flatMap(run -> run.harms().stream()));
+    }
+
+    private static List<Harm> worstOfEachKind(Stream<Harm> harms) {
+        Map<Kind, Harm> worst = new EnumMap<>(Kind.class);
+        harms.forEach(harm ->
+                worst.merge(
+                        harm.kind, harm, (first, next) -> next.size > first.size ? next : first));
+        // Beside serious harm, such a mechanism is only its cause.
+        if (worst.size() > 1) worst.remove(Kind.OTHER);
+        return List.copyOf(worst.values());
+    }
+
+    public boolean isSerious() {
+        return kind != Kind.OTHER;
+    }
+
+    public long countIn(List<RunSummary> runs) {
+        return runs.stream()
+                .filter(run -> run.harms().stream().anyMatch(harm -> harm.kind == kind))
+                .count();
+    }
+
+    /// Returns the clause for the worst of these runs.
+    public String describeWorstOf(List<RunSummary> runs) {
+        return (size > 1 && countIn(runs) > 1 ? "up to " : "") + clause;
+    }
+
+    /// Describes all harm in these runs as one clause; "" if there is none.
+    public static String describe(List<RunSummary> runs) {
+        return worstIn(runs).stream()
+                .map(harm ->
+                        harm.describeWorstOf(runs)
+                                + (runs.size() == 1
+                                        ? ""
+                                        : " in %s of %s runs"
+                                                .formatted(harm.countIn(runs), runs.size())))
+                .collect(Collectors.joining(", and "));
+    }
+}

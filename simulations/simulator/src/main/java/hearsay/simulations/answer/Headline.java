@@ -1,0 +1,155 @@
+package hearsay.simulations.answer;
+
+import hearsay.simulations.check.InvariantResult;
+import hearsay.simulations.check.Invariants;
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Reading;
+import hearsay.simulations.doubt.Doubt;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// The first lines of an [Answer]: the verdict, its reason, and any [Harm].
+///
+/// @param label the verdict in capitals, such as `LIMIT EXCEEDED`
+/// @param reason follows the label and a colon, and ends with a period
+public record Headline(Tone tone, String label, String reason) {
+
+    static Headline of(Verdict verdict, List<RunSummary> runs, List<RunRow> rows) {
+        List<Harm> harms = Harm.worstIn(runs);
+        String harm = Harm.describe(runs);
+        if (verdict.outcome() != Outcome.PASSED) {
+            Headline failure = ofFailedRuns(verdict, rows);
+            return harms.stream().anyMatch(Harm::isSerious)
+                    ? failure.plus("Serious harm: " + harm + ".")
+                    : failure;
+        }
+        Optional<String> passed = describePassed(verdict);
+        String reason;
+        if (passed.isPresent())
+            reason = passed.get() + (harms.isEmpty() ? "" : ", but " + harm) + ".";
+        else if (harms.isEmpty()) reason = describeService(verdict, rows) + ".";
+        else reason = harm + ". No limit is set, and no invariant forbids this.";
+        return ofPass(passed.isPresent(), harms, verdict, reason);
+    }
+
+    /// Labels an answer whose exit code is 0. Only one without harm and warnings is plainly
+    /// `PASSED`.
+    ///
+    /// @param hasCriteria whether there was a limit or a step to pass
+    public static Headline ofPass(
+            boolean hasCriteria, List<Harm> harms, Verdict verdict, String reason) {
+        if (!harms.isEmpty()) {
+            if (hasCriteria) return new Headline(Tone.CAUTION, "PASSED WITH HARM", reason);
+            return harms.getFirst().isSerious()
+                    ? new Headline(Tone.BAD, "SERIOUS HARM", reason)
+                    : new Headline(Tone.CAUTION, "WENT WRONG", reason);
+        }
+        List<Doubt> warnings = verdict.doubts(Doubt.Level.WARNING);
+        if (warnings.isEmpty())
+            return hasCriteria
+                    ? new Headline(Tone.GOOD, "PASSED", reason)
+                    : new Headline(Tone.PLAIN, "NO LIMIT SET", reason);
+        return new Headline(
+                        Tone.CAUTION,
+                        hasCriteria ? "PASSED WITH A WARNING" : "NO LIMIT SET",
+                        reason)
+                .plus(
+                        "Read the warning below (%s) before you rely on this."
+                                .formatted(namesOf(warnings)));
+    }
+
+    /// Labels an answer whose exit code is not 0.
+    public static Headline ofFailure(Verdict verdict, String reason) {
+        String label = verdict.outcome().name();
+        if (verdict.violated().contains(Invariants.STEPS.name())) label = "STEP FAILED";
+        else if (!verdict.violated().isEmpty()) label = "INVARIANT VIOLATED";
+        else if (verdict.outcome() == Outcome.VIOLATED) label = "LIMIT EXCEEDED";
+        return new Headline(Tone.of(verdict.outcome()), label, reason);
+    }
+
+    private static Headline ofFailedRuns(Verdict verdict, List<RunRow> rows) {
+        Headline headline = ofFailure(verdict, explainFailure(verdict));
+        long count = rows.stream().filter(row -> row.outcome() == verdict.outcome()).count();
+        if (rows.size() < 2 || count == 0) return headline;
+        return headline.plus(
+                "%s of %s runs %s."
+                        .formatted(
+                                count,
+                                rows.size(),
+                                verdict.outcome() == Outcome.VIOLATED
+                                        ? "failed"
+                                        : (count == 1 ? "is " : "are ")
+                                                + verdict.outcome().label()));
+    }
+
+    /// Returns the reason for an outcome other than [Outcome#PASSED].
+    public static String explainFailure(Verdict verdict) {
+        if (verdict.outcome() == Outcome.INCONCLUSIVE) return verdict.gaps().getFirst();
+        for (InvariantResult failure : verdict.failures())
+            if (failure instanceof InvariantResult.Violated step
+                    && step.invariant().equals(Invariants.STEPS)) return firstLineOf(step.text());
+        if (!verdict.violated().isEmpty()) return String.join(", ", verdict.violated()) + ".";
+        Optional<LimitResult> limit = decidingLimit(verdict);
+        if (limit.isPresent()) return limit.get().explain();
+        for (InvariantResult failure : verdict.failures())
+            if (failure instanceof InvariantResult.Unknown(var invariant, String why))
+                return "%s could not be checked: %s".formatted(invariant.name(), firstLineOf(why));
+        return "the strict level does not accept the warning below (%s)."
+                .formatted(namesOf(verdict.rejected()));
+    }
+
+    /// Returns the limit that the headline gives as its reason.
+    static Optional<LimitResult> decidingLimit(Verdict verdict) {
+        Outcome outcome = verdict.outcome();
+        if (outcome == Outcome.PASSED || !verdict.violated().isEmpty()) return Optional.empty();
+        return verdict.limits().stream().filter(limit -> limit.outcome() == outcome).findFirst();
+    }
+
+    private static Optional<String> describePassed(Verdict verdict) {
+        List<String> passed = new ArrayList<>();
+        if (verdict.held().containsKey(Invariants.STEPS.name())) passed.add("all steps passed");
+        if (!verdict.limits().isEmpty()) passed.add("all limits are met");
+        return passed.stream().reduce((steps, limits) -> steps + ", and " + limits);
+    }
+
+    /// Without a limit, the reader has to judge the figures.
+    private static String describeService(Verdict verdict, List<RunRow> rows) {
+        List<String> facts = new ArrayList<>();
+        verdict.incompleteOperation().map(operation -> operation.summary()).ifPresent(facts::add);
+        worst(MetricId.OUTAGE, rows)
+                .filter(outage -> outage.value() > 0)
+                .ifPresent(outage ->
+                        facts.add("the longest outage is " + MetricId.OUTAGE.format(outage)));
+        if (facts.isEmpty()) facts.add("no invariant was violated");
+        if (worst(MetricId.LOST_WRITES, rows).filter(lost -> lost.high() == 0).isPresent())
+            facts.add("no acknowledged write was lost");
+        return String.join(", and ", facts);
+    }
+
+    private static Optional<Reading> worst(MetricId metric, List<RunRow> rows) {
+        return RunRow.worst(
+                metric,
+                rows.stream().filter(row -> row.outcome() != Outcome.INCONCLUSIVE).toList());
+    }
+
+    private static String firstLineOf(String text) {
+        return text.lines().findFirst().orElse("").replaceFirst("[.:]?$", ".");
+    }
+
+    private static String namesOf(List<Doubt> doubts) {
+        return doubts.stream()
+                .map(doubt -> doubt.kind().keyword())
+                .distinct()
+                .collect(Collectors.joining(", "));
+    }
+
+    public Headline plus(String sentence) {
+        return new Headline(tone, label, reason + " " + sentence);
+    }
+
+    public String text() {
+        return label + ": " + reason;
+    }
+}

@@ -1,0 +1,23 @@
+package hearsay.simulations.answer;
+
+import java.util.Locale;
+
+/// The colour of a verdict or a cell.
+public enum Tone {
+    PLAIN,
+    GOOD,
+    CAUTION,
+    BAD;
+
+    public static Tone of(Outcome outcome) {
+        return switch (outcome) {
+            case PASSED -> GOOD;
+            case UNDECIDED, INCONCLUSIVE -> CAUTION;
+            case VIOLATED -> BAD;
+        };
+    }
+
+    String keyword() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}
