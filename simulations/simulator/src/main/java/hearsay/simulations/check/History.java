@@ -25,14 +25,15 @@ public final class History {
 
     /// The operations on one key, and their positions in the history.
     private static final class KeyOperations {
+        /// Filled on demand, so that the operations of a key are adjacent in memory.
         final List<Operation> operations = new ArrayList<>();
+
+        int size;
         int[] positions = new int[8];
 
-        void add(Operation operation, int position) {
-            int size = operations.size();
+        void add(int position) {
             if (size == positions.length) positions = Arrays.copyOf(positions, size * 2);
-            positions[size] = position;
-            operations.add(operation);
+            positions[size++] = position;
         }
     }
 
@@ -131,9 +132,8 @@ public final class History {
         if (indexedCount == size) return;
         keyIndexOf = Arrays.copyOf(keyIndexOf, size);
         for (; indexedCount < size; indexedCount++) {
-            var operation = operations.get(indexedCount);
-            keyIndexOf[indexedCount] = indexOfKey(operation.key());
-            byKey.get(keyIndexOf[indexedCount]).add(operation, indexedCount);
+            keyIndexOf[indexedCount] = indexOfKey(operations.key(indexedCount));
+            byKey.get(keyIndexOf[indexedCount]).add(indexedCount);
         }
     }
 
@@ -202,7 +202,7 @@ public final class History {
         Integer keyIndex = keyIndices.get(name);
         if (keyIndex == null) return new int[0];
         var keyOperations = byKey.get(keyIndex);
-        return Arrays.copyOf(keyOperations.positions, keyOperations.operations.size());
+        return Arrays.copyOf(keyOperations.positions, keyOperations.size);
     }
 
     /// Returns the operations on a key, in the order in which their outcomes became known. A
@@ -212,6 +212,8 @@ public final class History {
         Integer keyIndex = keyIndices.get(name);
         if (keyIndex == null) return List.of();
         var onKey = byKey.get(keyIndex);
+        for (int i = onKey.operations.size(); i < onKey.size; i++)
+            onKey.operations.add(operations.get(onKey.positions[i]));
         if (retries.isEmpty()) return new ArrayList<>(onKey.operations);
         List<Operation> requests = new ArrayList<>();
         for (int i = 0; i < onKey.operations.size(); i++) {

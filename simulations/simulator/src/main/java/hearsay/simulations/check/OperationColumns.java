@@ -59,6 +59,10 @@ final class OperationColumns {
                 nodes[i]);
     }
 
+    String key(int i) {
+        return keys[i];
+    }
+
     int client(int i) {
         return clients[i];
     }

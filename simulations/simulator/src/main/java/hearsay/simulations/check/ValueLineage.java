@@ -55,7 +55,7 @@ public final class ValueLineage {
         }
     }
 
-    private final Map<String, List<Version>> versionsByKey = new HashMap<>(); // never iterated
+    private final ValueLog log = new ValueLog();
 
     /// The result of [#findDiscarded] by key, for which several checks ask.
     private final Map<String, Optional<List<Operation>>> results =
@@ -63,19 +63,12 @@ public final class ValueLineage {
 
     /// @param replaced null if the key held no number
     public void addWrite(String key, @Nullable Long replaced, long value, Origin origin) {
-        var versions = versionsByKey.computeIfAbsent(key, unused -> new ArrayList<>());
-        versions.add(
-                replaced == null
-                        ? new Version(origin, value, -value, null)
-                        : new Version(
-                                origin, value, replaced - value, find(versions, replaced, origin)));
+        log.add(key, new ValueLog.Entry(true, replaced, value, origin));
     }
 
     /// Records a value that was read back at the end, evicted, or deleted by the scenario.
     public void addSurvivor(String key, long value, Origin origin) {
-        var version = find(versionsOf(key), value, origin);
-        for (; version != null && !version.survives; version = version.parent)
-            version.survives = true;
+        log.add(key, new ValueLog.Entry(false, null, value, origin));
     }
 
     /// Returns the version that a node holds. A counter or a balance can have the same value in
@@ -93,7 +86,24 @@ public final class ValueLineage {
     }
 
     private List<Version> versionsOf(String key) {
-        return versionsByKey.getOrDefault(key, List.of());
+        List<Version> versions = new ArrayList<>();
+        for (var entry : log.of(key)) {
+            long value = entry.value();
+            Long replaced = entry.replaced();
+            Origin origin = entry.origin();
+            if (!entry.isWrite()) markSurvivors(find(versions, value, origin));
+            else if (replaced == null) versions.add(new Version(origin, value, -value, null));
+            else
+                versions.add(
+                        new Version(
+                                origin, value, replaced - value, find(versions, replaced, origin)));
+        }
+        return versions;
+    }
+
+    private static void markSurvivors(@Nullable Version last) {
+        for (var version = last; version != null && !version.survives; version = version.parent)
+            version.survives = true;
     }
 
     /// Returns the writes that were discarded; empty if the execution of one was not recorded. Call
