@@ -1,6 +1,7 @@
 package hearsay.client.connection;
 
 import hearsay.gossip.model.Address;
+import org.jspecify.annotations.Nullable;
 
 /// The address that a client connects to: a host name or IP address, and the client port.
 ///
@@ -33,8 +34,12 @@ public record Endpoint(String host, int port) {
                 hasHost ? host : defaultHost, Integer.parseInt(text.substring(colon + 1)));
     }
 
-    /// Implemented explicitly because it is called for every request and the generated method is
-    /// slower.
+    /// This and [#hashCode] are called for every request, and the generated methods are slower.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Endpoint that && port == that.port && host.equals(that.host);
+    }
+
     @Override
     public int hashCode() {
         return 31 * host.hashCode() + port;

@@ -1,11 +1,15 @@
 package hearsay.simulations.report;
 
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.statistics.Distribution;
 import hearsay.simulations.statistics.Sample;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.knowm.xchart.BitmapEncoder;
 import org.knowm.xchart.BitmapEncoder.BitmapFormat;
 import org.knowm.xchart.XYChart;
@@ -21,10 +25,20 @@ final class DistributionPlot {
 
     private DistributionPlot() {}
 
-    /// Writes `NAME.png` for a metric.
-    static void write(MetricId metric, Sample sample, String scenario, Path directory)
+    /// Writes `NAME.png` for each metric. This uses all cores, because the seeds have ended.
+    static void writeAll(Map<MetricId, Distribution> metrics, String scenario, Path directory)
             throws IOException {
         System.setProperty("java.awt.headless", "true");
+        try {
+            List.copyOf(metrics.entrySet()).parallelStream()
+                    .forEach(each ->
+                            write(each.getKey(), each.getValue().sample(), scenario, directory));
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    private static void write(MetricId metric, Sample sample, String scenario, Path directory) {
         double[] values = sample.toArray();
         double[] percents = new double[values.length];
         Arrays.setAll(percents, i -> 100.0 * (i + 1) / values.length);
@@ -49,7 +63,11 @@ final class DistributionPlot {
         chart.getStyler().setYAxisMax(100.0);
         chart.addSeries(metric.name(), values, percents).setMarker(SeriesMarkers.NONE);
         Path file = directory.resolve(fileNameOf(metric));
-        BitmapEncoder.saveBitmap(chart, file.toString(), BitmapFormat.PNG);
+        try {
+            BitmapEncoder.saveBitmap(chart, file.toString(), BitmapFormat.PNG);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     static String fileNameOf(MetricId metric) {

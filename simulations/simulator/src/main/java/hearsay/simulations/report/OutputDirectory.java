@@ -178,12 +178,7 @@ public final class OutputDirectory {
                 results.scenario(),
                 names,
                 () -> {
-                    for (var metric : plotted.entrySet())
-                        DistributionPlot.write(
-                                metric.getKey(),
-                                metric.getValue().sample(),
-                                results.scenario().name(),
-                                directory);
+                    DistributionPlot.writeAll(plotted, results.scenario().name(), directory);
                     write(results.scenario());
                     Files.writeString(directory.resolve("figures.txt"), table.format(true));
                     RunsCsv.write(List.of(results), directory);
