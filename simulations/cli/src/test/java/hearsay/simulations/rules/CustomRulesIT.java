@@ -186,11 +186,11 @@ full-pause        | hearsay-rules=full-pause
         RulesCompiler.compile(classes, Map.of("Both", body));
 
         run(0, "check protocol epoch/bump --set rules=my.Both");
-        assertThat(output).contains("Warning: no run consulted sentinelPingPeriodMillis, so");
+        assertThat(output).contains("no run consulted sentinelPingPeriodMillis, so");
         run(0, "check protocol epoch/bump sentinel/ckquorum-counts-the-quorum --set rules=my.Both");
         assertThat(output).doesNotContain("Warning");
         run(0, "search --runs 1 --json --set rules=my.Both --out", directory.resolve("search"));
-        assertThat(output).containsPattern("\"warnings\": ?\\[\\s*\"Warning: no run consulted");
+        assertThat(output).containsPattern("\"warnings\": ?\\[\\s*\"Warning .untested-rule");
     }
 
     @Test

@@ -19,6 +19,9 @@ abstract class SlotMigration {
     private static final long RETRY_DELAY_NANOS = 500_000_000L;
     private static final int MAX_ATTEMPTS = 1_000;
 
+    /// Part of a full server's error, which MIGRATE passes on inside its own.
+    private static final String OOM_REPLY = "OOM command not allowed";
+
     /// A waiting caller gets the error once gossip has had the time to resolve it.
     private static final int MAX_AWAITED_ATTEMPTS = 6;
 
@@ -106,12 +109,14 @@ abstract class SlotMigration {
                         () -> "no slot was moved" + describeLastError())
                 .asOperation(() ->
                         result.orElseGet(() ->
-                                OperationState.unfinished(
+                                new OperationState(
+                                        OperationState.Status.UNFINISHED,
                                         "%s of %s slots had moved%s"
                                                 .formatted(
                                                         movedCount,
                                                         missingCount,
-                                                        describeLastError()))));
+                                                        describeLastError()),
+                                        lastError.contains(OOM_REPLY))));
     }
 
     private String describeLastError() {

@@ -188,7 +188,7 @@ public final class HoconReader {
                 if (!context.parseOptions().getAllowMissing())
                     throw missing("there is no such file");
                 warnings.add(
-                        "Warning: %s includes the file %s, which is missing, so none of its settings apply."
+                        "%s includes the file %s, which is missing, so none of its settings apply. Correct the path, or remove the include."
                                 .formatted(source, path));
             }
             return readAll(files, Kind.UNLINTED_FILE);

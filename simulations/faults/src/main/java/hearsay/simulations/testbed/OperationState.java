@@ -5,7 +5,8 @@ import java.util.Locale;
 /// The state of an operator's procedure: a rolling restart, an upgrade, a drain or a reshard.
 ///
 /// @param detail a clause about how far it has come, or why it stopped; may be empty
-public record OperationState(Status status, String detail) {
+/// @param outOfMemory whether a node lacked memory, so that more time would not have helped
+public record OperationState(Status status, String detail, boolean outOfMemory) {
 
     public static final OperationState COMPLETED = new OperationState(Status.COMPLETED, "");
 
@@ -21,6 +22,10 @@ public record OperationState(Status status, String detail) {
         public String label() {
             return name().toLowerCase(Locale.ROOT);
         }
+    }
+
+    public OperationState(Status status, String detail) {
+        this(status, detail, false);
     }
 
     public static OperationState unfinished(String detail) {

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigValue;
 import hearsay.simulations.claim.metric.MetricCollector;
+import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.limit.Bound;
 import hearsay.simulations.measure.Measurements;
 import hearsay.simulations.story.BadStory;
@@ -77,7 +78,8 @@ final class ClaimParser {
         try {
             var hocon = new HoconReader();
             Config root = hocon.parse(text, fileName);
-            hocon.warnings().forEach(System.err::println);
+            hocon.warnings()
+                    .forEach(text -> System.err.println(Kind.MISSING_INCLUDE.of(text).describe()));
             Config claim = replaceAliases(root.getConfig("claim"));
             Set<String> knownKeys = new TreeSet<>(CLAIM_KEYS);
             knownKeys.addAll(TRIAL_KEYS);

@@ -10,7 +10,6 @@ import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.Operation;
 import hearsay.simulations.check.RunMonitor;
 import hearsay.simulations.doubt.Doubt;
-import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventNames;
@@ -46,7 +45,6 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator.SplittableGenerator;
 import java.util.random.RandomGeneratorFactory;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// One run of a scenario on a launched group of real processes.
 ///
@@ -192,6 +190,9 @@ public final class RealScenarioRun {
                             eventLog.entries(), history, scenario.world(), scheduler, List.of());
             var faultCheck = new FaultEffects(scenario, scheduler, eventLog.entries());
             var coverage = new RunCoverageCheck(scenario, history, findings, faultCheck);
+            List<Doubt> doubts = new ArrayList<>(coverage.findGaps());
+            doubts.addAll(steps.doubts());
+            doubts.addAll(scenario.world().platform().original().notes());
             var result =
                     new RunResult(
                             scenario,
@@ -209,10 +210,8 @@ public final class RealScenarioRun {
                             List.of(),
                             BeliefLogConverter.of(polls, eventLog.names()),
                             faultCheck.results(),
-                            Stream.concat(coverage.findGaps().stream(), steps.gaps().stream())
-                                    .toList(),
                             coverage.findUnobservedFault(),
-                            doubtsOf(steps),
+                            doubts,
                             steps,
                             service,
                             OperationResult.of(scheduler),
@@ -220,14 +219,6 @@ public final class RealScenarioRun {
                             Optional.empty());
             return new RealRunOutcome(result, recovery);
         }
-    }
-
-    private List<Doubt> doubtsOf(StepReport steps) {
-        List<String> notes = scenario.world().platform().original().notes();
-        return Stream.concat(
-                        notes.stream().map(Kind.ALTERED_INPUT::of),
-                        steps.warnings().stream().map(Kind.WEAK_STEP::of))
-                .toList();
     }
 
     /// Deletes all data, and returns the roles once the replicas have done so too.

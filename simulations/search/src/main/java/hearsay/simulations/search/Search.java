@@ -4,6 +4,8 @@ import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.check.Invariant;
 import hearsay.simulations.check.InvariantResult;
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.runner.Exploration;
 import hearsay.simulations.runner.LocalExplorer;
 import hearsay.simulations.runner.SeedResult;
@@ -111,16 +113,17 @@ final class Search implements Exploration {
             violations.add(
                     new InvariantResult.Violated(
                             new Invariant(symptom.invariant(), ""), symptom.text(), 0, ""));
-        List<String> gaps = new ArrayList<>(failures.keySet());
+        List<Doubt> doubts = new ArrayList<>(Kind.NO_RESULT.ofEach(failures.keySet()));
         if (tally.runCount() == 0)
-            gaps.add("No run was completed. Give the search more time with --for.");
+            doubts.add(
+                    Kind.NO_RESULT.of(
+                            "No run was completed. Give the search more time with --for."));
         else if (consultedRules.isEmpty() && failures.isEmpty())
-            rules.map(RulesPlan::neverConsulted).ifPresent(gaps::add);
-        return Verdict.of(violations, gaps);
-    }
-
-    synchronized List<String> warnings() {
-        return rules.flatMap(each -> each.untestedWarning(consultedRules)).stream().toList();
+            rules.map(RulesPlan::neverConsulted).map(Kind.UNUSED_RULES::of).ifPresent(doubts::add);
+        if (rules.isPresent() && !consultedRules.isEmpty())
+            for (String rule : rules.get().rulesClass().overrides())
+                if (!consultedRules.contains(rule)) doubts.add(rules.get().untested(rule));
+        return Verdict.of(violations, doubts);
     }
 
     Tally tally() {

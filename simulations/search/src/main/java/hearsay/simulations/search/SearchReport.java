@@ -27,9 +27,9 @@ final class SearchReport {
                         .put("runs", tally.runCount())
                         .put("millis", tally.millis())
                         .put("notJudged", search.failures())
-                        .put("warnings", search.warnings())
+                        .put("warnings", search.verdict().warnings())
                         .members());
-        search.warnings().forEach(out::println);
+        search.verdict().warnings().forEach(out::println);
         tally.symptoms()
                 .forEach((symptom, findings) -> printSymptom(symptom, findings, writer, out));
         search.failures()

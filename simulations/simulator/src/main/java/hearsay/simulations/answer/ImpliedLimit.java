@@ -69,7 +69,7 @@ public enum ImpliedLimit {
                         detail,
                         Optional.empty(),
                         result.seedsNeeded(),
-                        Optional.empty(),
+                        List.of(),
                         false));
     }
 

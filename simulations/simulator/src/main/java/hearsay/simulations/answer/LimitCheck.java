@@ -34,7 +34,7 @@ final class LimitCheck {
     private Optional<LimitResult.Evidence> evidence = Optional.empty();
     private boolean isVacuous;
     private OptionalInt seedsNeeded = OptionalInt.empty();
-    private Optional<Doubt> warning = Optional.empty();
+    private final List<Doubt> warnings = new ArrayList<>();
 
     private LimitCheck(
             Limit limit, Criteria criteria, List<RunRow> rows, List<Doubt> scenarioWarnings) {
@@ -66,7 +66,7 @@ final class LimitCheck {
                 String.join("; ", check.details),
                 check.evidence,
                 check.seedsNeeded,
-                check.warning,
+                List.copyOf(check.warnings),
                 check.isVacuous);
     }
 
@@ -106,11 +106,8 @@ final class LimitCheck {
             return undecided(
                     findUndecidedRun()
                             .orElseGet(() -> "but " + limit.aggregate().of(readingsOf(all)).why()));
-        List<Doubt> warnings = findWarnings(beyond);
-        Optional<Doubt> rejected =
-                warnings.stream().filter(each -> criteria.rejects(each.kind())).findFirst();
-        warning = rejected.or(() -> warnings.stream().findFirst());
-        return rejected.isPresent()
+        addWarnings(beyond);
+        return warnings.stream().map(Doubt::kind).anyMatch(criteria::rejects)
                 ? undecided("strict mode accepts no limit with a warning")
                 : Outcome.PASSED;
     }
@@ -184,18 +181,24 @@ final class LimitCheck {
         return "with seed %s %s".formatted(run.row.seed(), run.reading.why());
     }
 
-    private List<Doubt> findWarnings(Share beyond) {
-        List<Doubt> warnings = new ArrayList<>();
-        limit.findWeakness(beyond.count() > 0).map(Kind.WEAK_LIMIT::of).ifPresent(warnings::add);
+    private void addWarnings(Share beyond) {
+        limit.findWeakness(beyond.count() > 0)
+                .ifPresent(weakness -> warn(Kind.WEAK_LIMIT, weakness));
         warnings.addAll(scenarioWarnings);
-        if (!limit.metric().equals(MetricId.FAILOVER)) return warnings;
+        if (!limit.metric().equals(MetricId.FAILOVER)) return;
         List<Reading> longest =
                 runs.stream().map(run -> run.row.reading(MetricId.LONGEST_FAILOVER)).toList();
         if (limit.judge(longest) != Judgement.HOLDS)
-            warnings.add(
-                    Kind.LATER_FAILOVER.of(
-                            "it is about the first failover of each run, and later ones exceed it. Limit the longest failover"));
-        return warnings;
+            warn(
+                    Kind.LATER_FAILOVER,
+                    "it is about the first failover of each run, and later ones exceed it. Limit the longest failover");
+    }
+
+    private void warn(Kind kind, String clause) {
+        warnings.add(
+                kind.about(
+                        limit.text(),
+                        "The runs meet '%s', but %s.".formatted(limit.text(), clause)));
     }
 
     private Outcome judgeTheseRuns(boolean holds) {

@@ -2,6 +2,7 @@ package hearsay.simulations.answer;
 
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.limit.Share;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
 /// @param detail the evidence in words
 /// @param evidence empty if some run has not measured the metric
 /// @param seedsNeeded the number of seeds that would decide it, if that is known
-/// @param warning why meeting it may mean less than its author thinks
+/// @param warnings why meeting it may mean less than its author thinks
 /// @param isVacuous whether it is about a failover that no run needed
 public record LimitResult(
         String limit,
@@ -23,7 +24,7 @@ public record LimitResult(
         String detail,
         Optional<Evidence> evidence,
         OptionalInt seedsNeeded,
-        Optional<Doubt> warning,
+        List<Doubt> warnings,
         boolean isVacuous) {
 
     /// @param value of the statistic; infinite for a recovery that never came
@@ -46,7 +47,7 @@ public record LimitResult(
                 detail,
                 evidence,
                 seedsNeeded,
-                warning,
+                warnings,
                 isVacuous);
     }
 
@@ -61,12 +62,20 @@ public record LimitResult(
     }
 
     public Optional<String> describeWarning() {
-        return warning.map(doubt -> "Warning about '%s': %s.".formatted(limit, doubt.text()));
+        return warning().map(Doubt::describe);
     }
 
-    /// Returns the warning as a sentence that names the limit.
-    Optional<Doubt> doubt() {
-        return warning.flatMap(doubt -> describeWarning().map(doubt.kind()::of));
+    public Optional<Doubt> warning() {
+        return warnings.stream().findFirst();
+    }
+
+    /// Returns the warnings, and the reason why the limit is undecided if it is.
+    List<Doubt> doubts() {
+        if (outcome != Outcome.UNDECIDED) return warnings;
+        Doubt undecided =
+                Kind.UNDECIDED_LIMIT.about(
+                        limit, "The limit '%s' is undecided (%s).".formatted(limit, detail));
+        return Stream.concat(Stream.of(undecided), warnings.stream()).toList();
     }
 
     public List<String> sentences() {
@@ -121,7 +130,7 @@ public record LimitResult(
                         .put("maxShareBeyond", shown.maxShare)
                         .put("confidence", shown.confidence));
         seedsNeeded.ifPresent(count -> json.put("seedsNeeded", count));
-        warning.ifPresent(doubt -> json.put("warning", doubt.text()));
+        warning().ifPresent(doubt -> json.put("warning", doubt.text()));
         return json;
     }
 }

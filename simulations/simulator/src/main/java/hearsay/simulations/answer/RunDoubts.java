@@ -1,17 +1,20 @@
 package hearsay.simulations.answer;
 
 import hearsay.simulations.check.InvariantResult;
+import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Unit;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
-import hearsay.simulations.limit.Limit;
-import hearsay.simulations.scenario.FaultResult;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.scenario.Scenario;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
-/// Collects the doubts about one run, and those that only all runs of a scenario together show.
+/// Collects the doubts about one run: those of its world, and those that its checks leave.
 final class RunDoubts {
     static final Doubt UNANSWERED_ATTEMPTS =
             Kind.HIDDEN_LOSS.of(
@@ -26,59 +29,67 @@ final class RunDoubts {
     static List<Doubt> of(RunResult run) {
         List<Doubt> doubts = new ArrayList<>(run.doubts());
         run.unobservedFault().map(RunDoubts::unobservedFault).ifPresent(doubts::add);
+        List<Doubt> hiddenLosses = findHiddenLosses(run);
+        doubts.addAll(hiddenLosses);
+        doubts.addAll(findUncheckedInvariants(run, !hiddenLosses.isEmpty()));
+        return doubts;
+    }
+
+    private static List<Doubt> findHiddenLosses(RunResult run) {
+        List<Doubt> doubts = new ArrayList<>();
         if (isPositive(MetricId.AMBIGUOUS_KEYS, run)
                 && isPositive(MetricId.ACKNOWLEDGED_WRITES, run)) doubts.add(UNANSWERED_ATTEMPTS);
-        if (isPositive(MetricId.UNREADABLE_KEYS, run) || isPositive(MetricId.EVICTED_OR_LOST, run))
+        if (isPositive(MetricId.UNREADABLE_KEYS, run))
+            doubts.add(
+                    Kind.HIDDEN_LOSS.about(
+                            MetricId.UNREADABLE_KEYS.name(),
+                            "%s keys could not be read back, so their acknowledged writes may be lost. Let their shard recover before the run ends."
+                                    .formatted(
+                                            Unit.COUNT.format(
+                                                    MetricId.UNREADABLE_KEYS
+                                                            .find(run.metrics())
+                                                            .orElseThrow()))));
+        if (isPositive(MetricId.EVICTED_OR_LOST, run))
             doubts.add(
                     Kind.HIDDEN_LOSS.of(
-                            "Keys that were evicted or could not be read back may hide lost writes."));
+                            "Evictions may hide lost writes. To count losses exactly, raise maxmemory."));
+        return doubts;
+    }
+
+    /// @param hidesLoss whether another doubt already covers the acknowledged writes
+    private static List<Doubt> findUncheckedInvariants(RunResult run, boolean hidesLoss) {
+        Set<String> neverChecked = new LinkedHashSet<>(run.scenario().uncheckedInvariants());
+        Map<String, String> namesByReason = new LinkedHashMap<>();
         for (InvariantResult result : run.verdicts()) {
-            String name = result.invariant().name();
-            if (result instanceof InvariantResult.NotObservable
-                    && !run.scenario().uncheckedInvariants().contains(name))
-                doubts.add(
-                        Kind.UNCHECKED_INVARIANT.of(
-                                "The invariant %s could not be checked in every run."
-                                        .formatted(name)));
+            if (!(result instanceof InvariantResult.NotObservable hidden)) continue;
+            String name = hidden.invariant().name();
+            if (hidden.inEveryRun() || neverChecked.contains(name)) neverChecked.add(name);
+            else if (!hidesLoss || !hidden.invariant().equals(Invariants.ACKNOWLEDGED_WRITES))
+                namesByReason.merge(
+                        run.eventLog().names().replaceIds(hidden.reason()),
+                        name,
+                        (first, next) -> first + ", " + next);
         }
-        return doubts;
-    }
-
-    static List<Doubt> ofAll(List<Verdict> runs) {
-        List<Verdict> conclusive = runs.stream().filter(run -> run.gaps().isEmpty()).toList();
-        Verdict all = Verdict.ofAll(conclusive);
         List<Doubt> doubts = new ArrayList<>();
-        if (!conclusive.isEmpty() && conclusive.size() < runs.size())
-            doubts.add(Kind.INCONCLUSIVE_RUN.of("Some runs are inconclusive."));
-        for (FaultResult fault : all.faults())
-            if (fault.hits() == 0) doubts.add(Kind.NO_EFFECT.of(fault.describeMiss()));
-        if (all.hasAllowedFailure() && all.violated().isEmpty())
-            doubts.add(Kind.ALLOWED_FAILURE.of("A run had a failure that violates no invariant."));
-        all.incompleteOperation()
-                .map(operation -> "In a run, " + operation.describe())
-                .map(Kind.INCOMPLETE_OPERATION::of)
-                .ifPresent(doubts::add);
-        return doubts;
-    }
-
-    /// Returns the reasons why a scenario may meet a limit too easily.
-    static List<Doubt> about(Limit limit, Scenario scenario) {
-        List<Doubt> doubts = new ArrayList<>();
-        if (scenario.world().platform().original().lacksTimeout())
+        namesByReason.forEach((reason, names) ->
+                doubts.add(
+                        Kind.UNCHECKED_INVARIANT.about(
+                                names,
+                                "A run could not check %s, because %s. If you rely on that check, use a scenario without this cause."
+                                        .formatted(names, reason))));
+        if (!neverChecked.isEmpty())
             doubts.add(
-                    Kind.GUESSED_TIMEOUT.of(
-                            "the copy may not have your cluster-node-timeout, on which the result depends. Set node-timeout"));
-        if (limit.metric().equals(MetricId.AVAILABILITY)
-                && scenario.schedule().healthyTime().isPresent())
-            doubts.add(
-                    Kind.EARLY_END.of(
-                            "these runs end when they are healthy, so their availability depends on their length. Limit the outage, or set ends-when-healthy=off"));
+                    Kind.REAL_SERVERS.of(
+                            "Not checked on real servers: "
+                                    + String.join(", ", neverChecked)
+                                    + "."));
         return doubts;
     }
 
     static Doubt unobservedFault(String fault) {
-        return Kind.UNOBSERVED_FAULT.of(
-                "The clients had stopped before the fault '%s', so no outage could be measured for it."
+        return Kind.UNOBSERVED_FAULT.about(
+                fault,
+                "The clients had stopped before the fault '%s', so no outage could be measured for it. Let the workloads run for longer."
                         .formatted(fault));
     }
 

@@ -4,6 +4,7 @@ import hearsay.simulations.check.Evidence;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Readings;
+import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.metric.FailoverTimeline;
 import hearsay.simulations.recovery.LoadReport;
 import hearsay.simulations.recovery.RecoverySummary;
@@ -79,6 +80,8 @@ public record RunSummary(
         alarms = List.copyOf(alarms);
         caveats = List.copyOf(caveats);
         // The runs of 8fc7ff73a and earlier name no evidence, so none of their readings is exact.
+        if (evidence == null)
+            verdict = verdict.withDoubts(List.of(RunDoubts.NOT_RECORDED), Criteria.NONE);
         evidence = List.copyOf(Objects.requireNonNullElse(evidence, List.of()));
         harms =
                 List.copyOf(

@@ -1,5 +1,6 @@
 package hearsay.simulations.answer;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import hearsay.simulations.check.Invariant;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
@@ -10,6 +11,7 @@ import hearsay.simulations.console.Table;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.doubt.Doubt.Level;
+import hearsay.simulations.doubt.Doubts;
 import hearsay.simulations.doubt.StrictLevel;
 import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.limit.Limit;
@@ -18,6 +20,7 @@ import hearsay.simulations.scenario.OperationResult;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -27,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The judgement of a run, or of many runs. Text, JSON, exit code and page are views of it.
@@ -34,11 +38,10 @@ import java.util.stream.Stream;
 /// @param failures the invariants that were violated or undecided
 /// @param held how many things were examined, for each invariant that held
 /// @param notObservable the reason, for each invariant that could not be checked
-/// @param gaps sentences about what makes the result inconclusive
 /// @param hasAllowedFailure whether something went wrong that no invariant forbids
 /// @param endsInOutage whether a shard still refused writes when the clients stopped
 /// @param limits the result of each limit; none in the verdict on one run among several
-/// @param doubts the warnings and assumptions
+/// @param doubts all reasons why the answer may mean less than it seems to, the most serious first
 /// @param rejected the doubts that fail the strict level `all`; none in the verdict on one run
 ///   among several
 public record Verdict(
@@ -47,21 +50,20 @@ public record Verdict(
         List<String> notExercised,
         Map<String, String> notObservable,
         List<FaultResult> faults,
-        List<String> gaps,
         boolean hasAllowedFailure,
         boolean endsInOutage,
         List<OperationResult> operations,
         List<LimitResult> limits,
-        List<Doubt> doubts,
+        @JsonAlias("gaps") List<Doubt> doubts,
         List<Doubt> rejected) {
 
     public Verdict {
         // The journals of 6e5424234 and earlier lack these fields.
         operations = List.copyOf(Objects.requireNonNullElse(operations, List.of()));
         limits = List.copyOf(Objects.requireNonNullElse(limits, List.of()));
-        // Those of 8fc7ff73a also lack these.
-        doubts = List.copyOf(Objects.requireNonNullElse(doubts, List.of(RunDoubts.NOT_RECORDED)));
-        rejected = List.copyOf(Objects.requireNonNullElse(rejected, List.of()));
+        // Those of 8fc7ff73a also lack this one.
+        rejected = Doubts.ordered(Objects.requireNonNullElse(rejected, List.of()));
+        doubts = Doubts.ordered(doubts);
     }
 
     /// Judges a run by itself, with the limits of its scenario.
@@ -71,10 +73,15 @@ public record Verdict(
 
     static Verdict of(RunResult result, RunSummary summary) {
         Verdict verdict = summary.verdict();
-        Criteria criteria = result.scenario().criteria();
-        var row = RunRow.of(result, summary);
-        return verdict.with(verdict.gaps, checkLimits(result.scenario(), List.of(row), 1))
-                .judgeDoubts(RunDoubts.ofAll(List.of(verdict)), criteria);
+
+        var row =
+                new RunRow(
+                        result.seed(),
+                        verdict.outcome(),
+                        summary.readings(result.metrics()),
+                        verdict.incompleteOperation(),
+                        summary.recovery());
+        return ofRuns(List.of(verdict), List.of(row), 1, result.scenario());
     }
 
     /// Judges the runs of one scenario together.
@@ -83,29 +90,24 @@ public record Verdict(
     /// @param plannedCount the number of runs that should have been made
     public static Verdict ofRuns(
             List<Verdict> runs, List<RunRow> rows, int plannedCount, Scenario scenario) {
-        Criteria criteria = scenario.criteria();
-        Verdict all = ofAll(runs);
-        List<String> gaps =
-                new ArrayList<>(criteria.needsAllConclusive() ? gapsOf(runs) : all.gaps);
-        if (runs.size() < plannedCount)
-            gaps.add("Only %s of %s runs were made.".formatted(runs.size(), plannedCount));
-        return all.with(gaps, checkLimits(scenario, rows, plannedCount))
-                .judgeDoubts(RunDoubts.ofAll(runs), criteria);
+        Verdict all = ofAll(runs).with(List.of(), checkLimits(scenario, rows, plannedCount));
+        return all.withDoubts(
+                ScenarioDoubts.of(scenario, runs, plannedCount, all), scenario.criteria());
     }
 
     /// Combines variants of which each must pass.
     public static Verdict ofEach(List<Verdict> variants) {
-        return ofAll(variants)
-                .with(
-                        gapsOf(variants),
-                        variants.stream().flatMap(each -> each.limits.stream()).toList());
+        Verdict all = ofAll(variants);
+        return all.with(
+                all.doubts, variants.stream().flatMap(each -> each.limits.stream()).toList());
     }
 
     /// Combines variants among which the user chooses. The limits are those of the best one, and
     /// any other problem counts in all.
     public static Verdict ofChoice(List<Verdict> variants) {
         Verdict best = Collections.min(variants, Comparator.comparing(Verdict::outcome));
-        return ofAll(variants).with(gapsOf(variants), best.limits);
+        Verdict all = ofAll(variants);
+        return all.with(all.doubts, best.limits);
     }
 
     /// Returns the verdict on one case among several. A case that needs no failover meets a limit
@@ -116,21 +118,32 @@ public record Verdict(
                         .filter(limit -> !limit.isVacuous())
                         .map(LimitResult::limit)
                         .toList();
-        return with(
-                gaps,
-                limits.stream()
-                        .map(limit ->
-                                limit.isVacuous() && tested.contains(limit.limit())
-                                        ? limit.asMet()
-                                        : limit)
-                        .toList());
+        List<Doubt> remaining = new ArrayList<>(doubts);
+        List<LimitResult> judged = new ArrayList<>();
+        for (LimitResult limit : limits) {
+            boolean isMet = limit.isVacuous() && tested.contains(limit.limit());
+            if (isMet) remaining.removeAll(limit.doubts());
+            judged.add(isMet ? limit.asMet() : limit);
+        }
+        return with(remaining, judged);
     }
 
-    private Verdict judgeDoubts(List<Doubt> ofAllRuns, Criteria criteria) {
-        List<Doubt> all = new ArrayList<>(doubts);
-        all.addAll(ofAllRuns);
-        limits.forEach(limit -> limit.doubt().ifPresent(all::add));
-        return withDoubts(all, criteria);
+    /// Names the settings or tests to which each doubt of a combined verdict applies.
+    public Verdict attributedTo(Map<String, List<Doubt>> doubtsByLabel) {
+        Function<Doubt, Doubt> attribute = doubt -> Doubts.attribute(doubt, doubtsByLabel);
+        return with(
+                doubts.stream().map(attribute).toList(),
+                rejected.stream().map(attribute).toList(),
+                limits);
+    }
+
+    /// Leaves out doubts that other runs have settled, unless a strict level has rejected them.
+    public Verdict without(Collection<Doubt> settled) {
+        return with(
+                doubts.stream()
+                        .filter(doubt -> rejected.contains(doubt) || !settled.contains(doubt))
+                        .toList(),
+                limits);
     }
 
     /// Adds doubts, and judges them. Below the level `all`, a warning can fail only its own limit.
@@ -140,19 +153,10 @@ public record Verdict(
                         .filter(doubt ->
                                 criteria.strict() == StrictLevel.ALL
                                         && criteria.rejects(doubt.kind()));
-        return new Verdict(
-                failures,
-                held,
-                notExercised,
-                notObservable,
-                faults,
-                gaps,
-                hasAllowedFailure,
-                endsInOutage,
-                operations,
-                limits,
-                Stream.concat(doubts.stream(), further.stream()).distinct().toList(),
-                Stream.concat(rejected.stream(), failing).distinct().toList());
+        return with(
+                Stream.concat(doubts.stream(), further.stream()).toList(),
+                Stream.concat(rejected.stream(), failing).toList(),
+                limits);
     }
 
     private static List<LimitResult> checkLimits(
@@ -162,7 +166,11 @@ public record Verdict(
         for (Limit limit : criteria.limits()) {
             var result =
                     LimitCheck.of(
-                            limit, criteria, rows, plannedCount, RunDoubts.about(limit, scenario));
+                            limit,
+                            criteria,
+                            rows,
+                            plannedCount,
+                            ScenarioDoubts.about(limit, scenario));
             boolean isLeftToCampaign =
                     criteria.isReplay()
                             && limit.allowedShare().isPresent()
@@ -174,31 +182,31 @@ public record Verdict(
         return results;
     }
 
-    private static List<String> gapsOf(List<Verdict> verdicts) {
-        return verdicts.stream().flatMap(each -> each.gaps.stream()).distinct().toList();
+    private Verdict with(List<Doubt> newDoubts, List<LimitResult> newLimits) {
+        return with(newDoubts, rejected, newLimits);
     }
 
-    private Verdict with(List<String> newGaps, List<LimitResult> newLimits) {
+    private Verdict with(
+            List<Doubt> newDoubts, List<Doubt> newRejected, List<LimitResult> newLimits) {
         return new Verdict(
                 failures,
                 held,
                 notExercised,
                 notObservable,
                 faults,
-                newGaps,
                 hasAllowedFailure,
                 endsInOutage,
                 operations,
                 newLimits,
-                doubts,
-                rejected);
+                newDoubts,
+                newRejected);
     }
 
-    /// Returns the verdict on work of which only the failures are known.
-    public static Verdict of(List<InvariantResult> failures, List<String> gaps) {
+    /// Returns the verdict on work of which only the failures and the doubts are known.
+    public static Verdict of(List<InvariantResult> failures, List<Doubt> doubts) {
         return new Verdict(
-                failures, Map.of(), List.of(), Map.of(), List.of(), gaps, false, false, List.of(),
-                List.of(), List.of(), List.of());
+                failures, Map.of(), List.of(), Map.of(), List.of(), false, false, List.of(),
+                List.of(), doubts, List.of());
     }
 
     static Verdict of(
@@ -224,7 +232,6 @@ public record Verdict(
                 notExercised,
                 notObservable,
                 run.faultResults(),
-                run.coverageGaps(),
                 hasAllowedFailure,
                 endsInOutage,
                 run.operations(),
@@ -233,8 +240,8 @@ public record Verdict(
                 List.of());
     }
 
-    /// Combines the runs of one scenario. They are inconclusive only if each of them is, and an
-    /// invariant has held if some run checked it and none failed it.
+    /// Combines verdicts without their limits. An invariant has held if some run checked it and
+    /// none failed it.
     static Verdict ofAll(List<Verdict> runs) {
         List<InvariantResult> failures = new ArrayList<>();
         Map<String, Long> held = new LinkedHashMap<>();
@@ -252,14 +259,13 @@ public record Verdict(
         failures.forEach(failure -> counted.add(failure.invariant().name()));
         for (Set<String> names : List.of(notObservable.keySet(), held.keySet(), notExercised))
             names.removeIf(name -> !counted.add(name));
-        boolean isConclusive = runs.stream().anyMatch(run -> run.gaps.isEmpty());
+
         return new Verdict(
                 failures,
                 held,
                 List.copyOf(notExercised),
                 notObservable,
                 List.copyOf(faults.values()),
-                isConclusive ? List.of() : gapsOf(runs),
                 runs.stream().anyMatch(Verdict::hasAllowedFailure),
                 runs.stream().anyMatch(Verdict::endsInOutage),
                 OperationResult.merge(
@@ -271,7 +277,7 @@ public record Verdict(
 
     public Outcome outcome() {
         if (!violated().isEmpty() || hasLimit(Outcome.VIOLATED)) return Outcome.VIOLATED;
-        if (!gaps.isEmpty()) return Outcome.INCONCLUSIVE;
+        if (isInconclusive()) return Outcome.INCONCLUSIVE;
         return failures.isEmpty() && rejected.isEmpty() && !hasLimit(Outcome.UNDECIDED)
                 ? Outcome.PASSED
                 : Outcome.UNDECIDED;
@@ -303,7 +309,21 @@ public record Verdict(
     }
 
     public List<Doubt> doubts(Level level) {
-        return doubts.stream().filter(doubt -> doubt.level() == level).toList();
+        return Doubts.at(level, doubts);
+    }
+
+    /// Returns the warnings, each with its name.
+    public List<String> warnings() {
+        return doubts(Level.WARNING).stream().map(Doubt::describe).toList();
+    }
+
+    public boolean isInconclusive() {
+        return !doubts(Level.INCONCLUSIVE).isEmpty();
+    }
+
+    /// Returns the texts of the doubts that make the result inconclusive.
+    public List<String> gaps() {
+        return Doubts.texts(doubts(Level.INCONCLUSIVE));
     }
 
     public boolean has(Kind kind) {
@@ -417,7 +437,7 @@ public record Verdict(
         var json =
                 new JsonObject()
                         .put("outcome", outcome().label())
-                        .put("inconclusiveBecause", gaps)
+                        .put("inconclusiveBecause", gaps())
                         .put("violated", violated())
                         .put("undecided", undecided())
                         .put("held", held)

@@ -98,9 +98,7 @@ public final class VirtualTime {
                         String.join("\n", results.answer().sentences())
                                 + "\n"
                                 + commandOf(scenario, parsed).seeds(variant.seeds().toString()));
-            results.verdict()
-                    .limits()
-                    .forEach(limit -> limit.describeWarning().ifPresent(System.err::println));
+            results.verdict().warnings().forEach(System.err::println);
             return;
         }
         Failure first = failures.firstEntry().getValue();

@@ -56,7 +56,8 @@ public final class InvariantMonitor implements RunMonitor {
                                             new InvariantResult.NotObservable(
                                                     invariant,
                                                     "this runtime does not show "
-                                                            + missing.description())),
+                                                            + missing.description(),
+                                                    /* inEveryRun= */ true)),
                             () -> checks.add(Invariants.createCheck(invariant.name(), context)));
         }
         busChecks = subscribersOf(EventKind.BUS);

@@ -39,5 +39,12 @@ public sealed interface InvariantResult {
     record NotExercised(Invariant invariant) implements InvariantResult {}
 
     /// The run did not show what the check needs.
-    record NotObservable(Invariant invariant, String reason) implements InvariantResult {}
+    ///
+    /// @param inEveryRun whether the runtime never shows what the invariant needs
+    record NotObservable(Invariant invariant, String reason, boolean inEveryRun)
+            implements InvariantResult {
+        public NotObservable(Invariant invariant, String reason) {
+            this(invariant, reason, false);
+        }
+    }
 }

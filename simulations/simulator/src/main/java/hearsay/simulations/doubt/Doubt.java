@@ -1,9 +1,11 @@
 package hearsay.simulations.doubt;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.syntax.ScenarioSection;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// A reason why an answer may mean less than it seems to.
 ///
@@ -28,40 +30,72 @@ public record Doubt(Kind kind, String subject, String text) {
         }
     }
 
-    /// The names by which scenarios accept doubts. A new kind is a warning that fails
-    /// [StrictLevel#ALL], and no other level.
+    /// The names of doubts, in the order in which an answer lists them. CONTRIBUTING.md says how to
+    /// add one.
     public enum Kind {
-        /// A statement that is true of every such run. It is no warning, so no level fails it.
-        ASSUMPTION,
-        WEAK_LIMIT,
-        GUESSED_TIMEOUT,
-        EARLY_END,
-        LATER_FAILOVER,
-        FEW_SEEDS,
-        NO_EFFECT,
-        UNOBSERVED_FAULT,
-        ALLOWED_FAILURE,
-        INCOMPLETE_OPERATION,
-        INCONCLUSIVE_RUN,
-        UNCHECKED_INVARIANT,
-        HIDDEN_LOSS,
-        WEAK_STEP,
-        UNTESTED_RULE,
-        IDENTICAL_RUNS,
-        REDUCED_LOAD,
-        UNLIMITED_NODE,
-        UNUSED_DURATION,
-        BUSY_NODE,
-        MISSED_PEAK,
-        IGNORED_DIRECTIVE,
-        ADDED_PASSWORD,
-        MODEL_DIFFERENCE,
-        ALTERED_INPUT,
-        DEVELOPMENT_BUILD,
-        EARLIER_RELEASE;
+        NO_RESULT(Level.INCONCLUSIVE),
+        MISSING_FAULT(Level.INCONCLUSIVE),
+        MISSING_LOAD(Level.INCONCLUSIVE),
+        REJECTED_COMMAND(Level.INCONCLUSIVE),
+        UNEXERCISED_INVARIANT(Level.INCONCLUSIVE),
+        UNUSED_RULES(Level.INCONCLUSIVE),
 
-        public static Kind parse(String name) {
-            return ScenarioSection.parseChoice(name.strip(), "warning", values(), Kind::keyword);
+        UNDECIDED_LIMIT(Level.UNDECIDED),
+        UNDECIDED_CHECK(Level.UNDECIDED),
+
+        NO_EFFECT(Level.WARNING),
+        UNOBSERVED_FAULT(Level.WARNING),
+        INCOMPLETE_OPERATION(Level.WARNING),
+        INCONCLUSIVE_RUN(Level.WARNING),
+        ALLOWED_FAILURE(Level.WARNING),
+        WEAK_LIMIT(Level.WARNING),
+        GUESSED_TIMEOUT(Level.WARNING),
+        EARLY_END(Level.WARNING),
+        LATER_FAILOVER(Level.WARNING),
+        FEW_SEEDS(Level.WARNING),
+        HIDDEN_LOSS(Level.WARNING),
+        UNCHECKED_INVARIANT(Level.WARNING),
+        WEAK_STEP(Level.WARNING),
+        UNTESTED_RULE(Level.WARNING),
+        IDENTICAL_RUNS(Level.WARNING),
+        REDUCED_LOAD(Level.WARNING),
+        UNLIMITED_NODE(Level.WARNING),
+        UNUSED_DURATION(Level.WARNING),
+        BUSY_NODE(Level.WARNING),
+        MISSED_PEAK(Level.WARNING),
+        IGNORED_DIRECTIVE(Level.WARNING),
+        ADDED_PASSWORD(Level.WARNING),
+        MODEL_DIFFERENCE(Level.WARNING),
+        MISSING_INCLUDE(Level.WARNING),
+        REPLACED_SETTING(Level.WARNING),
+        INCOMPLETE_COPY(Level.WARNING),
+        AMBIGUOUS_PORT(Level.WARNING),
+        DEVELOPMENT_BUILD(Level.WARNING),
+        EARLIER_RELEASE(Level.WARNING),
+
+        REAL_SERVERS(Level.ASSUMPTION),
+        CUSTOM_RULES(Level.ASSUMPTION),
+        COPIED_INPUT(Level.ASSUMPTION),
+        MEMORY_MODEL(Level.ASSUMPTION),
+        SIMPLIFICATION(Level.ASSUMPTION);
+
+        private final Level level;
+
+        Kind(Level level) {
+            this.level = level;
+        }
+
+        public Level level() {
+            return level;
+        }
+
+        /// Parses the name of a warning. No other doubt can be accepted.
+        public static Kind parseWarning(String name) {
+            Kind[] warnings =
+                    Stream.of(values())
+                            .filter(kind -> kind.level == Level.WARNING)
+                            .toArray(Kind[]::new);
+            return ScenarioSection.parseChoice(name.strip(), "warning", warnings, Kind::keyword);
         }
 
         public String keyword() {
@@ -81,8 +115,14 @@ public record Doubt(Kind kind, String subject, String text) {
         }
     }
 
+    /// Reads the bare sentence with which 8fc7ff73a and earlier marked a run as inconclusive.
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    static Doubt ofStoredGap(String text) {
+        return Kind.NO_RESULT.of(text);
+    }
+
     public Level level() {
-        return kind == Kind.ASSUMPTION ? Level.ASSUMPTION : Level.WARNING;
+        return kind.level;
     }
 
     /// Returns the text after its level and name: `Warning (no-effect): The fault …`.

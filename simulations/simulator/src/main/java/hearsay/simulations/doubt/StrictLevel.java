@@ -1,6 +1,7 @@
 package hearsay.simulations.doubt;
 
 import hearsay.simulations.doubt.Doubt.Kind;
+import hearsay.simulations.doubt.Doubt.Level;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
@@ -64,7 +65,7 @@ public enum StrictLevel {
         return switch (this) {
             case OFF -> false;
             case STRICT -> STRICT_KINDS.contains(kind);
-            case ALL -> kind != Kind.ASSUMPTION;
+            case ALL -> kind.level() == Level.WARNING;
         };
     }
 }

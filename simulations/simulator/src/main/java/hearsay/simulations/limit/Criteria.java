@@ -85,7 +85,7 @@ public record Criteria(
                 readEach(root, "limits", Limit::parse),
                 root.read("confidence", OptionalDouble.empty(), Criteria::parseConfidence),
                 root.read("strict", StrictLevel.OFF, StrictLevel::parse),
-                readEach(root, "accept", Kind::parse),
+                readEach(root, "accept", Kind::parseWarning),
                 root.read(
                         "conclusive",
                         Optional.empty(),

@@ -5,6 +5,7 @@ import hearsay.simulations.answer.OutcomeReport;
 import hearsay.simulations.answer.RunSummary;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.console.ShellQuoting;
+import hearsay.simulations.doubt.Doubts;
 import hearsay.simulations.scenario.Fix;
 import hearsay.simulations.scenario.MemoryResults;
 import hearsay.simulations.scenario.RunResult;
@@ -28,8 +29,8 @@ public record SecondRun(Fix fix, RunResult first, RunResult result) {
         sentences.addAll(OutcomeReport.of(result));
         // A caveat about what this run has not shown stays, even if the first run had it too.
         List<String> repeated =
-                new ArrayList<>(MemoryResults.unlistedAssumptions(first.scenario().world()));
-        repeated.addAll(first.scenario().world().platform().original().notes());
+                new ArrayList<>(MemoryResults.assumptions(first.scenario().world()));
+        repeated.addAll(Doubts.texts(first.scenario().world().platform().original().notes()));
         sentences.removeAll(repeated);
         return sentences;
     }

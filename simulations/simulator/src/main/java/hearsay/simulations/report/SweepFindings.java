@@ -9,7 +9,6 @@ import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Unit;
-import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.fault.ScheduledFault;
@@ -35,7 +34,7 @@ import java.util.stream.IntStream;
 public record SweepFindings(Results results) {
 
     public List<String> warnings() {
-        return results.doubts().stream().map(Doubt::text).toList();
+        return results.verdict().warnings();
     }
 
     /// Returns what went wrong apart from exceeded limits, and why limits are undecided or

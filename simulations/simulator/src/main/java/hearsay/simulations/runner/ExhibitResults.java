@@ -1,12 +1,15 @@
 package hearsay.simulations.runner;
 
 import hearsay.simulations.answer.Outcome;
+import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
+import hearsay.simulations.doubt.Doubts;
 import hearsay.simulations.doubt.StrictLevel;
 import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.limit.Judgement;
 import hearsay.simulations.limit.Share;
 import hearsay.simulations.museum.BugSymptom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -79,8 +82,16 @@ public record ExhibitResults(BugSymptom symptom, VariantResults withBug, Variant
         if (outcome() == Outcome.VIOLATED) return "These seeds do not show that the fix helps.";
         return isSignificant()
                 ? "The fix helps in more seeds than chance explains."
-                : (outcome() == Outcome.PASSED ? "Warning" : "Undecided")
-                        + ": the difference could be chance. Use more seeds.";
+                : (outcome() == Outcome.PASSED ? "The" : "Undecided: the")
+                        + " fix helps in these seeds.";
+    }
+
+    /// Returns the doubts about the comparison, and about the runs with the fix.
+    public List<Doubt> doubts() {
+        List<Doubt> doubts = new ArrayList<>(withFix.verdict().doubts());
+        if (outcome() != Outcome.VIOLATED && !isSignificant())
+            doubts.add(Kind.FEW_SEEDS.of("The difference could be chance. Use more seeds."));
+        return Doubts.ordered(doubts);
     }
 
     private static boolean isComplete(VariantResults results) {

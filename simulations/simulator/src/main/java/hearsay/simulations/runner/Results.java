@@ -2,9 +2,7 @@ package hearsay.simulations.runner;
 
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Verdict;
-import hearsay.simulations.check.MetricId;
 import hearsay.simulations.doubt.Doubt;
-import hearsay.simulations.doubt.Doubt.Kind;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -37,40 +35,13 @@ public record Results(List<VariantResults> variants, boolean isChoice) {
                 isChoice
                         ? Verdict.ofChoice(candidates().stream().map(Candidate::verdict).toList())
                         : Verdict.ofEach(variants.stream().map(VariantResults::verdict).toList());
-        return variants.size() < 2
-                ? combined
-                : combined.withDoubts(doubts(), first().scenario().criteria());
-    }
-
-    /// Names the settings that the scenario cannot tell apart.
-    public List<Doubt> doubts() {
-        Map<List<Long>, List<String>> labelsByHashes = new LinkedHashMap<>();
-        for (Candidate point : candidates()) {
-            List<Long> hashes =
-                    point.cases().stream()
-                            .flatMap(each -> each.runs().stream())
-                            .map(Results::fingerprint)
-                            .filter(hash -> hash != 0)
-                            .toList();
-            if (!hashes.isEmpty() && first().variant().isInVirtualTime())
-                labelsByHashes
-                        .computeIfAbsent(hashes, unused -> new ArrayList<>())
-                        .add(point.label());
-        }
-        return labelsByHashes.values().stream()
-                .filter(labels -> labels.size() > 1)
-                .map(labels ->
-                        "Warning: %s give identical runs, so this experiment does not test their difference."
-                                .formatted(String.join(" and ", labels)))
-                .map(Kind.IDENTICAL_RUNS::of)
-                .toList();
-    }
-
-    /// Memory below its limit does not change the history, but it is a result all the same.
-    private static long fingerprint(SeedResult run) {
-        double peak = MetricId.PEAK_MEMORY.find(run.metrics()).orElse(0);
-        double share = MetricId.PEAK_MEMORY_SHARE.find(run.metrics()).orElse(0);
-        return run.hash() ^ Double.doubleToLongBits(peak + share);
+        if (variants.size() < 2) return combined;
+        Map<String, List<Doubt>> byLabel = new LinkedHashMap<>();
+        for (VariantResults each : variants)
+            byLabel.computeIfAbsent(each.label(), unused -> new ArrayList<>())
+                    .addAll(each.verdict().doubts());
+        return combined.attributedTo(byLabel)
+                .withDoubts(SweepDoubts.of(candidates()), first().scenario().criteria());
     }
 
     public List<Candidate> candidates() {

@@ -32,7 +32,7 @@ public record SeedResult(
                 result.scenario()
                         .world()
                         .rules()
-                        .map(rules -> consultedRules(rules, result.metrics(), result.caveats()))
+                        .map(rules -> rules.consultedDespite(result.doubts()))
                         .orElse(List.of());
         return new SeedResult(
                 number,
@@ -52,17 +52,9 @@ public record SeedResult(
     /// Returns the names of the overridden methods that the run has called.
     public List<String> consultedRules(RulesPlan rules) {
         if (isOfCompletedProbe()) return metrics.stream().map(Metric::name).toList();
-        return runSummary
-                .map(summary -> consultedRules(rules, metrics, summary.caveats()))
-                .orElse(List.of());
-    }
-
-    private static List<String> consultedRules(
-            RulesPlan rules, List<Metric> metrics, List<String> caveats) {
-        if (MetricId.RULE_CALLS.find(metrics).orElse(0) == 0) return List.of();
-        return rules.rulesClass().overrides().stream()
-                .filter(rule -> !caveats.contains(rules.caveatAbout(rule)))
-                .toList();
+        return MetricId.RULE_CALLS.find(metrics).orElse(0) == 0
+                ? List.of()
+                : rules.consultedDespite(verdict().doubts());
     }
 
     private static List<InvariantResult> failedVerdictsOf(RunResult result) {
@@ -82,7 +74,7 @@ public record SeedResult(
     /// Returns whether the run is inconclusive because it lacked something that the scenario
     /// requires.
     public boolean isInconclusive() {
-        return !verdict().gaps().isEmpty();
+        return verdict().isInconclusive();
     }
 
     public Verdict verdict() {

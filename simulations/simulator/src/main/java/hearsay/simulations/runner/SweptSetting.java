@@ -136,7 +136,7 @@ record SweptSetting(
                 .anyMatch(own -> isSameDirective(own, directive));
     }
 
-    private static boolean isSameDirective(String first, String second) {
+    static boolean isSameDirective(String first, String second) {
         var known = Directives.find(first);
         return known == null ? first.equals(second) : known.equals(Directives.find(second));
     }

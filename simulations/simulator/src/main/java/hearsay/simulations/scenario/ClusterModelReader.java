@@ -1,6 +1,8 @@
 package hearsay.simulations.scenario;
 
 import hearsay.node.config.Directives;
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.syntax.ScenarioSection;
 import hearsay.simulations.world.Location;
@@ -128,8 +130,9 @@ final class ClusterModelReader {
             ScenarioSection world,
             Duration nodeTimeout,
             Map<String, String> stated,
-            List<String> dataNotes) {
-        List<String> notes = new ArrayList<>(world.lines("notes"));
+            List<Doubt> dataNotes) {
+        List<Doubt> notes =
+                new ArrayList<>(world.lines("notes").stream().map(NoteSyntax::parse).toList());
         notes.addAll(model.original().notes());
         notes.addAll(dataNotes);
         if (model.group().isEmpty()
@@ -137,9 +140,9 @@ final class ClusterModelReader {
                 && model.nodeTimeout().isEmpty()
                 && !world.has("node-timeout"))
             notes.add(
-                    Original.NO_TIMEOUT
-                            + ", so the copy has %s. Redis' default is 15s."
-                                    .formatted(Quantities.of(nodeTimeout)));
+                    Kind.GUESSED_TIMEOUT.of(
+                            "The input does not show cluster-node-timeout, so the copy has %s. Redis' default is 15s. Set node-timeout."
+                                    .formatted(Quantities.of(nodeTimeout))));
         SortedSet<String> replaced = new TreeSet<>(model.directives().keySet());
         model.nodes().forEach(node -> replaced.addAll(node.overrides().directives().keySet()));
         replaced.retainAll(stated.keySet());
@@ -156,7 +159,10 @@ final class ClusterModelReader {
                                             "failover-timeout",
                                             "priorities")));
         if (!replaced.isEmpty())
-            notes.add("The scenario replaces your " + String.join(", ", replaced) + ".");
+            notes.add(
+                    Kind.REPLACED_SETTING.of(
+                            "The scenario replaces your %s. To test your own, give it with --set."
+                                    .formatted(String.join(", ", replaced))));
         return new Original(model.original().targets(), model.original().refusals(), notes);
     }
 }

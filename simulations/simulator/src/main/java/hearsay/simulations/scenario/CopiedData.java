@@ -1,5 +1,7 @@
 package hearsay.simulations.scenario;
 
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.syntax.ScenarioSection;
 import hearsay.simulations.world.DataInputs;
@@ -19,7 +21,7 @@ import java.util.stream.Stream;
 /// The data of a world, completed from the INFO in the file that `like` names.
 ///
 /// @param directives the settings that INFO shows, and that the world does not have yet
-record CopiedData(Optional<DataPlan> plan, Map<String, String> directives, List<String> notes) {
+record CopiedData(Optional<DataPlan> plan, Map<String, String> directives, List<Doubt> notes) {
 
     /// @param file the name of the scenario's file
     /// @param limitsMemory whether the world or one of its nodes has the key `memory`
@@ -71,7 +73,8 @@ record CopiedData(Optional<DataPlan> plan, Map<String, String> directives, List<
     }
 
     private static CopiedData stated(ScenarioSection world, String... notes) {
-        return new CopiedData(DataReader.readData(world), Map.of(), List.of(notes));
+        return new CopiedData(
+                DataReader.readData(world), Map.of(), Kind.INCOMPLETE_COPY.ofEach(List.of(notes)));
     }
 
     private static boolean leavesSizeOpen(ScenarioSection world) {
@@ -90,7 +93,7 @@ record CopiedData(Optional<DataPlan> plan, Map<String, String> directives, List<
         if (!inputs.hasTraffic())
             throw new IllegalArgumentException(
                     "INFO does not show the writes to this data; provide INFO ALL of a busy master, or state its replication traffic per second, as in --set world.data.writes=5mb");
-        List<String> notes = new ArrayList<>(inputs.notes());
+        List<Doubt> notes = new ArrayList<>(inputs.notes());
         var directives = new TreeMap<>(reported.directives());
         reported.backlog().ifPresent(size -> directives.put("repl-backlog-size", "" + size));
         directives.keySet().removeAll(configured);
@@ -99,14 +102,19 @@ record CopiedData(Optional<DataPlan> plan, Map<String, String> directives, List<
         if (reported.maxMemory().isPresent()
                 && !directives.containsKey("maxmemory")
                 && !configured.contains("maxmemory"))
-            notes.add("The copy lacks your maxmemory. To apply one, set it and maxmemory-policy.");
+            notes.add(
+                    Kind.INCOMPLETE_COPY.of(
+                            "The copy lacks your maxmemory. To apply one, set it and maxmemory-policy."));
         if (!directives.isEmpty())
             notes.add(
-                    directives.entrySet().stream()
-                            .map(entry -> entry.getKey() + " " + entry.getValue())
-                            .collect(
-                                    Collectors.joining(
-                                            ", ", "To behave as INFO shows, the copy has ", ".")));
+                    Kind.COPIED_INPUT.of(
+                            directives.entrySet().stream()
+                                    .map(entry -> entry.getKey() + " " + entry.getValue())
+                                    .collect(
+                                            Collectors.joining(
+                                                    ", ",
+                                                    "To behave as INFO shows, the copy has ",
+                                                    "."))));
         return new CopiedData(Optional.of(inputs.plan()), directives, notes);
     }
 

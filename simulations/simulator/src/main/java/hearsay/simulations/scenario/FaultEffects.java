@@ -1,5 +1,7 @@
 package hearsay.simulations.scenario;
 
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.fault.Fault;
@@ -34,7 +36,7 @@ public final class FaultEffects {
     private final List<EventLogEntry> misspeltCommands;
     private final List<Attempt> effective;
     private final List<FaultResult> results = new ArrayList<>();
-    private final List<String> gaps = new ArrayList<>();
+    private final List<Doubt> gaps = new ArrayList<>();
 
     public FaultEffects(Scenario scenario, FaultScheduler scheduler, List<EventLogEntry> entries) {
         this.scenario = scenario;
@@ -67,8 +69,8 @@ public final class FaultEffects {
         return results;
     }
 
-    /// Returns one sentence for each fault whose absence makes the run inconclusive.
-    List<String> gaps() {
+    /// Returns a doubt for each fault whose absence makes the run inconclusive.
+    List<Doubt> gaps() {
         return gaps;
     }
 
@@ -96,10 +98,14 @@ public final class FaultEffects {
                     new FaultResult(
                             kind, own.size(), hits, hits > 0 ? "" : whyNoEffect(own.getLast()));
             results.add(result);
-            if (hits == 0 && isEssential(own, isMissing)) gaps.add(result.describeMiss());
+            if (hits == 0 && isEssential(own, isMissing))
+                gaps.add(Kind.MISSING_FAULT.about(kind, result.describeMiss()));
         });
         if (isMissing && gaps.size() == gapCount)
-            gaps.add("The fault '%s' %s.".formatted(name, describeMiss(scheduled.fault())));
+            gaps.add(
+                    Kind.MISSING_FAULT.about(
+                            name,
+                            "The fault '%s' %s.".formatted(name, describeMiss(scheduled.fault()))));
     }
 
     private static String describeMiss(Fault fault) {

@@ -9,7 +9,6 @@ import hearsay.simulations.memory.MemoryReport;
 import hearsay.simulations.metric.MemoryMetrics;
 import hearsay.simulations.text.ByteSizes;
 import hearsay.simulations.text.Durations;
-import hearsay.simulations.world.DataInputs;
 import hearsay.simulations.world.DataPlan;
 import hearsay.simulations.world.DataRates;
 import hearsay.simulations.world.WorldPlan;
@@ -20,14 +19,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// Derives the gaps and the assumptions of a run from its memory.
+/// Derives the doubts about a run from its memory.
 public final class MemoryResults {
 
     private MemoryResults() {}
 
     /// Declared writes do not grow the AOF, so a run lacks the rewrites that they would cause.
     /// Returns a sentence if the run had no other fork, and a rewrite may not fit.
-    static Optional<String> findMissingRewrite(WorldPlan world, MemoryReport memory) {
+    private static Optional<String> findMissingRewrite(WorldPlan world, MemoryReport memory) {
         DataPlan data = world.platform().data().orElse(DataPlan.EMPTY);
         if (data.writes() == 0 || memory.hasForked() || !memory.kills().isEmpty())
             return Optional.empty();
@@ -46,7 +45,7 @@ public final class MemoryResults {
 
     /// A master that is full from the start refuses the writes that would make a fork expensive.
     /// Returns a sentence if the scenario has no clients, whose errors would show that.
-    static Optional<String> findRefusedWrites(Scenario scenario) {
+    private static Optional<String> findRefusedWrites(Scenario scenario) {
         WorldPlan world = scenario.world();
         DataPlan data = world.platform().data().orElse(DataPlan.EMPTY);
         if (!world.limitsMemory() || data.writes() == 0 || !scenario.workloads().isEmpty())
@@ -73,32 +72,27 @@ public final class MemoryResults {
                 && !"0".equals(directives.get("auto-aof-rewrite-percentage"));
     }
 
-    /// Returns sentences about what the run has not shown, followed by the [#assumptions].
-    static List<Doubt> caveats(WorldPlan world, MemoryReport memory) {
-        List<Doubt> caveats = new ArrayList<>();
+    /// Returns what the run has not shown, followed by the [#assumptions].
+    static List<Doubt> doubts(Scenario scenario, MemoryReport memory) {
+        WorldPlan world = scenario.world();
+        List<Doubt> doubts = new ArrayList<>();
+        findMissingRewrite(world, memory).map(Kind.MISSING_FAULT::of).ifPresent(doubts::add);
+        findRefusedWrites(scenario).map(Kind.MISSING_LOAD::of).ifPresent(doubts::add);
         if (world.limitsMemory() && !memory.hasForked() && memory.kills().isEmpty())
-            caveats.add(
+            doubts.add(
                     Kind.MISSED_PEAK.of(
-                            "A run had no snapshot that took time, so it does not show the memory that a save or a full sync needs."));
+                            "A run had no snapshot that took time, so it does not show the memory that a save or a full sync needs. Add a fault that sends BGSAVE."));
         if (!memory.rising().isEmpty())
-            caveats.add(
+            doubts.add(
                     Kind.MISSED_PEAK.of(
-                            "A run ended while memory was still rising, so its peak would be higher."));
-        caveats.addAll(Kind.ASSUMPTION.ofEach(unlistedAssumptions(world)));
-        return caveats;
-    }
-
-    /// Returns the [#assumptions] without the figures that the notes of a copy already list.
-    public static List<String> unlistedAssumptions(WorldPlan world) {
-        DataPlan data = world.platform().data().orElse(DataPlan.EMPTY);
-        boolean isListed = DataInputs.isListedIn(world.platform().original().notes(), data);
-        return isListed
-                ? assumptions(world, List.of("writes are spread evenly over the written keys"))
-                : assumptions(world);
+                            "A run ended while memory was still rising, so its peak would be higher. Raise lasts."));
+        doubts.addAll(Kind.MEMORY_MODEL.ofEach(assumptions(world)));
+        return doubts;
     }
 
     /// Returns sentences about the inputs on which the figures for memory depend.
     public static List<String> assumptions(WorldPlan world) {
+        if (!world.computesMemory()) return List.of();
         DataPlan data = world.platform().data().orElse(DataPlan.EMPTY);
         List<String> facts = new ArrayList<>(describeData(data));
         facts.add(
@@ -110,12 +104,7 @@ public final class MemoryResults {
         facts.add(describeRate("snapshots", rates.snapshot(), defaults.snapshot()));
         facts.add(describeRate("transfers", rates.transfer(), defaults.transfer()));
         facts.add(describeRate("loads", rates.load(), defaults.load()));
-        return assumptions(world, facts);
-    }
 
-    private static List<String> assumptions(WorldPlan world, List<String> dataFacts) {
-        if (!world.computesMemory()) return List.of();
-        List<String> facts = new ArrayList<>(dataFacts);
         if (world.limitsMemory())
             facts.add(
                     world.platform().memory().victim() == MemoryPlan.Victim.CHILD

@@ -2,6 +2,7 @@ package hearsay.simulations.scenario;
 
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
+import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.fault.TargetSelector;
@@ -120,7 +121,7 @@ final class OldQuantifiers {
                 notes.add(
                         "The step in line %s is met by any one of its nodes, as in release 6e5424234, because the test could not pass otherwise. Write 'any' if you mean that, or add format = %s if each must match."
                                 .formatted(steps.get(i).line(), ScenarioFormat.CURRENT));
-        return scenario.withSteps(converted).withNotes(notes);
+        return scenario.withSteps(converted).withNotes(Kind.WEAK_STEP.ofEach(notes));
     }
 
     /// In a file that a person wrote, `all` is taken at its word, but `replicas of slot 0` may name

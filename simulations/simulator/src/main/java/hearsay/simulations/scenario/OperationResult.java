@@ -1,6 +1,8 @@
 package hearsay.simulations.scenario;
 
 import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.memory.MemoryReport;
@@ -18,8 +20,6 @@ import java.util.Map;
 /// @param fault the operation in the words of the scenario
 /// @param count how often it had this status
 public record OperationResult(String kind, String fault, OperationState state, int count) {
-
-    private static final String OUT_OF_MEMORY = " ran out of memory";
 
     /// Leaves out the operations that random faults begin, which may come at any time.
     public static List<OperationResult> of(FaultScheduler scheduler) {
@@ -68,9 +68,13 @@ public record OperationResult(String kind, String fault, OperationState state, i
     OperationResult withKillsOf(MemoryReport memory) {
         if (state.status() != OperationState.Status.UNFINISHED || memory.kills().isEmpty())
             return this;
-        String kill = "node " + memory.kills().getFirst().node() + OUT_OF_MEMORY;
+        String kill = "node " + memory.kills().getFirst().node() + " ran out of memory";
         String detail = state.detail().isEmpty() ? kill : state.detail() + "; " + kill;
-        return new OperationResult(kind, fault, OperationState.unfinished(detail), count);
+        return new OperationResult(
+                kind,
+                fault,
+                new OperationState(state.status(), detail, /* outOfMemory= */ true),
+                count);
     }
 
     public boolean isCompleted() {
@@ -83,18 +87,21 @@ public record OperationResult(String kind, String fault, OperationState state, i
     }
 
     public String describe() {
-        String advice =
-                state.status() == OperationState.Status.UNFINISHED
-                                && !state.detail().contains("OOM command not allowed")
-                                && !state.detail().endsWith(OUT_OF_MEMORY)
-                        ? " If it only needs more time, raise lasts and set ends-when-healthy, or add a step that waits."
-                        : "";
+
         return summary()
                 + (state.detail().isEmpty()
                         ? ""
                         : (isCompleted() ? ", but " : ": ") + state.detail())
-                + "."
-                + advice;
+                + ".";
+    }
+
+    /// Returns the warning about an operation that was not completed.
+    public Doubt toDoubt() {
+        String advice =
+                state.status() == OperationState.Status.UNFINISHED && !state.outOfMemory()
+                        ? "If it only needs more time, raise lasts and set ends-when-healthy, or add a step that waits."
+                        : "Remove that cause to test the rest of it.";
+        return Kind.INCOMPLETE_OPERATION.about(fault, "In a run, " + describe() + " " + advice);
     }
 
     public JsonObject toJson() {

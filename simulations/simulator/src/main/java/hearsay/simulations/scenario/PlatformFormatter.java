@@ -33,7 +33,7 @@ final class PlatformFormatter {
         if (platform.memory().victim() != MemoryPlan.NONE.victim())
             lines.add("oom-kills = " + ScenarioSection.keyword(platform.memory().victim()));
         CapacitySyntax.format(platform.capacity()).ifPresent(lines::add);
-        List<String> notes = platform.original().notes();
+        List<String> notes = platform.original().notes().stream().map(NoteSyntax::format).toList();
         if (!notes.isEmpty())
             lines.add("notes = " + notes.stream().map(ConfigUtil::quoteString).toList());
         var dns = platform.dns();

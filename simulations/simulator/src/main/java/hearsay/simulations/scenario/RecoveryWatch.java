@@ -57,28 +57,31 @@ final class RecoveryWatch {
                 && scenario.programs().isEmpty();
     }
 
-    /// Returns a sentence for each way in which the scenario has spared the nodes.
-    static List<Doubt> caveats(Scenario scenario, History history) {
-        List<Doubt> caveats = new ArrayList<>();
+    /// Returns the ways in which the scenario has spared the nodes. More load could not save a
+    /// service that stays down.
+    static List<Doubt> doubts(Scenario scenario, History history, RecoverySummary recovery) {
+        if (recovery.downCount() > 0) return List.of();
+        List<Doubt> doubts = new ArrayList<>();
         if (history.dropped().total() > 0)
-            caveats.add(
+            doubts.add(
                     Kind.REDUCED_LOAD.of(
-                            "Warning: the clients dropped operations when their queue was full, which helps a service to recover. If yours do not, set queue = none."));
+                            "The clients dropped operations when their queue was full, which helps a service to recover. If yours do not, set queue = none."));
         if (scenario.workloads().stream()
-                .anyMatch(each -> each.hasIndependentArrivals() && each.retry().isEmpty()))
-            caveats.add(
+                        .anyMatch(each -> each.hasIndependentArrivals() && each.retry().isEmpty())
+                && IntStream.range(0, history.size()).anyMatch(i -> !history.get(i).isOk()))
+            doubts.add(
                     Kind.REDUCED_LOAD.of(
                             "A workload without retry does not repeat an operation after its timeout. If your clients do, add retry."));
         if (clientsOf(scenario) == Clients.INDEPENDENT
                 && !scenario.workloads().stream().allMatch(Workload::hasIndependentArrivals))
-            caveats.add(
+            doubts.add(
                     Kind.REDUCED_LOAD.of(
-                            "Warning: the clients of some workloads wait for each reply, so their part of the load falls when a node is slow."));
+                            "The clients of some workloads wait for each reply, so their part of the load falls when a node is slow. Give them independent arrivals."));
         if (clientsOf(scenario) == Clients.INDEPENDENT)
             describeUnlimitedNodes(scenario.world())
                     .map(Kind.UNLIMITED_NODE::of)
-                    .ifPresent(caveats::add);
-        return caveats;
+                    .ifPresent(doubts::add);
+        return doubts;
     }
 
     private static Optional<String> describeUnlimitedNodes(WorldPlan plan) {
@@ -90,7 +93,7 @@ final class RecoveryWatch {
                         .count();
         if (count == 0) return Optional.empty();
         return Optional.of(
-                "Warning: commands without a duration take no time on %s of %s nodes, so they cannot overload them. Set world.capacity.commands."
+                "Commands without a duration take no time on %s of %s nodes, so they cannot overload them. Set world.capacity.commands."
                         .formatted(count, plan.nodeCount()));
     }
 

@@ -7,6 +7,8 @@ import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Operation;
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.fault.ClientFaultSyntax;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.nemesis.FaultScheduler;
@@ -28,26 +30,31 @@ import java.util.stream.Stream;
 public record RunCoverageCheck(
         Scenario scenario, History history, CheckResults findings, FaultEffects faults) {
 
-    /// Returns one sentence per problem; empty if the run is conclusive.
-    public List<String> findGaps() {
-        List<String> gaps = new ArrayList<>(faults.gaps());
+    /// Returns one doubt per problem; empty if the run is conclusive.
+    public List<Doubt> findGaps() {
+        List<Doubt> gaps = new ArrayList<>(faults.gaps());
         for (Workload workload : UnservedWorkloads.of(scenario.workloads(), history))
             gaps.add(
-                    "No client of the workload "
-                            + ScenarioSection.keyword(workload.kind())
-                            + " was ever served.");
-        if (gaps.isEmpty() && refusesAllWrites()) gaps.add("No write was ever acknowledged.");
+                    Kind.MISSING_LOAD.of(
+                            "No client of the workload "
+                                    + ScenarioSection.keyword(workload.kind())
+                                    + " was ever served."));
+        if (gaps.isEmpty() && refusesAllWrites())
+            gaps.add(Kind.MISSING_LOAD.of("No write was ever acknowledged."));
         if (missesAllFaults())
             gaps.add(
-                    "The workloads end before the first fault. If the scenario is only about the data that survives, add invariants { acknowledged-writes = on }.");
+                    Kind.MISSING_LOAD.of(
+                            "The workloads end before the first fault. If the scenario is only about the data that survives, add invariants { acknowledged-writes = on }."));
         for (String name : scenario.requiredInvariants())
             whyUnchecked(name)
                     .ifPresent(reason ->
                             gaps.add(
-                                    "The invariant %s was asked for, but %s."
-                                            .formatted(name, reason)));
+                                    Kind.UNEXERCISED_INVARIANT.about(
+                                            name,
+                                            "The invariant %s was asked for, but %s."
+                                                    .formatted(name, reason))));
         if (!scenario.programs().isEmpty() && history.workerRecords().entries().isEmpty())
-            gaps.add(noRecordsMessage(history.workerRecords().failure()));
+            gaps.add(Kind.MISSING_LOAD.of(noRecordsMessage(history.workerRecords().failure())));
         return gaps;
     }
 
@@ -114,20 +121,24 @@ public record RunCoverageCheck(
 
     /// Describes the client faults that were injected but hit nothing. A fault with a random time
     /// may miss without making the run inconclusive, but a misspelt key misses every time.
-    static List<String> describeUnmatchedClientFaults(SimulatedTestbed testbed) {
+    static List<Doubt> findUnmatchedClientFaults(SimulatedTestbed testbed) {
         return testbed.clientFaultHits().entrySet().stream()
                 .filter(hits -> hits.getValue() == 0)
-                .map(hits ->
-                        "A run injected the random fault '%s', but it never matched a command."
-                                .formatted(ClientFaultSyntax.format(hits.getKey())))
+                .map(hits -> ClientFaultSyntax.format(hits.getKey()))
+                .map(fault ->
+                        Kind.NO_EFFECT.about(
+                                fault,
+                                "A run injected the random fault '%s', but it never matched a command. Check its command and its key."
+                                        .formatted(fault)))
                 .toList();
     }
 
-    static Optional<String> describeRejectedClientFaults(SimulatedTestbed testbed) {
+    static Optional<Doubt> findRejectedClientFaults(SimulatedTestbed testbed) {
         if (testbed.rejectedClientFaultCount() == 0) return Optional.empty();
         return Optional.of(
-                "Client faults were left out because %s were already active; limit them with 'for' or 'times'."
-                        .formatted(ClientFaults.MAX_RULES));
+                Kind.MISSING_FAULT.of(
+                        "Client faults were left out because %s were already active; limit them with 'for' or 'times'."
+                                .formatted(ClientFaults.MAX_RULES)));
     }
 
     private static String noRecordsMessage(String failure) {

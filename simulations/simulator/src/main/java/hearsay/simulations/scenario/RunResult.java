@@ -8,6 +8,8 @@ import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
+import hearsay.simulations.doubt.Doubt.Level;
+import hearsay.simulations.doubt.Doubts;
 import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.RecordedMessage;
 import hearsay.simulations.fault.ScheduledFault;
@@ -41,11 +43,9 @@ import java.util.stream.Stream;
 ///   scenario without randomness
 /// @param messages the messages through which nodes reach decisions, if the run was recorded
 /// @param beliefs each node's view of the cluster, if the run was recorded
-/// @param coverageGaps one sentence for each thing that the scenario requires and the run lacked;
-///   if there is any, the run is inconclusive
 /// @param unobservedFault the first fault that came after the clients had stopped
-/// @param doubts one sentence for each way in which the run differed from real servers, or from
-///   what the scenario intended
+/// @param doubts the ways in which the run differed from real servers, or from what the scenario
+///   intended
 /// @param load empty in a world without a capacity
 public record RunResult(
         Scenario scenario,
@@ -60,7 +60,6 @@ public record RunResult(
         List<RecordedMessage> messages,
         BeliefLog beliefs,
         List<FaultResult> faultResults,
-        List<String> coverageGaps,
         Optional<String> unobservedFault,
         List<Doubt> doubts,
         StepReport steps,
@@ -74,7 +73,7 @@ public record RunResult(
         metrics = List.copyOf(metrics);
         injectedFaults = List.copyOf(injectedFaults);
         messages = List.copyOf(messages);
-        coverageGaps = List.copyOf(coverageGaps);
+
         doubts = List.copyOf(doubts);
     }
 
@@ -86,7 +85,7 @@ public record RunResult(
             CheckResults findings,
             FaultScheduler nemesis,
             SimulatedTestbed testbed,
-            List<String> workerGaps,
+            List<Doubt> workerGaps,
             List<RecordedMessage> messages,
             BeliefLog beliefs,
             StepReport steps,
@@ -106,34 +105,19 @@ public record RunResult(
                     MetricId.CLIENT_FAULT_HITS.of(hits.stream().mapToLong(Long::longValue).sum()));
         var faults = new FaultEffects(scenario, nemesis, world.eventLog().entries());
         var coverage = new RunCoverageCheck(scenario, history, findings, faults);
-        List<String> gaps = new ArrayList<>(coverage.findGaps());
-        world.queueOverflow().ifPresent(overflow -> gaps.addFirst(overflow.describe()));
-        gaps.addAll(workerGaps);
-        MemoryResults.findMissingRewrite(scenario.world(), memory).ifPresent(gaps::add);
-        MemoryResults.findRefusedWrites(scenario).ifPresent(gaps::add);
-        gaps.addAll(steps.gaps());
         world.rulesMonitor()
-                .ifPresent(rules -> {
-                    metrics.add(MetricId.RULE_CALLS.of(rules.callCount()));
-                    gaps.addAll(rules.gaps());
-                });
-        RunCoverageCheck.describeRejectedClientFaults(testbed).ifPresent(gaps::add);
-        List<Doubt> doubts = new ArrayList<>(world.caveats());
-        describeBusyFailover(world, service.shards())
-                .map(Kind.BUSY_NODE::of)
-                .ifPresent(doubts::add);
-        doubts.addAll(Kind.WEAK_STEP.ofEach(steps.warnings()));
-        if (load.isPresent()) doubts.addAll(RecoveryWatch.caveats(scenario, history));
-        doubts.addAll(MemoryResults.caveats(scenario.world(), memory));
-        if (!scenario.uncheckedInvariants().isEmpty())
-            doubts.add(
-                    Kind.ASSUMPTION.of(
-                            "Not checked on real servers: "
-                                    + String.join(", ", scenario.uncheckedInvariants())
-                                    + "."));
-        if (gaps.isEmpty())
-            doubts.addAll(
-                    Kind.NO_EFFECT.ofEach(RunCoverageCheck.describeUnmatchedClientFaults(testbed)));
+                .ifPresent(rules -> metrics.add(MetricId.RULE_CALLS.of(rules.callCount())));
+        List<Doubt> doubts = new ArrayList<>(world.doubts());
+        doubts.addAll(coverage.findGaps());
+        doubts.addAll(workerGaps);
+        doubts.addAll(steps.doubts());
+        doubts.addAll(MemoryResults.doubts(scenario, memory));
+        if (load.isPresent())
+            doubts.addAll(RecoveryWatch.doubts(scenario, history, load.get().summary()));
+        findBusyNode(world, service.shards()).ifPresent(doubts::add);
+        RunCoverageCheck.findRejectedClientFaults(testbed).ifPresent(doubts::add);
+        if (Doubts.at(Level.INCONCLUSIVE, doubts).isEmpty())
+            doubts.addAll(RunCoverageCheck.findUnmatchedClientFaults(testbed));
         return new RunResult(
                 scenario,
                 seed,
@@ -147,7 +131,6 @@ public record RunResult(
                 messages,
                 beliefs,
                 faults.results(),
-                gaps,
                 coverage.findUnobservedFault(),
                 doubts,
                 steps,
@@ -157,14 +140,22 @@ public record RunResult(
                 load);
     }
 
-    private static Optional<String> describeBusyFailover(World world, ShardHistory shards) {
-        if (world.longestRoundNanos() <= world.plan().detectionTimeout().toNanos()
-                || shards.failovers().stream().noneMatch(each -> each.cause() == LossCause.UNKNOWN))
-            return Optional.empty();
+    private static Optional<Doubt> findBusyNode(World world, ShardHistory shards) {
+        if (!world.hadLongRound()) return Optional.empty();
+        boolean wasReplaced =
+                shards.failovers().stream().anyMatch(each -> each.cause() == LossCause.UNKNOWN);
+        String finding =
+                wasReplaced
+                        ? "A running master was replaced. Commands blocked an event loop for %s, and a node counts as failed after %s."
+                        : "Commands blocked an event loop for %s. A heartbeat can wait for three such rounds, so real servers may fail over with a timeout of %s.";
         return Optional.of(
-                "A running master was replaced. Commands blocked an event loop for longer than the %s after which a node counts as failed."
-                        .formatted(
-                                Durations.formatNanos(world.plan().detectionTimeout().toNanos())));
+                Kind.BUSY_NODE.about(
+                        wasReplaced ? "failover" : "heartbeats",
+                        finding.formatted(
+                                        Durations.formatNanos(world.longestRoundNanos()),
+                                        Durations.formatNanos(
+                                                world.plan().detectionTimeout().toNanos()))
+                                + " Raise the timeout, or shorten the commands."));
     }
 
     /// Combines the hashes of the event log, the client history and all network deliveries.
@@ -179,6 +170,11 @@ public record RunResult(
         return doubts.stream().map(Doubt::text).toList();
     }
 
+    /// Returns the texts of the doubts that make the run inconclusive.
+    public List<String> coverageGaps() {
+        return Doubts.texts(Doubts.at(Level.INCONCLUSIVE, doubts));
+    }
+
     /// Returns the hash as sixteen hex digits.
     public String hashText() {
         return "%016x".formatted(hash);
@@ -188,16 +184,16 @@ public record RunResult(
     public RunResult excused() {
         List<InvariantResult> others =
                 verdicts.stream().filter(verdict -> !verdict.isFailure()).toList();
-        return with(others, List.of(), doubts);
+        return with(
+                others,
+                doubts.stream().filter(doubt -> doubt.level() != Level.INCONCLUSIVE).toList());
     }
 
     public RunResult withDoubt(Doubt doubt) {
-        return with(
-                verdicts, coverageGaps, Stream.concat(doubts.stream(), Stream.of(doubt)).toList());
+        return with(verdicts, Stream.concat(doubts.stream(), Stream.of(doubt)).toList());
     }
 
-    private RunResult with(
-            List<InvariantResult> newVerdicts, List<String> newGaps, List<Doubt> newDoubts) {
+    private RunResult with(List<InvariantResult> newVerdicts, List<Doubt> newDoubts) {
         return new RunResult(
                 scenario,
                 seed,
@@ -211,7 +207,6 @@ public record RunResult(
                 messages,
                 beliefs,
                 faultResults,
-                newGaps,
                 unobservedFault,
                 newDoubts,
                 steps,

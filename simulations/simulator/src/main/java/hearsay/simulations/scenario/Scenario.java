@@ -1,6 +1,7 @@
 package hearsay.simulations.scenario;
 
 import hearsay.simulations.check.Invariants;
+import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.fault.ArgumentChecks;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.ScheduledFault;
@@ -293,7 +294,7 @@ public record Scenario(
     }
 
     /// Adds sentences about how the file was read, which each answer repeats.
-    Scenario withNotes(List<String> notes) {
+    Scenario withNotes(List<Doubt> notes) {
         return notes.isEmpty() ? this : withWorld(world.withNotes(notes));
     }
 

@@ -11,6 +11,7 @@ import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
 import hearsay.simulations.check.Invariants;
+import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.limit.Criteria;
@@ -194,7 +195,8 @@ public final class ScenarioFile {
                                 new Expectations(steps, criteria),
                                 schedule));
         errors.throwIfAny();
-        Scenario written = scenario.orElseThrow().withNotes(hocon.warnings());
+        Scenario written =
+                scenario.orElseThrow().withNotes(Kind.MISSING_INCLUDE.ofEach(hocon.warnings()));
         Scenario complete =
                 RealServers.findNamed(
                         hasFormat ? written : OldQuantifiers.convert(written, text, file), file);

@@ -17,6 +17,7 @@ import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.RecordedCommands;
 import hearsay.simulations.check.RunMonitor;
 import hearsay.simulations.check.WriteRecorder;
+import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.eventlog.RecordedMessage;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.nemesis.FaultScheduler;
@@ -349,7 +350,7 @@ public final class ScenarioRun {
     }
 
     private RunResult result(CheckResults findings) {
-        List<String> workerGaps = workerGroup == null ? List.of() : workerGroup.findGaps();
+        List<Doubt> workerGaps = workerGroup == null ? List.of() : workerGroup.findGaps();
         return RunResult.of(
                 scenario,
                 seed,

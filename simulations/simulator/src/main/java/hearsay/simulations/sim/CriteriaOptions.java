@@ -69,7 +69,7 @@ public final class CriteriaOptions {
                                         .map(Criteria::parseConfidence)
                                         .orElse(OptionalDouble.empty())),
                 parse("--strict", () -> StrictLevel.parse(strict)),
-                parse("--accept", () -> accepted.stream().map(Kind::parse).toList()),
+                parse("--accept", () -> accepted.stream().map(Kind::parseWarning).toList()),
                 parse("--conclusive", () -> conclusive.map(Criteria.Conclusive::parse)));
     }
 

@@ -7,6 +7,8 @@ import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.Table;
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Doubt.Level;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.museum.KnownBug;
 import hearsay.simulations.museum.KnownBugComparison;
@@ -180,13 +182,23 @@ final class KnownBugRunner {
                 "%s: reproduced with %s.%n",
                 knownBug.fixedVersion(), seeds(withFix, exhibit.withFix().runs().size()));
         out.println(exhibit.conclusion());
+        for (Doubt doubt : exhibit.doubts())
+            if (doubt.level() != Level.ASSUMPTION) out.println(doubt.describe());
         out.flush();
         var json =
                 new JsonObject()
                         .put("story", knownBug.name())
                         .put("seedsReproducedWithOldRule", withBug)
                         .put("seedsReproducedWithFixedRule", withFix)
-                        .put("result", new JsonObject().put("outcome", exhibit.outcome().label()));
+                        .put(
+                                "result",
+                                new JsonObject()
+                                        .put("outcome", exhibit.outcome().label())
+                                        .put(
+                                                "doubts",
+                                                exhibit.doubts().stream()
+                                                        .map(Doubt::toJson)
+                                                        .toList()));
         JsonReport.putAll(out, json.members());
         if (directory.isPresent())
             new OutputDirectory(directory.get()).writeSummary(results.variants(), json);

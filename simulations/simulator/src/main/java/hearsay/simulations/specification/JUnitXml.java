@@ -5,6 +5,8 @@ import hearsay.simulations.specification.RuleResult.Status;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
@@ -65,17 +67,19 @@ final class JUnitXml {
                         element,
                         "message",
                         cell.word() + ": " + cell.explanation().lines().findFirst().orElse(""));
-            xml.writeCharacters(
-                    printable(
-                            String.join(
-                                    "\n",
-                                    row.test().scenario().description(),
-                                    cell.explanation(),
-                                    cell.command())));
+            xml.writeCharacters(printable(describe(row, cell)));
             xml.writeEndElement();
             xml.writeEndElement();
         }
         xml.writeEndElement();
+    }
+
+    private static String describe(RuleTable.Row row, RuleTable.Cell cell) {
+        List<String> lines =
+                new ArrayList<>(List.of(row.test().scenario().description(), cell.explanation()));
+        cell.doubts().forEach(doubt -> lines.add(doubt.describe()));
+        lines.add(cell.command());
+        return String.join("\n", lines);
     }
 
     private static long count(RuleTable table, int server, String element) {

@@ -213,7 +213,7 @@ public final class ProtocolCommand implements Callable<Integer> {
     private RuleTable runAll(List<ProtocolTest> tests, List<ServerColumn> servers, PrintWriter out)
             throws IOException, InterruptedException {
         List<RuleRuns> runs = plan(tests, servers);
-        var notes = new TestCaveats();
+
         // CI must not publish the results of an earlier command if this one is interrupted.
         if (junitFile != null && Files.isRegularFile(junitFile))
             Files.write(junitFile, new byte[0]);
@@ -231,7 +231,7 @@ public final class ProtocolCommand implements Callable<Integer> {
                         ServerColumn server = servers.get(cells.size());
                         CheckCounts counts = runs.get(variant).finishCounts(results.verdict());
                         if (server.isBaseline()) baselineCounts = counts;
-                        notes.add(test.name(), runs.get(variant).caveats());
+
                         cells.add(
                                 cellOf(
                                         test,
@@ -262,20 +262,8 @@ public final class ProtocolCommand implements Callable<Integer> {
         if (firstSeed != null) arguments.addAll(List.of("--seed", firstSeed.toString()));
         arguments.addAll(criteria.criteria().toArguments());
         arguments.addAll(List.of("--seeds", seeds.toString(), "--report"));
-        Verdict verdict =
-                RuleTable.hasNoRun(rows)
-                        ? Verdict.of(List.of(), List.of(RuleTable.whyNoRun(rows)))
-                        : results.verdict();
-        var table =
-                new RuleTable(
-                        servers,
-                        rows,
-                        verdict,
-                        command(arguments.stream()),
-                        Stream.concat(
-                                        RuleRuns.untestedRuleWarnings(runs).stream(),
-                                        notes.sentences())
-                                .toList());
+        Verdict verdict = RuleTable.verdictOf(rows, results.verdict(), runs);
+        var table = new RuleTable(servers, rows, verdict, command(arguments.stream()));
         return baseline == null ? table : table.judgedByBaseline();
     }
 
@@ -307,7 +295,8 @@ public final class ProtocolCommand implements Callable<Integer> {
                 result,
                 results.scenario().world().describeServers(),
                 command(Stream.concat(arguments, criteria.criteria().toArguments().stream())),
-                comparison);
+                comparison,
+                results.verdict().doubts());
     }
 
     private static void printRow(

@@ -99,7 +99,7 @@ public record RuleResult(Status status, long seed, String detail, Optional<JsonO
                 .findFirst()
                 .map(mark ->
                         new RuleResult(Status.PASSED_DESPITE_MARK, run.seed(), mark.describe()))
-                .orElseGet(() -> new RuleResult(Status.PASSED, run.seed(), describeWarnings(run)));
+                .orElseGet(() -> new RuleResult(Status.PASSED, run.seed(), ""));
     }
 
     /// Returns the release of the step's node, if the step names one that has its own.
@@ -115,15 +115,6 @@ public record RuleResult(Status status, long seed, String detail, Optional<JsonO
                 .flatMap(ServerOption::find)
                 .map(ServerProgram::release)
                 .or(() -> own.version().flatMap(ServerVersion::fromId).map(ServerVersion::release));
-    }
-
-    private static String describeWarnings(RunResult run) {
-        var operations =
-                run.operations().stream()
-                        .filter(operation -> !operation.isCompleted())
-                        .map(operation -> "The steps passed, but " + operation.describe());
-        return Stream.concat(run.steps().warnings().stream(), operations)
-                .collect(Collectors.joining("\n"));
     }
 
     /// Returns one line for each invariant that a known bug has excused, such as a crash.

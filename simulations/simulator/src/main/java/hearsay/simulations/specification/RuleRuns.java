@@ -1,11 +1,14 @@
 package hearsay.simulations.specification;
 
+import hearsay.simulations.answer.LimitResult;
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
+import hearsay.simulations.doubt.Doubt.Level;
+import hearsay.simulations.doubt.Doubts;
 import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.limit.Limit;
 import hearsay.simulations.runner.LocalSeedRunner;
@@ -22,15 +25,13 @@ import hearsay.simulations.world.RulesPlan;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.Stream;
 
 /// The runs of one test on one server. A failure that the test marks as known does not count
 /// against its verdict.
@@ -44,7 +45,6 @@ public final class RuleRuns {
     private final SortedMap<Long, RuleResult> runs = new ConcurrentSkipListMap<>();
     private final CheckCounts counts = new CheckCounts();
     private final Set<String> consultedRules = new ConcurrentSkipListSet<>();
-    private final Set<String> caveats = new ConcurrentSkipListSet<>();
 
     /// @throws hearsay.simulations.story.BadStory if the test cannot run on the server
     public RuleRuns(Scenario test, TestedServer server, SeedRange seeds, boolean needsDiagram) {
@@ -77,11 +77,7 @@ public final class RuleRuns {
             scenario.world().rules().map(summary::consultedRules).ifPresent(consultedRules::addAll);
             RuleResult result = RuleResult.of(run, summary.verdict(), server.releaseIn(scenario));
             counts.add(run, result.status());
-            for (String caveat : plain.caveats())
-                if (!run.steps().warnings().contains(caveat) && !isAboutRules(caveat))
-                    caveats.add(caveat);
-            for (Doubt doubt : summary.verdict().doubts())
-                if (doubt.kind() == Kind.UNCHECKED_INVARIANT) caveats.add(doubt.text());
+
             runs.put(
                     seed,
                     needsDiagram && seed == seeds.from() ? result.withDiagramOf(run) : result);
@@ -94,41 +90,19 @@ public final class RuleRuns {
         }
     }
 
-    /// Returns the caveats of all runs, except those about steps and a user's rules, which are
-    /// reported separately.
-    public List<String> caveats() {
-        return List.copyOf(caveats);
-    }
-
-    private boolean isAboutRules(String caveat) {
-        return scenario.world()
-                .rules()
-                .filter(rules -> caveat.contains("the rules " + rules))
-                .isPresent();
-    }
-
-    /// Returns a warning for each class of rules with methods that none of the tests has called.
-    static List<String> untestedRuleWarnings(List<RuleRuns> tests) {
-        Map<RulesPlan, Set<String>> consulted = new LinkedHashMap<>();
-        for (RuleRuns test : tests) {
-            Optional<RulesPlan> rules = test.scenario.world().rules();
-            if (rules.isPresent())
-                consulted
-                        .computeIfAbsent(rules.get(), unused -> new TreeSet<>())
-                        .addAll(test.consultedRules);
-        }
-        return consulted.entrySet().stream()
-                .flatMap(entry -> entry.getKey().untestedWarning(entry.getValue()).stream())
-                .toList();
+    /// Returns the warnings that other tests may have about the methods that this one has called.
+    Stream<Doubt> settledDoubts() {
+        return scenario.world().rules().stream()
+                .flatMap(rules -> consultedRules.stream().map(rules::untested));
     }
 
     /// Most tests have nothing to do with a given rule, which does not make them inconclusive.
     private RunResult excuseUnusedRules(RunResult run) {
         boolean hasNoOtherGap =
-                scenario.world()
-                        .rules()
-                        .filter(rules -> run.coverageGaps().equals(List.of(rules.neverConsulted())))
-                        .isPresent();
+                Doubts.at(Level.INCONCLUSIVE, run.doubts()).stream()
+                        .map(Doubt::kind)
+                        .toList()
+                        .equals(List.of(Kind.UNUSED_RULES));
         return hasNoOtherGap && run.verdicts().stream().noneMatch(InvariantResult::isFailure)
                 ? run.excused()
                 : run;
@@ -153,12 +127,16 @@ public final class RuleRuns {
         long count = runs.values().stream().filter(run -> run.status() == worst.status()).count();
         if (count < runs.size()) lines.add("Only in %s of %s seeds.".formatted(count, runs.size()));
         if (!worst.detail().isEmpty()) lines.add(worst.detail());
+        // CI servers show the first line, so it must be the reason for a failure.
+        for (LimitResult limit : verdict.limits()) {
+            boolean decides =
+                    limit.outcome() != Outcome.PASSED && limit.outcome() == verdict.outcome();
+            lines.add(decides ? 0 : lines.size(), limit.describe());
+        }
+        verdict.acceptAdvice().ifPresent(lines::add);
         var result =
                 new RuleResult(
-                        statusOf(verdict),
-                        worst.seed(),
-                        String.join("\n", verdict.addLimitsTo(lines)),
-                        worst.diagram());
+                        statusOf(verdict), worst.seed(), String.join("\n", lines), worst.diagram());
         if (!needsDiagram || worst.seed() == seeds.from()) return result;
         try {
             return result.withDiagramOf(ScenarioRun.of(scenario, worst.seed()));

@@ -5,6 +5,9 @@ import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.Invariant;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Doubt.Kind;
+import hearsay.simulations.doubt.Doubt.Level;
 import hearsay.simulations.page.PageData;
 import hearsay.simulations.specification.BaselineComparison.Change;
 import hearsay.simulations.specification.RuleResult.Status;
@@ -12,8 +15,10 @@ import hearsay.simulations.syntax.ScenarioSection;
 import hearsay.simulations.world.RulesPlan;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
@@ -23,13 +28,7 @@ import java.util.stream.Stream;
 /// The results of all tests on all servers.
 ///
 /// @param command repeats them
-/// @param runWarnings the caveats of the runs, and the methods of a user's rules that none called
-record RuleTable(
-        List<ServerColumn> servers,
-        List<Row> rows,
-        Verdict verdict,
-        String command,
-        List<String> runWarnings)
+record RuleTable(List<ServerColumn> servers, List<Row> rows, Verdict verdict, String command)
         implements PageData {
 
     /// @param ranOn the server, or the version of the model
@@ -39,7 +38,8 @@ record RuleTable(
             RuleResult result,
             String ranOn,
             String command,
-            Optional<BaselineComparison> comparison) {
+            Optional<BaselineComparison> comparison,
+            List<Doubt> doubts) {
 
         /// Returns what this result contributes to the exit code.
         Outcome outcome() {
@@ -85,7 +85,8 @@ record RuleTable(
                             .put("ranOn", ranOn)
                             .put("command", command)
                             .put("label", word())
-                            .put("outcome", outcome().label());
+                            .put("outcome", outcome().label())
+                            .put("doubts", doubts.stream().map(Doubt::toJson).toList());
             comparison.ifPresent(each -> json.put("comparison", each.toJson()));
             if (withDiagram) result.diagram().ifPresent(steps -> json.put("steps", steps));
             return json;
@@ -123,6 +124,24 @@ record RuleTable(
                 .allMatch(cell -> cell.result.status() == Status.NOT_APPLICABLE);
     }
 
+    /// Returns the verdict on all tests, in which each doubt appears once and names its tests.
+    static Verdict verdictOf(List<Row> rows, Verdict combined, List<RuleRuns> runs) {
+        if (hasNoRun(rows)) {
+            boolean hasRules = rows.getFirst().test.scenario().world().rules().isPresent();
+            return Verdict.of(
+                    List.of(),
+                    List.of((hasRules ? Kind.UNUSED_RULES : Kind.NO_RESULT).of(whyNoRun(rows))));
+        }
+        Map<String, List<Doubt>> byTest = new LinkedHashMap<>();
+        for (Row row : rows)
+            if (!hasNoRun(List.of(row)))
+                byTest.put(
+                        row.test.name(),
+                        row.cells.stream().flatMap(cell -> cell.doubts.stream()).toList());
+        return combined.without(runs.stream().flatMap(RuleRuns::settledDoubts).toList())
+                .attributedTo(byTest);
+    }
+
     private static final Invariant NO_REGRESSION =
             new Invariant("no-regression", "No test does worse than on the baseline.");
 
@@ -147,7 +166,10 @@ record RuleTable(
                 else if (cell.outcome() != Outcome.PASSED) gaps.add(text);
             }
         }
-        return new RuleTable(servers, rows, Verdict.of(regressions, gaps), command, runWarnings);
+        List<Doubt> doubts = new ArrayList<>(Kind.NO_RESULT.ofEach(gaps));
+        doubts.addAll(verdict.doubts(Level.WARNING));
+        doubts.addAll(verdict.doubts(Level.ASSUMPTION));
+        return new RuleTable(servers, rows, Verdict.of(regressions, doubts), command);
     }
 
     Stream<Cell> cellsOf(int server) {
@@ -155,8 +177,7 @@ record RuleTable(
     }
 
     List<String> warnings() {
-        var serverWarnings = servers.stream().flatMap(server -> server.warning().stream());
-        return Stream.concat(serverWarnings, runWarnings.stream()).toList();
+        return verdict.warnings();
     }
 
     List<JsonObject> sources() {

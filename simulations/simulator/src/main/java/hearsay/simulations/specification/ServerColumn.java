@@ -1,6 +1,5 @@
 package hearsay.simulations.specification;
 
-import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.story.BadStory;
 import java.io.File;
 import java.util.ArrayList;
@@ -69,9 +68,5 @@ record ServerColumn(String argument, TestedServer server, String label, boolean 
     /// Returns the label without dots, at which CI servers split the name of a class.
     String junitName() {
         return label.replace('.', '_');
-    }
-
-    Optional<String> warning() {
-        return server.doubt(label).map(Doubt::text);
     }
 }

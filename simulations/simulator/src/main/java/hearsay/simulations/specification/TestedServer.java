@@ -90,7 +90,7 @@ public record TestedServer(
     Optional<Doubt> doubt(String label) {
         return program.filter(build -> build.release().number().equals(DEVELOPMENT_RELEASE))
                 .map(build ->
-                        "Warning: %s is a development build, so it counts as newer than every release. State the release that it is based on, as in %s@%s."
+                        "%s is a development build, so it counts as newer than every release. State the release that it is based on, as in %s@%s."
                                 .formatted(
                                         label,
                                         name(),

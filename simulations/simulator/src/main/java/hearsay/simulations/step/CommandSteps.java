@@ -51,7 +51,7 @@ final class CommandSteps {
         if (!selected.contains(client.port))
             context.warn(
                     step.line(),
-                    "goes to %s, where its client is connected, although '%s' is now another node."
+                    "goes to %s, where its client is connected, although '%s' is now another node. Use a new client for that node."
                             .formatted(client.port, send.nodes().format()));
         return List.of(client.port);
     }

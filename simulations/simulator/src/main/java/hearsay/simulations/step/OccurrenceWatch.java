@@ -29,7 +29,9 @@ final class OccurrenceWatch extends Watch {
         if (isNever()) {
             runningSamples = context.sample(step.timeLimit(), this::canOccur);
             if (pattern.fields().contains("reason"))
-                context.warn(step.line(), "also passes if a server words its reason differently.");
+                context.warn(
+                        step.line(),
+                        "also passes if a server words its reason differently. Leave out the reason to forbid all.");
             for (FieldCondition condition : pattern.conditions())
                 if (FieldType.of(condition.field()) == FieldType.TEXT
                         && condition.text().contains(" or "))

@@ -1,5 +1,7 @@
 package hearsay.simulations.step;
 
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.eventlog.NodeNames;
 import hearsay.simulations.fault.Topology;
 import hearsay.simulations.protocol.Occurrence;
@@ -26,7 +28,7 @@ final class StepContext {
 
     private final List<Integer> sentinels;
     final OccurrenceLog log = new OccurrenceLog();
-    final Set<String> warnings = new LinkedHashSet<>();
+    final Set<Doubt> warnings = new LinkedHashSet<>();
 
     /// The time in which the most distant node accepted a connection and answered a command.
     long exchangeNanos;
@@ -81,6 +83,6 @@ final class StepContext {
     }
 
     void warn(int line, String text) {
-        warnings.add("The step in line %s %s".formatted(line, text));
+        warnings.add(Kind.WEAK_STEP.of("The step in line %s %s".formatted(line, text)));
     }
 }

@@ -3,6 +3,7 @@ package hearsay.simulations.step;
 import hearsay.simulations.check.CheckResults;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
+import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.protocol.Occurrence;
 import java.util.List;
 import java.util.Optional;
@@ -12,13 +13,10 @@ import java.util.stream.Stream;
 ///
 /// @param results one for each step, with groups flattened
 /// @param trace the messages and events for a sequence diagram
-/// @param gaps one sentence for each fault that had no effect
-/// @param warnings one sentence for each step that may check less than it seems to
-public record StepReport(
-        List<Result> results, List<Occurrence> trace, List<String> gaps, List<String> warnings) {
+/// @param doubts the faults without effect, and the steps that may check less than they seem to
+public record StepReport(List<Result> results, List<Occurrence> trace, List<Doubt> doubts) {
 
-    public static final StepReport NONE =
-            new StepReport(List.of(), List.of(), List.of(), List.of());
+    public static final StepReport NONE = new StepReport(List.of(), List.of(), List.of());
 
     public enum Status {
         PASSED,

@@ -1,5 +1,7 @@
 package hearsay.simulations.step;
 
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.NodeNames;
 import hearsay.simulations.nemesis.FaultScheduler;
@@ -214,8 +216,10 @@ public final class StepRunner {
                                 "The fault in line %s had no effect, because %s. If that is expected, add optional = yes."
                                         .formatted(each.step.line(), each.injection.whyNoHits()))
                         .toList();
-        List<String> gaps = new ArrayList<>(missedFaults);
-        if (current == steps.size()) gaps.addAll(commands.unnoticedRejections());
+        List<Doubt> doubts = new ArrayList<>(Kind.MISSING_FAULT.ofEach(missedFaults));
+        if (current == steps.size())
+            doubts.addAll(Kind.REJECTED_COMMAND.ofEach(commands.unnoticedRejections()));
+        doubts.addAll(context.warnings);
         return new StepReport(
                 steps.stream()
                         .flatMap(Step::flatten)
@@ -224,8 +228,7 @@ public final class StepRunner {
                                         step, new Result(step, Status.NOT_REACHED, 0, "")))
                         .toList(),
                 context.log.trace(this::isWatched).stream().map(context::withPorts).toList(),
-                gaps,
-                List.copyOf(context.warnings));
+                doubts);
     }
 
     private boolean isWatched(Occurrence occurrence) {

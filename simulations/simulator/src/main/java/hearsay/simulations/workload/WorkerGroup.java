@@ -2,6 +2,8 @@ package hearsay.simulations.workload;
 
 import hearsay.client.demonstration.Demonstration;
 import hearsay.simulations.check.History;
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,9 +98,10 @@ public final class WorkerGroup {
     }
 
     /// Returns one sentence for each program whose code never started.
-    public List<String> findGaps() {
+    public List<Doubt> findGaps() {
         return unstarted.stream()
                 .map(program -> "No worker could create " + program.code().className() + ".")
+                .map(Kind.MISSING_LOAD::of)
                 .toList();
     }
 

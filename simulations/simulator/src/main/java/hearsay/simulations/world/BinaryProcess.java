@@ -9,6 +9,7 @@ import hearsay.sentinel.model.Milestone;
 import hearsay.simulations.binary.BinaryServer;
 import hearsay.simulations.binary.ServerHost;
 import hearsay.simulations.binary.ServerLaunch;
+import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.network.Dns;
@@ -41,7 +42,7 @@ final class BinaryProcess implements SimulatedProcess, ServerHost {
     private static final long MIN_TIMED_BYTES = 2 * MB;
 
     private static final String UNCHARGED_NOTICE =
-            "On real servers, a background snapshot takes the time of its size, but forking, SAVE, freeing and loading take none, and the transfer rate does not apply. A real full sync takes longer and needs a larger output buffer.";
+            "On real servers, a background snapshot takes the time of its size, but forking, SAVE, freeing and loading take none, and the transfer rate does not apply. A real full sync takes longer and needs a larger output buffer. Compare with the model.";
 
     private final Host host;
     private final Context context;
@@ -141,7 +142,7 @@ final class BinaryProcess implements SimulatedProcess, ServerHost {
     @Override
     public long chargeSnapshot(long dataBytes) {
         if (dataBytes < MIN_TIMED_BYTES) return 0;
-        host.addNotice(UNCHARGED_NOTICE);
+        host.addDoubt(Kind.MODEL_DIFFERENCE.of(UNCHARGED_NOTICE));
         var rates = context.plan.platform().data().orElse(DataPlan.EMPTY).rates();
         // Whole megabytes keep small differences between allocations out of the history.
         return DataPlan.time(dataBytes / MB * MB, rates.snapshot()).toNanos();

@@ -1,5 +1,7 @@
 package hearsay.simulations.world;
 
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.memory.DataShape;
 import hearsay.simulations.text.ByteSizes;
 import hearsay.simulations.world.ReportedData.Reading;
@@ -9,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
-import java.util.regex.Pattern;
 
 /// Combines the values that a user states with those of INFO, and says where each came from.
 public final class DataInputs {
@@ -21,7 +22,7 @@ public final class DataInputs {
     private final ReportedData reported;
     private final Map<DataKey, Double> stated;
     private final Map<DataKey, Reading> taken = new EnumMap<>(DataKey.class);
-    private final List<String> remarks = new ArrayList<>();
+    private final List<Doubt> remarks = new ArrayList<>();
 
     /// @param stated values that replace those of INFO
     /// @throws IllegalArgumentException if the values contradict each other
@@ -31,8 +32,9 @@ public final class DataInputs {
         double scale = stated.getOrDefault(DataKey.SIZE, reported.size()) / reported.size();
         if (scale > MAX_SCALE || scale < 1.0 / MAX_SCALE) {
             remarks.add(
-                    "INFO is not used, because its %s of data are too far from the stated size."
-                            .formatted(ByteSizes.format(reported.size())));
+                    Kind.INCOMPLETE_COPY.of(
+                            "INFO is not used, because its %s of data are too far from the stated size. Provide that of a similar server."
+                                    .formatted(ByteSizes.format(reported.size()))));
             return;
         }
         taken.putAll(reported.readings());
@@ -80,8 +82,8 @@ public final class DataInputs {
         return new DataPlan(size, whole(DataKey.WRITES).orElse(wholeKeys), rates, shape);
     }
 
-    /// Returns sentences that list what was read, replaced and assumed.
-    public List<String> notes() {
+    /// Returns doubts that list what was read, replaced and assumed.
+    public List<Doubt> notes() {
         List<String> read = new ArrayList<>();
         List<String> replaced = new ArrayList<>();
         List<String> assumed = new ArrayList<>();
@@ -93,32 +95,29 @@ public final class DataInputs {
             else if (stated.containsKey(key)) replaced.add(key.describe(stated.get(key)));
             else assumedValue(key, plan).ifPresent(value -> assumed.add(key.describe(value)));
         }
-        List<String> notes = new ArrayList<>();
-        if (!read.isEmpty()) notes.add("Read from INFO: " + String.join(", ", read) + ".");
+        List<Doubt> notes = new ArrayList<>();
+        if (!read.isEmpty())
+            notes.add(Kind.COPIED_INPUT.of("Read from INFO: " + String.join(", ", read) + "."));
         if (!replaced.isEmpty())
-            notes.add("Stated, and so not read from INFO: " + String.join(", ", replaced) + ".");
+            notes.add(
+                    Kind.COPIED_INPUT.of(
+                            "Stated, and so not read from INFO: "
+                                    + String.join(", ", replaced)
+                                    + "."));
         if (!assumed.isEmpty())
             notes.add(
-                    "Assumed, because INFO does not show it: " + String.join(", ", assumed) + ".");
+                    Kind.COPIED_INPUT.of(
+                            "Assumed, because INFO does not show it: "
+                                    + String.join(", ", assumed)
+                                    + "."));
         if (hasTraffic()
                 && !stated.containsKey(DataKey.WRITES)
                 && !stated.containsKey(DataKey.WRITE_RATE))
-            notes.add("The writes are those that INFO shows. Your peak may be higher.");
+            notes.add(
+                    Kind.MISSED_PEAK.of(
+                            "The writes are those that INFO shows. Your peak may be higher. State it if you know it."));
         notes.addAll(remarks);
         return notes;
-    }
-
-    /// Returns whether the [#notes] of a copy list all values of a plan. They do not if the copy
-    /// was saved and then changed.
-    public static boolean isListedIn(List<String> notes, DataPlan plan) {
-        String text = String.join(" ", notes);
-        for (DataKey key : DataKey.values()) {
-            OptionalDouble value = valueIn(plan, key);
-            if (value.isEmpty()) continue;
-            String item = Pattern.quote(" " + key.describe(value.getAsDouble()));
-            if (!Pattern.compile(item + "[,.]?( |$)").matcher(text).find()) return false;
-        }
-        return true;
     }
 
     private OptionalDouble assumedValue(DataKey key, DataPlan plan) {
@@ -173,11 +172,12 @@ public final class DataInputs {
         if (measured.value() >= estimate) taken.put(DataKey.COPY_ON_WRITE, measured);
         else
             remarks.add(
-                    "Your last fork copied %s (%s), but the estimate of %s is used. If that fork ran at your peak, state it as a scenario's world.data.copy-on-write."
-                            .formatted(
-                                    ByteSizes.format(measured.value()),
-                                    measured.source(),
-                                    ByteSizes.format(estimate)));
+                    Kind.COPIED_INPUT.of(
+                            "Your last fork copied %s (%s), but the estimate of %s is used. If that fork ran at your peak, state it as a scenario's world.data.copy-on-write."
+                                    .formatted(
+                                            ByteSizes.format(measured.value()),
+                                            measured.source(),
+                                            ByteSizes.format(estimate))));
     }
 
     private OptionalDouble value(DataKey key) {

@@ -17,6 +17,8 @@ import hearsay.sentinel.member.Sentinel;
 import hearsay.simulations.binary.BinaryServer;
 import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.disk.SimulatedDisk;
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.eventlog.PlatformEvents.Cause;
@@ -28,11 +30,11 @@ import hearsay.simulations.text.Durations;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -97,7 +99,7 @@ public final class Host {
 
     private final SimulatedDisk disk;
     private final RefusalLog refusals;
-    private final Set<String> improvementNotices = new TreeSet<>();
+    private final Set<Doubt> doubts = new LinkedHashSet<>();
     private Optional<ServerVersion> version = Optional.empty();
     private Optional<ServerProgram> program = Optional.empty();
     private Runnable beforeNextStart = () -> {};
@@ -472,11 +474,10 @@ public final class Host {
         }
     }
 
-    /// Returns one sentence for each improvement over the real server that has taken effect in a
-    /// process of this host.
-    Set<String> improvementNotices() {
+    /// Returns the differences from a real server that have taken effect in a process of this host.
+    Set<Doubt> doubts() {
         if (process instanceof SimulatedNode node) recordImprovements(node);
-        return improvementNotices;
+        return doubts;
     }
 
     /// Returns whether this node has ever migrated the last of its declared data to another.
@@ -488,13 +489,13 @@ public final class Host {
         hasExportedAllSlots = true;
     }
 
-    /// Adds a sentence to the caveats of the run, unless it is there already.
-    void addNotice(String sentence) {
-        improvementNotices.add(sentence);
+    /// Adds a doubt to the answer, unless it is there already.
+    void addDoubt(Doubt doubt) {
+        doubts.add(doubt);
     }
 
     void recordImprovements(SimulatedNode node) {
-        improvementNotices.addAll(node.improvementNotices());
+        doubts.addAll(Kind.MODEL_DIFFERENCE.ofEach(node.improvementNotices()));
     }
 
     void onProcessExit(SimulatedProcess exited) {

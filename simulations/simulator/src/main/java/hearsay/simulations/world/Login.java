@@ -9,6 +9,8 @@ import hearsay.node.link.Link;
 import hearsay.node.link.LinkListener;
 import hearsay.node.link.LinkListener.Incoming;
 import hearsay.node.link.Links;
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Doubt.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -74,13 +76,19 @@ public record Login(String user, String password) {
 
     /// Returns a sentence for each login that was added, because the same files would not work on
     /// real servers.
-    static List<String> caveats(WorldPlan plan) {
-        var caveats = new ArrayList<String>();
+    static List<Doubt> doubts(WorldPlan plan) {
+        var doubts = new ArrayList<Doubt>();
         if (plan.replicaCount() > 0 && lacksReplicaLogin(plan, plan.lastPort()))
-            caveats.add("The replicas were given a masterauth, which the scenario lacks.");
+            doubts.add(
+                    Kind.ADDED_PASSWORD.about(
+                            "masterauth",
+                            "The replicas were given a masterauth, which the scenario lacks. Check that yours have one, and add it."));
         if (!plan.sentinelPlan().isNone() && lacksSentinelLogin(plan))
-            caveats.add("The Sentinels were given an auth-pass, which the scenario lacks.");
-        return caveats;
+            doubts.add(
+                    Kind.ADDED_PASSWORD.about(
+                            "auth-pass",
+                            "The Sentinels were given an auth-pass, which the scenario lacks. Check that yours have one, and add it."));
+        return doubts;
     }
 
     private static boolean lacksReplicaLogin(WorldPlan plan, int port) {

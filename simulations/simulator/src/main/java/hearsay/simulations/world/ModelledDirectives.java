@@ -47,26 +47,28 @@ public final class ModelledDirectives {
                 : Role.IGNORED;
     }
 
-    /// Returns sentences about the directives that the model ignores, and those that the simulator
+    /// Returns doubts about the directives that the model ignores, and those that the simulator
     /// adds.
-    public static List<Doubt> caveats(WorldPlan plan) {
-        List<Doubt> caveats = new ArrayList<>();
+    public static List<Doubt> doubts(WorldPlan plan) {
+        List<Doubt> doubts = new ArrayList<>();
         SortedSet<String> ignored = new TreeSet<>(plan.directives().keySet());
         plan.observedNodes()
                 .forEach(node -> ignored.addAll(node.overrides().directives().keySet()));
         ignored.removeIf(name -> !isIgnored(name, plan));
         if (!ignored.isEmpty())
-            caveats.add(
-                    Kind.IGNORED_DIRECTIVE.of(
-                            "The model ignores %s, so real servers may behave differently."
+            doubts.add(
+                    Kind.IGNORED_DIRECTIVE.about(
+                            String.join(", ", ignored),
+                            "The model ignores %s, so real servers may behave differently. Check on real servers."
                                     .formatted(String.join(", ", ignored))));
         if (plan.isCluster()
                 && plan.platform().kubernetes().isPresent()
                 && !plan.directives().containsKey("cluster-announce-ip"))
-            caveats.add(
-                    Kind.ASSUMPTION.of(
+            doubts.add(
+                    Kind.SIMPLIFICATION.about(
+                            "cluster-announce-ip",
                             "The simulator added cluster-announce-ip with each pod's address, as most charts do."));
-        return caveats;
+        return doubts;
     }
 
     /// Returns whether a directive is left out of redis.conf. The model has no TLS, but with these

@@ -1,5 +1,6 @@
 package hearsay.simulations.world;
 
+import hearsay.simulations.doubt.Doubt;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -10,14 +11,11 @@ import java.util.regex.Pattern;
 ///
 /// @param targets for each of the user's names, such as a port or an address, the ports in the copy
 /// @param refusals for each name that selects no single node, the reason
-/// @param notes sentences about what the copy has added, renamed or left out
+/// @param notes doubts about what the copy has added, renamed or left out
 public record Original(
-        SortedMap<String, String> targets, SortedMap<String, String> refusals, List<String> notes) {
+        SortedMap<String, String> targets, SortedMap<String, String> refusals, List<Doubt> notes) {
 
     public static final Original NONE = ofNotes(List.of());
-
-    /// The start of the note about a guessed timeout, by which a saved scenario remembers that.
-    public static final String NO_TIMEOUT = "The input does not show cluster-node-timeout";
 
     /// Matches a word of a target, together with a word before it that changes its meaning.
     private static final Pattern NAME =
@@ -27,7 +25,7 @@ public record Original(
 
     private static final Pattern ADDRESS = Pattern.compile("host-of:(\\S+) +(\\d+)\\b");
 
-    public static Original ofNotes(List<String> notes) {
+    public static Original ofNotes(List<Doubt> notes) {
         return new Original(new TreeMap<>(), new TreeMap<>(), List.copyOf(notes));
     }
 
@@ -39,10 +37,6 @@ public record Original(
     /// Returns the names after `id-of:` and `host-of:`.
     public static List<String> namesInCommand(String command) {
         return PLACEHOLDER.matcher(command).results().map(name -> name.group(2)).toList();
-    }
-
-    public boolean lacksTimeout() {
-        return notes.stream().anyMatch(note -> note.startsWith(NO_TIMEOUT));
     }
 
     /// Replaces the user's names in a target by the ports of the copy.

@@ -1,5 +1,6 @@
 package hearsay.simulations.world;
 
+import hearsay.simulations.doubt.Doubt;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -12,13 +13,13 @@ import java.util.SortedMap;
 /// @param backlog the server's `repl-backlog-size`
 /// @param maxMemory the highest `maxmemory` of the servers
 /// @param directives the settings for eviction and persistence that a copy of the server needs
-/// @param notes sentences about the limits of these readings
+/// @param notes the limits of these readings
 public record ReportedData(
         Map<DataKey, Reading> readings,
         OptionalLong backlog,
         OptionalLong maxMemory,
         SortedMap<String, String> directives,
-        List<String> notes) {
+        List<Doubt> notes) {
 
     /// @param source the fields of INFO that the value comes from
     public record Reading(double value, String source) {}

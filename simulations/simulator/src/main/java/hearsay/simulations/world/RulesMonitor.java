@@ -1,12 +1,15 @@
 package hearsay.simulations.world;
 
 import hearsay.rules.ProtocolRules;
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.runtime.EventQueue;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -39,15 +42,11 @@ public final class RulesMonitor {
         return callCount;
     }
 
-    /// Returns the reason why the run is inconclusive, if it did not try the rules.
-    public List<String> gaps() {
-        return callCount == 0 ? List.of(plan.neverConsulted()) : List.of();
-    }
-
-    /// Returns a sentence for each rule that a run with other calls did not try.
-    List<String> caveats() {
-        if (callCount == 0) return List.of();
-        return unconsulted.stream().map(plan::caveatAbout).toList();
+    /// Names each method that the run did not call. Without any call, it is inconclusive.
+    List<Doubt> doubts() {
+        List<Doubt> doubts = new ArrayList<>(unconsulted.stream().map(plan::untested).toList());
+        if (callCount == 0) doubts.add(Kind.UNUSED_RULES.of(plan.neverConsulted()));
+        return doubts;
     }
 
     /// Creates the rules of a process that is starting.

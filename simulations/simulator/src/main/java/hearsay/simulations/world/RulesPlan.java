@@ -1,8 +1,10 @@
 package hearsay.simulations.world;
 
 import hearsay.gossip.rules.RuleName;
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.story.BadStory;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -60,19 +62,20 @@ public record RulesPlan(RulesClass rulesClass, List<String> targets) {
                 .formatted(this, String.join(" or ", rulesClass.overrides()));
     }
 
-    /// Returns the caveat of a run that called the class, but not this method.
-    public String caveatAbout(String rule) {
-        return "A run never consulted %s of the rules %s.".formatted(rule, this);
+    /// Returns the warning about a method that no run has called.
+    public Doubt untested(String rule) {
+        return Kind.UNTESTED_RULE.about(
+                rule,
+                "The rules %s are only partly tested: no run consulted %s, so add a scenario that needs it."
+                        .formatted(this, rule));
     }
 
-    /// Returns a warning if all runs together have called only some methods of the class.
-    public Optional<String> untestedWarning(Collection<String> consulted) {
-        List<String> untested =
-                rulesClass.overrides().stream().filter(rule -> !consulted.contains(rule)).toList();
-        if (consulted.isEmpty() || untested.isEmpty()) return Optional.empty();
-        return Optional.of(
-                "Warning: no run consulted %s, so the rules %s are only partly tested."
-                        .formatted(String.join(" or ", untested), this));
+    /// Returns the overridden methods that a run with these doubts has called.
+    public List<String> consultedDespite(List<Doubt> doubts) {
+        List<String> consulted = new ArrayList<>(rulesClass.overrides());
+        for (Doubt doubt : doubts)
+            if (doubt.kind() == Kind.UNTESTED_RULE) consulted.remove(doubt.subject());
+        return consulted;
     }
 
     /// Returns the text that [#parse] reads.

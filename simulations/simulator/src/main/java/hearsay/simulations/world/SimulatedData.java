@@ -3,6 +3,7 @@ package hearsay.simulations.world;
 import hearsay.gossip.model.NodeId;
 import hearsay.gossip.model.SlotSet;
 import hearsay.node.port.DeclaredData;
+import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.eventlog.PlatformEvents.Cause;
 import hearsay.simulations.text.ByteSizes;
 import java.io.IOException;
@@ -20,7 +21,7 @@ final class SimulatedData implements DeclaredData {
     private static final long MIN_TIMED_BYTES = 1 << 20;
 
     private static final String EVICTION_NOTICE =
-            "Declared data was evicted at maxmemory. The model evicts it before any stored key, and assumes that it has a TTL if the policy needs one.";
+            "Declared data was evicted at maxmemory. The model evicts it before any stored key, and assumes that it has a TTL if the policy needs one. If it needs one that your keys lack, set noeviction.";
 
     private final DataPlan plan;
     private final Host host;
@@ -80,7 +81,7 @@ final class SimulatedData implements DeclaredData {
 
     @Override
     public void onEvicted() {
-        host.addNotice(EVICTION_NOTICE);
+        host.addDoubt(Kind.MODEL_DIFFERENCE.of(EVICTION_NOTICE));
     }
 
     @Override

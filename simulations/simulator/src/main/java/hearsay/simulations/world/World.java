@@ -14,6 +14,7 @@ import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.binary.ServerLaunch;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
+import hearsay.simulations.doubt.Doubts;
 import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.SentinelMilestoneEvent;
 import hearsay.simulations.eventlog.WorldEvent;
@@ -35,7 +36,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
@@ -554,47 +554,29 @@ public final class World implements AutoCloseable {
         return controlPlane;
     }
 
-    /// Returns one sentence for each way in which this run has differed from real servers.
-    public List<Doubt> caveats() {
-        var caveats = new ArrayList<Doubt>();
-        if (plan.servers().hasRealServers())
-            caveats.add(
-                    Kind.ASSUMPTION.of(
-                            "The servers were "
-                                    + String.join(" and ", plan.servers().describe())
-                                    + plan.describeOwnServers()
-                                    + ", in virtual time."));
-        if (plan.heartbeatMode() == HeartbeatMode.FAST)
-            caveats.add(Kind.ASSUMPTION.of(HeartbeatMode.FAST_NOTICE));
+    /// Returns the ways in which this run has differed from real servers, or from its input.
+    public List<Doubt> doubts() {
+        List<Doubt> doubts = new ArrayList<>(PlanDoubts.of(plan));
+        queueOverflow().ifPresent(overflow -> doubts.add(Kind.NO_RESULT.of(overflow.describe())));
         if (plan.heartbeatMode() == HeartbeatMode.FAST
                 && hosts.values().stream().anyMatch(host -> host.disk().wasSlowedDown()))
-            caveats.add(
+            doubts.add(
                     Kind.MODEL_DIFFERENCE.of(
                             "With fast heartbeats, a slow disk does not stall the saves of nodes.conf, as it does on real servers. Use heartbeats = exact."));
-        plan.rules()
-                .ifPresent(rules ->
-                        caveats.add(
-                                Kind.ASSUMPTION.of(
-                                        "Results with the rules %s do not describe a real server."
-                                                .formatted(rules))));
-        rulesMonitor.ifPresent(
-                monitor -> caveats.addAll(Kind.UNTESTED_RULE.ofEach(monitor.caveats())));
-        var improvements = new TreeSet<String>();
-        for (var host : hosts.values()) improvements.addAll(host.improvementNotices());
-        caveats.addAll(Kind.MODEL_DIFFERENCE.ofEach(improvements));
-        if (!plan.platform().isStandalone() && costLedger.cameCloseTo(plan.detectionTimeout()))
-            caveats.add(
-                    Kind.BUSY_NODE.of(
-                            "A round of a node's event loop took more than a third of the time after which it counts as failed. A heartbeat can wait for three rounds, so real servers may fail over where this run did not."));
+        rulesMonitor.ifPresent(monitor -> doubts.addAll(monitor.doubts()));
+        for (Host host : hosts.values()) doubts.addAll(host.doubts());
         for (String name : unusedDurations())
-            caveats.add(
-                    Kind.UNUSED_DURATION.of(
-                            "The duration of '%s' had no effect in a run, because no node with that duration ran it."
+            doubts.add(
+                    Kind.UNUSED_DURATION.about(
+                            name,
+                            "The duration of '%s' had no effect, because no node with that duration ran it. Check its name."
                                     .formatted(name)));
-        caveats.addAll(Kind.ADDED_PASSWORD.ofEach(Login.caveats(plan)));
-        caveats.addAll(ModelledDirectives.caveats(plan));
-        caveats.addAll(Kind.ALTERED_INPUT.ofEach(plan.platform().original().notes()));
-        return caveats;
+        return Doubts.ordered(doubts);
+    }
+
+    /// Returns whether a round of some event loop took long enough to risk a failover.
+    public boolean hadLongRound() {
+        return !plan.platform().isStandalone() && costLedger.cameCloseTo(plan.detectionTimeout());
     }
 
     /// Returns the declared time of the longest round of any node's event loop.

@@ -7,6 +7,7 @@ import hearsay.node.version.ServerVersion;
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.disk.FileSystemModel;
+import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.fault.ArgumentChecks;
 import hearsay.simulations.fault.Latency;
 import hearsay.simulations.fault.Topology;
@@ -475,9 +476,9 @@ public record WorldPlan(
         return withPlatform(platform.withRules(rules));
     }
 
-    public WorldPlan withNotes(List<String> moreNotes) {
+    public WorldPlan withNotes(List<Doubt> moreNotes) {
         Original old = platform.original();
-        List<String> notes = Stream.concat(old.notes().stream(), moreNotes.stream()).toList();
+        List<Doubt> notes = Stream.concat(old.notes().stream(), moreNotes.stream()).toList();
         return withPlatform(platform.copying(new Original(old.targets(), old.refusals(), notes)));
     }
 

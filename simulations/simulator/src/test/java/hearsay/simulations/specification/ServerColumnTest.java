@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.gossip.version.Release;
 import hearsay.simulations.binary.ServerProcess;
 import hearsay.simulations.binary.ServerProgram;
+import hearsay.simulations.doubt.Doubt;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +44,6 @@ class ServerColumnTest {
                         name,
                         Optional.of(new Program(Path.of(name), Release.valkey(release))),
                         Optional.empty());
-        return new ServerColumn(name, server, server.label(), false).warning();
+        return server.doubt(server.label()).map(Doubt::text);
     }
 }

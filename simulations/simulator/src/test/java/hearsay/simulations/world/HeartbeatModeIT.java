@@ -49,8 +49,8 @@ class HeartbeatModeIT {
         assertThat(WorldPlan.of(40, 1, timeout).heartbeatMode()).isEqualTo(HeartbeatMode.FAST);
         try (var exact = new World(WorldPlan.DEFAULT, 1);
                 var fast = new World(WorldPlan.DEFAULT.withHeartbeats(HeartbeatMode.FAST), 1)) {
-            assertThat(exact.caveats()).isEmpty();
-            assertThat(fast.caveats()).map(Doubt::text).containsExactly(HeartbeatMode.FAST_NOTICE);
+            assertThat(exact.doubts()).map(Doubt::text).doesNotContain(HeartbeatMode.FAST_NOTICE);
+            assertThat(fast.doubts()).map(Doubt::text).contains(HeartbeatMode.FAST_NOTICE);
         }
     }
 

@@ -35,7 +35,7 @@ class ModelledDirectivesTest {
         for (var directive : Directives.ALL) {
             var role = ModelledDirectives.roleOf(directive);
             var caveats =
-                    ModelledDirectives.caveats(
+                    ModelledDirectives.doubts(
                             WorldPlan.DEFAULT.withDirective(directive.name(), "1"));
 
             assertThat(caveats.toString().contains(directive.name()))

@@ -43,6 +43,8 @@ public interface Experiments {
 
         List<String> warnings();
 
+        List<String> doubts();
+
         /// Returns the reason for which a protocol test is marked to fail, if it did.
         Optional<String> knownFailure();
 

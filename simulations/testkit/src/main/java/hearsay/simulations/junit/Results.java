@@ -36,6 +36,12 @@ public final class Results {
         return answer.warnings();
     }
 
+    /// Returns all doubts, each with its level and name: the reasons for an inconclusive or
+    /// undecided verdict, the warnings, and the assumptions.
+    public List<String> doubts() {
+        return answer.doubts();
+    }
+
     /// Returns the points of a sweep that have this value, with a verdict of their own. It passes
     /// only if each of them does.
     ///

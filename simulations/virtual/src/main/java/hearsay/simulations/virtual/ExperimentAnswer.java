@@ -1,11 +1,11 @@
 package hearsay.simulations.virtual;
 
-import hearsay.simulations.answer.LimitResult;
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Reading;
 import hearsay.simulations.console.ShellQuoting;
+import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.EventLogFormatter;
 import hearsay.simulations.hosting.Experiments;
@@ -19,7 +19,6 @@ import hearsay.simulations.report.CommandLineBuilder;
 import hearsay.simulations.report.OutputDirectory;
 import hearsay.simulations.report.ResultFormatter;
 import hearsay.simulations.report.SeedsPage;
-import hearsay.simulations.report.SweepFindings;
 import hearsay.simulations.report.SweepReport;
 import hearsay.simulations.report.ViolationFormatter;
 import hearsay.simulations.runner.Candidate;
@@ -30,7 +29,6 @@ import hearsay.simulations.runner.Variant;
 import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.specification.RuleResult;
 import hearsay.simulations.statistics.Sample;
-import hearsay.simulations.world.RulesPlan;
 import hearsay.simulations.world.WorldPlan;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -40,19 +38,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /// The results of an experiment, in the types that the test kit shares with the simulator.
 ///
 /// @param rule present for a protocol test
-/// @param testCaveats what `check protocol` notes below its table
 record ExperimentAnswer(
-        Results results,
-        Sweep sweep,
-        CommandLineBuilder commands,
-        Optional<RuleResult> rule,
-        List<String> testCaveats)
+        Results results, Sweep sweep, CommandLineBuilder commands, Optional<RuleResult> rule)
         implements Experiments.Answer {
 
     @Override
@@ -111,29 +103,14 @@ record ExperimentAnswer(
 
     @Override
     public List<String> warnings() {
-        List<String> warnings = new ArrayList<>(new SweepFindings(results).warnings());
-        for (VariantResults point : results.variants()) {
-            String prefix = point.label().isEmpty() ? "" : point.label() + ": ";
-            untestedRuleWarning(point).map(prefix::concat).ifPresent(warnings::add);
-            for (LimitResult limit : point.verdict().limits())
-                if (limit.warning().isPresent())
-                    warnings.add(prefix + String.join(" ", limit.sentences()));
-            if (rule.isEmpty()
-                    && (point.verdict().hasAllowedFailure()
-                            || point.verdict().incompleteOperation().isPresent()))
-                warnings.add(prefix + "Warning: " + String.join(" ", point.answer().sentences()));
-        }
-        warnings.addAll(testCaveats);
+        List<String> warnings = new ArrayList<>(results.verdict().warnings());
         knownFailure().ifPresent(warnings::add);
         return warnings;
     }
 
-    private static Optional<String> untestedRuleWarning(VariantResults point) {
-        Optional<RulesPlan> rules = point.scenario().world().rules();
-        if (rules.isEmpty()) return Optional.empty();
-        var consulted = new TreeSet<String>();
-        point.runs().forEach(run -> consulted.addAll(run.consultedRules(rules.get())));
-        return rules.get().untestedWarning(consulted);
+    @Override
+    public List<String> doubts() {
+        return results.verdict().doubts().stream().map(Doubt::describe).toList();
     }
 
     @Override
@@ -159,7 +136,7 @@ record ExperimentAnswer(
                                     isCampaign()
                                             ? "This experiment has no sweep."
                                             : describePoints()));
-        return new ExperimentAnswer(Results.ofEach(points), sweep, commands, rule, testCaveats);
+        return new ExperimentAnswer(Results.ofEach(points), sweep, commands, rule);
     }
 
     @Override

@@ -78,8 +78,7 @@ record PlannedExperiment(Plan plan) {
                         results,
                         sweep,
                         commandOf(variants, plan.scenario(), all(Option.SERVER)),
-                        Optional.empty(),
-                        List.of());
+                        Optional.empty());
         if (directory.isPresent()) answer.save(directory.get());
         return answer;
     }
@@ -136,8 +135,7 @@ record PlannedExperiment(Plan plan) {
                 results,
                 new Sweep(List.of(), settings),
                 command,
-                Optional.of(runs.resultOf(results.first())),
-                runs.caveats());
+                Optional.of(runs.resultOf(results.first())));
     }
 
     private Experiment experimentOf(List<Variant> variants) {
@@ -166,7 +164,7 @@ record PlannedExperiment(Plan plan) {
                 all(Option.STRICT).stream()
                         .map(StrictLevel::parse)
                         .reduce(StrictLevel.OFF, StrictLevel::max),
-                all(Option.ACCEPT).stream().map(Kind::parse).toList(),
+                all(Option.ACCEPT).stream().map(Kind::parseWarning).toList(),
                 last(Option.CONCLUSIVE).map(Criteria.Conclusive::parse));
     }
 

@@ -309,7 +309,7 @@ class ExperimentContractIT {
     @Test
     void protocol_test_warns_of_an_invariant_that_it_could_not_check() {
         assertThat(Experiment.ofProtocol("manual/repeated").seeds(1).run().warnings())
-                .contains("The invariant votes-suffice could not be checked in every run.");
+                .anyMatch(warning -> warning.contains("could not check votes-suffice"));
         assertThat(Experiment.ofProtocol("manual/handover").seeds(1).run().warnings()).isEmpty();
     }
 

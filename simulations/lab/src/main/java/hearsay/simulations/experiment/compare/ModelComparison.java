@@ -2,6 +2,7 @@ package hearsay.simulations.experiment.compare;
 
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.statistics.Sample;
 import java.util.ArrayList;
@@ -62,8 +63,10 @@ record ModelComparison(List<SeedResult> model, List<SeedResult> real) {
     /// Returns whether the model's answer warns of a difference from real servers.
     boolean hasWarning() {
         return model.stream()
-                .flatMap(result -> result.runSummary().stream())
-                .anyMatch(summary -> !summary.caveats().isEmpty());
+                .map(SeedResult::verdict)
+                .anyMatch(run ->
+                        Stream.of(Kind.MODEL_DIFFERENCE, Kind.IGNORED_DIRECTIVE, Kind.BUSY_NODE)
+                                .anyMatch(run::has));
     }
 
     private List<String> differences(double significance) {

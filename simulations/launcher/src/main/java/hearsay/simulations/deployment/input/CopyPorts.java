@@ -2,6 +2,8 @@ package hearsay.simulations.deployment.input;
 
 import hearsay.simulations.deployment.Deployment;
 import hearsay.simulations.deployment.Member;
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.world.Original;
 import hearsay.simulations.world.SentinelPlan;
 import java.util.ArrayList;
@@ -69,7 +71,7 @@ final class CopyPorts {
         return byPort.values().stream().filter(Member::isSentinel).toList();
     }
 
-    Original toOriginal(List<String> otherNotes) {
+    Original toOriginal(List<Doubt> otherNotes) {
         SortedMap<String, String> targets = new TreeMap<>();
         SortedMap<String, String> refusals = new TreeMap<>();
         names.all()
@@ -87,9 +89,9 @@ final class CopyPorts {
                                         .formatted(members.getFirst().name()));
                     else targets.put(name, port.toString());
                 });
-        List<String> notes = new ArrayList<>();
-        describeRenaming().ifPresent(notes::add);
-        notes.addAll(names.notes());
+        List<Doubt> notes = new ArrayList<>();
+        describeRenaming().map(Kind.COPIED_INPUT::of).ifPresent(notes::add);
+        notes.addAll(Kind.AMBIGUOUS_PORT.ofEach(names.notes()));
         notes.addAll(otherNotes);
         return new Original(targets, refusals, notes);
     }

@@ -1,5 +1,7 @@
 package hearsay.simulations.deployment.input;
 
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.memory.MemoryModel;
 import hearsay.simulations.text.ByteSizes;
 import hearsay.simulations.world.DataKey;
@@ -42,7 +44,7 @@ public final class InfoDataReader {
     private final InfoSample largest;
     private final double size;
     private final Map<DataKey, Reading> readings = new EnumMap<>(DataKey.class);
-    private final List<String> notes = new ArrayList<>();
+    private final List<Doubt> notes = new ArrayList<>();
 
     private InfoDataReader(List<InfoSample> samples) {
         this.samples = samples;
@@ -51,8 +53,9 @@ public final class InfoDataReader {
         size = sizeOf(largest);
         if (sized.size() > 1)
             notes.add(
-                    "Every shard gets the largest data and the highest traffic of the %s INFO replies."
-                            .formatted(sized.size()));
+                    Kind.COPIED_INPUT.of(
+                            "Every shard gets the largest data and the highest traffic of the %s INFO replies."
+                                    .formatted(sized.size())));
     }
 
     /// Returns a reader if the text has `used_memory`. The reader throws [IllegalArgumentException]
@@ -86,8 +89,9 @@ public final class InfoDataReader {
                 .filter(limit -> limit > FULL_FACTOR * usedMemory(largest))
                 .ifPresent(limit ->
                         notes.add(
-                                "The data may grow to your maxmemory of %s. State that size to plan for a full instance."
-                                        .formatted(ByteSizes.format(limit))));
+                                Kind.MISSED_PEAK.of(
+                                        "The data may grow to your maxmemory of %s. State that size to plan for a full instance."
+                                                .formatted(ByteSizes.format(limit)))));
         warnIfFull();
         return new ReportedData(
                 readings,
@@ -143,7 +147,8 @@ public final class InfoDataReader {
                         .isPresent();
         if (isFull && !largest.text("maxmemory_policy").startsWith("allkeys"))
             notes.add(
-                    "Your server is at or near its maxmemory. It refuses writes with -OOM once its policy finds no key to evict, which a run shows only with that maxmemory and noeviction.");
+                    Kind.INCOMPLETE_COPY.of(
+                            "Your server is at or near its maxmemory. It refuses writes with -OOM once its policy finds no key to evict, which a run shows only with that maxmemory and noeviction."));
     }
 
     private static double usedMemory(InfoSample info) {
@@ -198,7 +203,8 @@ public final class InfoDataReader {
                 resident.isPresent() ? "used_memory_rss" : "mem_fragmentation_ratio");
         if (ratio.orElse(1.0) < 0.9)
             notes.add(
-                    "Less memory is resident than used, so your server may be swapping, which is not modelled.");
+                    Kind.INCOMPLETE_COPY.of(
+                            "Less memory is resident than used, so your server may be swapping, which is not modelled. Check its swap."));
     }
 
     /// Takes the number of keys with which a fork copies most. That need not be the highest number,

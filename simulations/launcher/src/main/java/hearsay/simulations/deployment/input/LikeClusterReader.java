@@ -12,6 +12,8 @@ import hearsay.simulations.deployment.ReportedVersion;
 import hearsay.simulations.deployment.Setting;
 import hearsay.simulations.deployment.config.DirectiveRole;
 import hearsay.simulations.deployment.places.PlacesFile;
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.scenario.ClusterReader;
 import hearsay.simulations.scenario.ScenarioTargets;
 import hearsay.simulations.text.InputException;
@@ -64,14 +66,14 @@ public final class LikeClusterReader implements ClusterReader {
 
     private static Model modelOfInfo(String text, Optional<Supplier<ReportedData>> data) {
         String note =
-                "The input lists no nodes, so only its data, its version and the settings named below are copied. The topology and all other settings are the scenario's.";
+                "The input lists no nodes, so only its data, its version and the settings that INFO shows are copied. Add the topology and your other settings to the scenario.";
         return new Model(
                 List.of(),
                 ReportedVersion.parse(text).map(ReportedVersion::nearest),
                 Optional.empty(),
                 new TreeMap<>(),
                 Optional.empty(),
-                Original.ofNotes(List.of(note)),
+                Original.ofNotes(List.of(Kind.INCOMPLETE_COPY.of(note))),
                 data);
     }
 
@@ -189,28 +191,32 @@ public final class LikeClusterReader implements ClusterReader {
                         .toList());
     }
 
-    private static List<String> notesOn(
+    private static List<Doubt> notesOn(
             Deployment deployment, Inventory inventory, Predicate<Member> isCopied) {
-        List<String> notes = new ArrayList<>();
+        List<Doubt> notes = new ArrayList<>();
         List<Member> omitted = deployment.members(isCopied.negate());
         if (!omitted.isEmpty())
             notes.add(
-                    "Left out of the copy, because they are out of service: "
-                            + Member.names(omitted)
-                            + ". To copy a failed node as healthy, remove its flag from the input.");
+                    Kind.INCOMPLETE_COPY.of(
+                            "Left out of the copy, because they are out of service: "
+                                    + Member.names(omitted)
+                                    + ". To copy a failed node as healthy, remove its flag from the input."));
         List<Member> revived = deployment.members(isCopied.and(member -> !member.isUp()));
         if (!revived.isEmpty())
             notes.add(
-                    "Warning: these nodes are out of service, but start healthy in the copy, because they have slots or the scenario names them: "
-                            + Member.names(revived)
-                            + ". The result applies only once they are back.");
+                    Kind.INCOMPLETE_COPY.of(
+                            "These nodes are out of service, but start healthy in the copy, because they have slots or the scenario names them: "
+                                    + Member.names(revived)
+                                    + ". The result applies only once they are back."));
         if (omitted.stream().anyMatch(Member::isSentinel))
             notes.add(
-                    "The copy's quorum is at least a majority of all your Sentinels, because the failed ones still count.");
+                    Kind.COPIED_INPUT.of(
+                            "The copy's quorum is at least a majority of all your Sentinels, because the failed ones still count."));
         if (!deployment.unassignedSlots().isEmpty())
             notes.add(
-                    "The copy gives the %s slots that no node serves to its first master."
-                            .formatted(deployment.unassignedSlots().size()));
+                    Kind.INCOMPLETE_COPY.of(
+                            "The copy gives the %s slots that no node serves to its first master. Assign them in your cluster."
+                                    .formatted(deployment.unassignedSlots().size())));
         SortedSet<String> ignored = new TreeSet<>();
         if (!deployment.openSlots().isEmpty()) ignored.add("open slots");
         for (Member member : deployment.members()) {
@@ -227,10 +233,18 @@ public final class LikeClusterReader implements ClusterReader {
             switch (notice.kind()) {
                 case UNKNOWN -> ignored.add(notice.text());
                 case OUTAGE, OPAQUE, FLAW, DOUBT ->
-                        notes.add("The copy may not show this: " + notice.text());
+                        notes.add(
+                                Kind.INCOMPLETE_COPY.of(
+                                        "The copy may not show this: "
+                                                + notice.text()
+                                                + " See hearsay review."));
                 case INCOMPLETE, WARNING, ASSUMPTION, DATA -> {}
             }
-        if (!ignored.isEmpty()) notes.add("The copy ignores " + String.join(", ", ignored) + ".");
+        if (!ignored.isEmpty())
+            notes.add(
+                    Kind.INCOMPLETE_COPY.of(
+                            "The copy ignores %s. Add to the scenario what matters to you."
+                                    .formatted(String.join(", ", ignored))));
         return notes;
     }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.simulations.doubt.Doubts;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
@@ -323,6 +324,6 @@ class InfoDataReaderTest {
     }
 
     private static String notesOf(Scenario scenario) {
-        return String.join("\n", scenario.world().platform().original().notes());
+        return String.join("\n", Doubts.texts(scenario.world().platform().original().notes()));
     }
 }

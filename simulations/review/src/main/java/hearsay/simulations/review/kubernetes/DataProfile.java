@@ -1,5 +1,6 @@
 package hearsay.simulations.review.kubernetes;
 
+import hearsay.simulations.doubt.Doubts;
 import hearsay.simulations.memory.DataShape;
 import hearsay.simulations.text.ByteSizes;
 import hearsay.simulations.world.DataInputs;
@@ -54,7 +55,7 @@ public record DataProfile(
                 writes.isEmpty() && inputs.hasTraffic(),
                 inputs.reported().backlog(),
                 inputs.reported().maxMemory(),
-                inputs.notes());
+                Doubts.texts(inputs.notes()));
     }
 
     public DataProfile withNote(String note) {
