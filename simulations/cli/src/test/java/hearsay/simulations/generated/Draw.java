@@ -17,6 +17,7 @@ final class Draw {
     private final Cli cli;
     private final List<Failure> failures = new ArrayList<>();
     private final UndecidedShare undecided = new UndecidedShare();
+    private final WarningShare warnings = new WarningShare();
     private int scenarioCount;
     private int refusedCount;
 
@@ -43,7 +44,12 @@ final class Draw {
         failures.addAll(examination.failures());
         examination.failures().forEach(System.out::println);
         examination.run().ifPresent(undecided::add);
+        examination.run().ifPresent(run -> warnings.add(run, cli));
         return examination;
+    }
+
+    WarningShare warnings() {
+        return warnings;
     }
 
     List<Failure> failures() {
@@ -60,6 +66,7 @@ final class Draw {
         System.out.printf(
                 "%nSUMMARY: %d scenarios had %d kinds of failure. %d invalid ones were drawn again.%n%s%n",
                 scenarioCount, groups.size(), refusedCount, undecided);
+        System.out.println(warnings);
         for (List<Failure> group : groups.values()) {
             Failure smallest =
                     Collections.min(

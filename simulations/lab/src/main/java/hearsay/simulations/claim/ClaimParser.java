@@ -79,7 +79,7 @@ final class ClaimParser {
             var hocon = new HoconReader();
             Config root = hocon.parse(text, fileName);
             hocon.warnings()
-                    .forEach(text -> System.err.println(Kind.MISSING_INCLUDE.of(text).describe()));
+                    .forEach(each -> System.err.println(Kind.MISSING_INCLUDE.of(each).describe()));
             Config claim = replaceAliases(root.getConfig("claim"));
             Set<String> knownKeys = new TreeSet<>(CLAIM_KEYS);
             knownKeys.addAll(TRIAL_KEYS);

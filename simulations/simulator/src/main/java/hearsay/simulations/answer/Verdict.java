@@ -72,16 +72,11 @@ public record Verdict(
     }
 
     static Verdict of(RunResult result, RunSummary summary) {
-        Verdict verdict = summary.verdict();
-
-        var row =
-                new RunRow(
-                        result.seed(),
-                        verdict.outcome(),
-                        summary.readings(result.metrics()),
-                        verdict.incompleteOperation(),
-                        summary.recovery());
-        return ofRuns(List.of(verdict), List.of(row), 1, result.scenario());
+        return ofRuns(
+                List.of(summary.verdict()),
+                List.of(RunRow.of(result, summary)),
+                1,
+                result.scenario());
     }
 
     /// Judges the runs of one scenario together.
