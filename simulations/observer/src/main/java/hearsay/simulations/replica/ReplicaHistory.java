@@ -32,6 +32,11 @@ public final class ReplicaHistory {
         return List.copyOf(nodes.values());
     }
 
+    /// Returns the timeline of a node, which is empty if it has had no event.
+    public ReplicaTimeline timelineOf(String node) {
+        return nodes.getOrDefault(node, new ReplicaTimeline(node));
+    }
+
     private void onLogEntry(EventLogEntry entry) {
         String source = entry.source();
         long nanos = entry.nanos();

@@ -3,7 +3,9 @@ package hearsay.simulations.replica;
 import hearsay.simulations.replica.DataTransfer.Setback;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// The syncs and loads of one node, and the state in which they have left it.
@@ -31,6 +33,9 @@ public final class ReplicaTimeline {
 
     /// The full syncs and the loads of its own files, oldest first.
     private final List<DataTransfer> attempts = new ArrayList<>();
+
+    /// The times at which a partial or a full sync ended.
+    private final NavigableSet<Long> syncedNanos = new TreeSet<>();
 
     private @Nullable DataTransfer sync;
     private @Nullable DataTransfer load;
@@ -68,6 +73,12 @@ public final class ReplicaTimeline {
     /// never dropped, and [DataTransfer#NEVER] if it has not recovered.
     public long recoveredNanos() {
         return recoveredNanos;
+    }
+
+    /// Returns whether a partial or a full sync ended between two times, both inclusive.
+    public boolean hasSyncedBetween(long fromNanos, long untilNanos) {
+        Long first = syncedNanos.ceiling(fromNanos);
+        return first != null && first <= untilNanos;
     }
 
     /// Returns whether the node was still getting its data at a deadline. After a transfer, it has
@@ -126,6 +137,7 @@ public final class ReplicaTimeline {
 
     void onFullSyncLoaded(long nanos) {
         if (sync == null || !isReceiving()) return;
+        syncedNanos.add(nanos);
         sync.isLoaded = true;
         sync.endNanos = nanos;
         sync = null;
@@ -136,6 +148,7 @@ public final class ReplicaTimeline {
     void onPartialSync(long nanos) {
         // A dual-channel sync continues the stream while its snapshot is on the way.
         if (isReceiving()) return;
+        syncedNanos.add(nanos);
         if (sync != null) attempts.remove(sync);
         sync = null;
         if (!syncs.isEmpty() && syncs.getLast().isLoaded)

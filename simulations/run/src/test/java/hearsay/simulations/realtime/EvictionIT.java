@@ -127,9 +127,7 @@ class EvictionIT {
     void answer_names_the_oom_error() {
         Scenario scenario = cache("4mb", "noeviction", "lasts = 4s", "");
         for (RunResult result : List.of(ScenarioRun.of(scenario, 1), simulateOnRedis(scenario)))
-            assertThat(answer(result))
-                    .contains("operations were refused with -OOM")
-                    .doesNotContain("evicted");
+            assertThat(answer(result)).contains("got OOM").doesNotContain("evicted");
     }
 
     private static void assertCannotTell(RunResult result) {

@@ -1,40 +1,39 @@
 package hearsay.simulations.answer;
 
-import hearsay.simulations.eventlog.WorldEvent;
-import hearsay.simulations.metric.FailoverTimeline;
 import hearsay.simulations.recovery.RecoverySummary;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.shard.LossCause;
+import hearsay.simulations.shard.ShardHistory.Failover;
 import hearsay.simulations.text.Durations;
 import hearsay.simulations.workload.RetryOptions;
 import hearsay.simulations.workload.Workload;
 import hearsay.simulations.world.WorldPlan;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 
 /// Collects settings and operator actions that would have improved a run, as sentence fragments.
 final class AdviceCollector {
 
-    private static final String SHORTER_TIMEOUT = "a cluster-node-timeout below ";
-    private static final String LONGER_TIMEOUT =
-            "a cluster-node-timeout that is longer than the pause, to avoid the failover";
+    /// Detection takes up to 1.5 timeouts, so a failover of this many has spent most of its time on
+    /// something else.
+    private static final int MAX_TIMEOUTS = 3;
 
     private final WorldPlan world;
     private final List<String> suggestions = new ArrayList<>();
-    private final boolean wasPartitioned;
-    private final boolean wereOnlyPaused;
+    private final List<Failover> failovers;
+    private final List<Mechanism> mechanisms;
     private boolean canBeReplaced = true;
-    private String missedFailoverRemedy = "";
 
-    AdviceCollector(RunResult result) {
+    /// The remedies of known mechanisms come first, and replace the general advice.
+    AdviceCollector(RunResult result, List<Mechanism> mechanisms) {
+        this.mechanisms = mechanisms;
         world = result.scenario().world();
-        wasPartitioned =
-                result.eventLog().entries().stream()
-                        .anyMatch(entry -> entry.is(WorldEvent.PARTITION));
-        wereOnlyPaused =
-                result.shards().failovers().stream()
-                        .allMatch(failover -> failover.cause() == LossCause.PAUSED);
+        failovers = result.shards().failovers();
+        mechanisms.stream()
+                .map(Mechanism::remedy)
+                .filter(remedy -> !remedy.isEmpty())
+                .distinct()
+                .forEach(suggestions::add);
     }
 
     void onRecovery(RecoverySummary recovery, List<Workload> workloads) {
@@ -56,35 +55,59 @@ final class AdviceCollector {
                 || workload.retry().filter(RetryOptions::reconnect).isPresent();
     }
 
-    /// Suggests a longer node timeout if the replaced masters were only paused, and otherwise a
-    /// shorter one if detection took most of the failover. After detection, all nodes reject
-    /// clients unless `cluster-require-full-coverage` is off.
-    void onFailover(FailoverTimeline failover, List<Outage> outages) {
-        long durationNanos = failover.electedNanos() - failover.failedNanos();
-        if (wereOnlyPaused) suggestions.add(LONGER_TIMEOUT);
-        else if (failover.detectedNanos() - failover.failedNanos() > durationNanos / 2)
+    /// Suggests a longer timeout if the replaced masters were only paused for a while, and
+    /// otherwise a shorter one if it took most of the longest failover.
+    void onFailovers() {
+        if (failovers.isEmpty() || world.managed().isPresent() || !mechanisms.isEmpty()) return;
+        String setting = world.isCluster() ? "cluster-node-timeout" : "down-after";
+        String study = world.isCluster() ? "choose-node-timeout" : "choose-down-after";
+        String price = " (sim %s shows the price)".formatted(study);
+        long timeoutNanos = world.detectionTimeout().toNanos();
+        long longestNanos =
+                failovers.stream()
+                        .filter(each -> each.cause().callsForFailover())
+                        .flatMapToLong(each -> each.durationNanos().stream())
+                        .max()
+                        .orElse(0);
+        if (failovers.stream()
+                .allMatch(each -> each.cause() == LossCause.PAUSED && each.isNeedless()))
+            suggestions.add("a " + setting + " that is longer than the pause" + price);
+        else if (longestNanos > timeoutNanos / 2 && longestNanos < MAX_TIMEOUTS * timeoutNanos)
             suggestions.add(
-                    SHORTER_TIMEOUT
-                            + Durations.formatNanos(world.nodeTimeout().toNanos())
-                            + " for a faster failover");
+                    "a %s below %s%s"
+                            .formatted(setting, Durations.formatNanos(timeoutNanos), price));
+    }
+
+    /// While one shard awaits its failover, all others refuse clients unless
+    /// `cluster-require-full-coverage` is off. In a partition, they may also lack a majority.
+    void onOutages(List<Outage> outages) {
         boolean requiresFullCoverage =
                 world.directives()
                         .getOrDefault("cluster-require-full-coverage", "yes")
                         .equals("yes");
-        if (outages.size() > 1 && requiresFullCoverage && !wasPartitioned)
+        boolean hasBystander =
+                outages.stream()
+                        .anyMatch(
+                                outage -> outage.causes().equals(List.of(LossCause.CLUSTER_DOWN)));
+        boolean wereStopped =
+                failovers.stream()
+                        .allMatch(each ->
+                                each.cause() == LossCause.DOWN || each.cause() == LossCause.PAUSED);
+        if (requiresFullCoverage && hasBystander && wereStopped && !failovers.isEmpty())
             suggestions.add("cluster-require-full-coverage no for the other shards");
     }
 
     void onMissedFailover(MissedFailover failover) {
-        missedFailoverRemedy = failover.remedy();
-        canBeReplaced = failover.remedy().isEmpty();
-        if (!canBeReplaced) suggestions.add(failover.remedy());
+        canBeReplaced = failover.remedy().isEmpty() && !world.platform().isStandalone();
+        if (!failover.remedy().isEmpty() && !has(Mechanism.Kind.STALE_ADDRESSES))
+            suggestions.add(failover.remedy());
     }
 
     void onStaleMaster(StaleMaster master) {
-        if (master.wasPartitioned())
+        if (master.wasPartitioned()
+                && world.directives().getOrDefault("min-replicas-to-write", "0").equals("0"))
             suggestions.add(
-                    "min-replicas-to-write 1 and min-replicas-max-lag 1 with two replicas for each master");
+                    "min-replicas-to-write 1 and min-replicas-max-lag 1 with two replicas for each master (sim choose-min-replicas shows the price)");
     }
 
     void onEmptyRestart() {
@@ -97,37 +120,8 @@ final class AdviceCollector {
         suggestions.addAll(remedies);
     }
 
-    /// Puts the remedies of these mechanisms first, and drops the suggestions that they refute.
-    void onMechanisms(List<Mechanism> mechanisms) {
-        var remedies =
-                mechanisms.stream()
-                        .map(Mechanism::remedy)
-                        .filter(remedy -> !remedy.isEmpty())
-                        .distinct()
-                        .toList();
-        for (var mechanism : mechanisms) {
-            if (mechanism.kind() == Mechanism.Kind.STALL_FAILOVER)
-                suggestions.removeIf(
-                        text -> text.startsWith(SHORTER_TIMEOUT) || text.equals(LONGER_TIMEOUT));
-            if (mechanism.kind() == Mechanism.Kind.STALE_ADDRESSES)
-                suggestions.remove(missedFailoverRemedy);
-        }
-        suggestions.addAll(0, remedies);
-    }
-
-    /// Returns a sentence, with a leading space, for each suggestion that has a price.
-    static String describeCosts(Collection<String> suggestions) {
-        String costs = "";
-        if (suggestions.stream().anyMatch(text -> text.startsWith(SHORTER_TIMEOUT)))
-            costs +=
-                    " A shorter timeout costs needless failovers; see sim choose-node-timeout --sweep timeout=1s,5s,15s.";
-        if (suggestions.contains(LONGER_TIMEOUT))
-            costs +=
-                    " With a longer timeout, clients wait for the whole pause, and a crashed master is replaced later.";
-        if (suggestions.stream().anyMatch(text -> text.startsWith("min-replicas-to-write")))
-            costs +=
-                    " Requiring a replica costs refused writes; see sim choose-min-replicas --sweep min-replicas-to-write=0,1.";
-        return costs;
+    private boolean has(Mechanism.Kind kind) {
+        return mechanisms.stream().anyMatch(mechanism -> mechanism.kind() == kind);
     }
 
     List<String> suggestions() {

@@ -3,7 +3,6 @@ package hearsay.simulations.answer;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventNames;
-import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.text.Durations;
 import java.util.ArrayList;
@@ -26,10 +25,11 @@ final class AlarmDetector {
                 .findFirst()
                 .ifPresent(outage ->
                         alarms.add(
-                                "The shard of slot %s does not recover: it still refuses writes after %s, when the clients stop.%s"
+                                "The shard of slot %s does not recover: it still refuses writes after %s%s.%s"
                                         .formatted(
                                                 outage.slot(),
                                                 Durations.formatNanos(outage.nanos()),
+                                                outage.describeCause(),
                                                 describeNewIdentity(result))));
         int emptied = (int) MetricId.EMPTIED_SHARDS.find(result.metrics()).orElse(0);
         if (emptied > 0)
@@ -51,10 +51,10 @@ final class AlarmDetector {
         Set<String> crashed = new HashSet<>();
         String recreatedNode = "";
         for (EventLogEntry entry : result.eventLog().entries()) {
-            if (entry.is(WorldEvent.CRASH)
-                    || entry.is(WorldEvent.POWER_CUT)
-                    || entry.is(WorldEvent.EXITED)) crashed.add(entry.source());
-            if (entry.is("born") && crashed.contains(entry.source()))
+            if (NodeStatuses.isExit(entry)) crashed.add(entry.source());
+            if (entry.is("born")
+                    && crashed.contains(entry.source())
+                    && result.shards().isMasterAt(entry.source(), result.shards().endNanos()))
                 recreatedNode = entry.source();
             if (entry.is(EventNames.FAILED)) return "";
         }

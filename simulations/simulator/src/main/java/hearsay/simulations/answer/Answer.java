@@ -47,7 +47,10 @@ public record Answer(Headline headline, List<Row> table, Findings findings, Verd
                         .map(limit -> limit.toRow(deciding.equals(Optional.of(limit))))
                         .toList();
         return new Answer(
-                Headline.of(verdict, runs, rows), limits, OutcomeReport.findings(runs), verdict);
+                Headline.of(verdict, runs, rows),
+                limits,
+                OutcomeReport.findings(runs, rows),
+                verdict);
     }
 
     /// Returns the doubts that a reader must see, apart from those in the headline and the table.

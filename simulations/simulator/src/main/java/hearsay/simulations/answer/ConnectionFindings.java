@@ -5,7 +5,6 @@ import hearsay.simulations.check.Invariant;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.MetricId;
-import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.workload.ConnectionOptions;
@@ -37,16 +36,12 @@ final class ConnectionFindings {
                         .toList();
     }
 
-    /// @param hasOutage whether the answer reports an outage; otherwise it already counts the
-    ///   failed operations
-    List<String> sentences(boolean hasOutage) {
+    List<String> sentences() {
         List<String> sentences = new ArrayList<>();
         long hits = (long) MetricId.CLIENT_FAULT_HITS.find(result.metrics()).orElse(0);
         if (hits > 0) sentences.add("Client faults hit " + count(hits, "command") + ".");
         for (var mode : oldConnections()) sentences.add(describe(mode));
-        var failed = FailedOperations.of(result.metrics());
-        if (!sentences.isEmpty() && hasOutage && failed.count() > 0)
-            sentences.add(failed.describe() + ".");
+
         MetricId.REPEATED_EXECUTIONS
                 .find(result.metrics())
                 .ifPresent(repeated -> sentences.add(describeRepetitions((long) repeated)));
@@ -90,8 +85,8 @@ final class ConnectionFindings {
         double moved = MetricId.MOVED_REPLIES.find(result.metrics()).orElse(0);
         if (asks + retries == 0
                 && (moved == 0
-                        || result.eventLog().entries().stream()
-                                .anyMatch(EventLogEntry::isPromotion))) return "";
+                        || result.shards().tenures().stream()
+                                .anyMatch(each -> each.endedBy().isPresent()))) return "";
         return String.format(
                 Locale.ROOT,
                 "The clients got %,.0f MOVED, %,.0f ASK and %,.0f TRYAGAIN replies.",

@@ -44,21 +44,22 @@ final class DisruptionDetector implements MechanismDetector {
         if (entry.is(PlatformEvents.POD_DELETED)) {
             refused.remove(node.name);
             var cause = NodeStatuses.causeOf(entry);
-            if (cause != Cause.DELETION && node.isMaster) checkReadiness(node, cause);
+            if (cause != Cause.DELETION && result.shards().isMasterAt(node.name, entry.nanos()))
+                checkReadiness(node, cause, entry.nanos());
             if (cause == Cause.DRAIN) checkShard(node);
         }
         // Only at its exit is it known that a master has not handed over.
-        if (NodeStatuses.isExit(entry) && isEvictedMaster(node) && world.isCluster())
-            checkMajority(node);
+        if (NodeStatuses.isExit(entry) && isEvictedMaster(node, entry.nanos()) && world.isCluster())
+            checkMajority(node, entry.nanos());
     }
 
-    private static boolean isEvictedMaster(NodeStatuses.Status node) {
-        return node.isMaster && node.deletion == Cause.DRAIN;
+    private boolean isEvictedMaster(NodeStatuses.Status node, long nanos) {
+        return result.shards().isMasterAt(node.name, nanos) && node.deletion == Cause.DRAIN;
     }
 
-    private void checkReadiness(NodeStatuses.Status master, @Nullable Cause cause) {
+    private void checkReadiness(NodeStatuses.Status master, @Nullable Cause cause, long nanos) {
         var ready = nodes.peersOf(master).stream().filter(peer -> peer.isReady).toList();
-        if (ready.isEmpty() || ready.stream().anyMatch(peer -> peer.hasSynced)) return;
+        if (ready.isEmpty() || ready.stream().anyMatch(peer -> peer.hasSyncedAt(nanos))) return;
         var probe = world.platform().kubernetes().orElseThrow().probes().get(Probe.Kind.READINESS);
         boolean checksSync = probe != null && probe.check() == Probe.Check.SYNCED;
         add(
@@ -87,10 +88,11 @@ final class DisruptionDetector implements MechanismDetector {
                 budgetRemedy());
     }
 
-    private void checkMajority(NodeStatuses.Status node) {
+    private void checkMajority(NodeStatuses.Status node, long nanos) {
         var gone =
                 nodes.all().stream()
-                        .filter(other -> isEvictedMaster(other) && (other == node || !other.isUp))
+                        .filter(other ->
+                                isEvictedMaster(other, nanos) && (other == node || !other.isUp))
                         .toList();
         if (gone.size() < 2 || world.masters() - gone.size() > world.masters() / 2) return;
         add(

@@ -1,39 +1,80 @@
 package hearsay.simulations.answer;
 
-import hearsay.simulations.check.Metric;
-import hearsay.simulations.check.MetricId;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import hearsay.simulations.check.Request;
+import hearsay.simulations.check.Unit;
+import hearsay.simulations.shard.ServiceHistory;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
-/// Counts the operations of a run that did not succeed.
+/// Counts the requests of a run that count against its availability.
 ///
-/// @param unanswered operations that got no reply, and so may or may not have been executed
-/// @param refused operations that failed and were certainly not executed
-/// @param total all operations of the workloads
-public record FailedOperations(int unanswered, int refused, int total) {
+/// @param total all requests that were due
+/// @param errors the failed requests by their [error][Request#error]
+public record FailedOperations(long total, SortedMap<String, Long> errors) {
 
-    static FailedOperations of(List<Metric> metrics) {
-        return new FailedOperations(
-                (int) MetricId.UNANSWERED_OPERATIONS.find(metrics).orElse(0),
-                (int) MetricId.REFUSED_OPERATIONS.find(metrics).orElse(0),
-                (int) MetricId.OPERATIONS.find(metrics).orElse(0));
+    private static final String LATE = "late";
+    private static final String REFUSED = "refused";
+
+    static FailedOperations of(ServiceHistory service) {
+        SortedMap<String, Long> errors = new TreeMap<>();
+        long total = 0;
+        for (int i = 0; i < service.requests().size(); i++) {
+            Request request = service.requests().get(i);
+            total += request.count();
+            if (service.fateOf(i) == ServiceHistory.Fate.FAILED)
+                errors.merge(
+                        request.outcome().isServed() ? LATE : request.error(),
+                        request.count(),
+                        Long::sum);
+        }
+        return new FailedOperations(total, errors);
     }
 
-    int count() {
-        return unanswered + refused;
+    /// The journals of 8fc7ff73a and earlier have two counts in place of the errors.
+    @JsonCreator
+    static FailedOperations read(
+            @JsonProperty("total") long total,
+            @JsonProperty("errors") @Nullable SortedMap<String, Long> errors,
+            @JsonProperty("unanswered") long unanswered,
+            @JsonProperty(REFUSED) long refused) {
+        if (errors != null) return new FailedOperations(total, errors);
+        var counts = new TreeMap<>(Map.of("no reply", unanswered, REFUSED, refused));
+        counts.values().removeIf(count -> count == 0);
+        return new FailedOperations(total, counts);
     }
 
-    /// Returns a sentence fragment such as `3 of 4,000 operations got no reply, and 1 was refused`.
+    long count() {
+        return errors.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /// Returns `624 of 1,200 requests failed: 610 got no reply and 14 got NOREPLICAS`.
     String describe() {
-        String first =
-                String.format(
-                        Locale.ROOT,
-                        "%,d of %,d operations ",
-                        unanswered > 0 ? unanswered : refused,
-                        total);
-        String wereRefused = refused == 1 ? "was refused" : "were refused";
-        if (unanswered == 0) return first + wereRefused;
-        if (refused == 0) return first + "got no reply";
-        return first + String.format(Locale.ROOT, "got no reply, and %,d %s", refused, wereRefused);
+        List<String> kinds =
+                errors.entrySet().stream()
+                        .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                        .map(error -> describe(error.getKey(), error.getValue()))
+                        .toList();
+        return "%s of %s requests failed: %s"
+                .formatted(
+                        Unit.COUNT.format(count()),
+                        Unit.COUNT.format(total),
+                        Mechanism.list(kinds));
+    }
+
+    private static String describe(String error, long count) {
+        String were = count == 1 ? " was " : " were ";
+        return Unit.COUNT.format(count)
+                + switch (error) {
+                    case LATE -> were + "served too late";
+                    case "unsent" -> were + "never sent";
+                    case "dropped" -> were + "dropped by the client";
+                    case REFUSED -> were + REFUSED;
+                    default -> " got " + error;
+                };
     }
 }

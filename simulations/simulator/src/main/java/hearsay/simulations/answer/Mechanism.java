@@ -6,7 +6,7 @@ import java.util.List;
 /// A known way in which a deployment fails, as it occurred in one run.
 ///
 /// @param sentence what happened, and why
-/// @param remedy the setting that prevents it, as a sentence fragment; "" if the sentence has it
+/// @param remedy the setting that prevents it, as a sentence fragment; "" if none is known
 public record Mechanism(Kind kind, String sentence, String remedy) {
 
     public enum Kind {

@@ -12,7 +12,7 @@ public final class Mechanisms {
 
     public static List<Mechanism> of(RunResult result) {
         var world = result.scenario().world();
-        var nodes = new NodeStatuses(world);
+        var nodes = new NodeStatuses(result);
         List<MechanismDetector> detectors = new ArrayList<>();
         if (world.platform().kubernetes().isPresent()) {
             detectors.add(new ProbeKillDetector(world.platform(), nodes));

@@ -1,8 +1,7 @@
 package hearsay.simulations.answer;
 
-import hearsay.simulations.check.History;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import hearsay.simulations.check.MetricId;
-import hearsay.simulations.check.OperationOutcome;
 import hearsay.simulations.memory.MemoryReport;
 import hearsay.simulations.memory.MemoryUse;
 import hearsay.simulations.scenario.RunResult;
@@ -18,10 +17,9 @@ import java.util.stream.Stream;
 /// The effects of `maxmemory` and of a memory limit in a run.
 ///
 /// @param evictedOrLost the missing writes for which an eviction cannot be told from a loss
-/// @param refused the operations that got the OOM error
 /// @param peak empty without a limit, and after a kill, which has a sentence of its own
-public record MemoryFindings(
-        long evictedKeys, long evictedOrLost, long refused, Optional<Peak> peak) {
+@JsonIgnoreProperties("refused") // in the journals of 8fc7ff73a
+public record MemoryFindings(long evictedKeys, long evictedOrLost, Optional<Peak> peak) {
 
     /// The highest memory use of the node that came closest to its limit.
     public record Peak(String node, MemoryUse use, long limit) {
@@ -40,7 +38,7 @@ public record MemoryFindings(
         }
     }
 
-    public static final MemoryFindings NONE = new MemoryFindings(0, 0, 0, Optional.empty());
+    public static final MemoryFindings NONE = new MemoryFindings(0, 0, Optional.empty());
 
     public MemoryFindings {
         // Earlier journals lack this field.
@@ -48,16 +46,10 @@ public record MemoryFindings(
     }
 
     static MemoryFindings of(RunResult result) {
-        History history = result.history();
-        long refused = 0;
-        for (int i = 0; i < history.size(); i++)
-            if (history.reply(i) == null
-                    && history.get(i).outcome() instanceof OperationOutcome.Refused(var error)
-                    && error.contains("OOM command not allowed")) refused++;
+
         return new MemoryFindings(
-                history.evictions().count(),
+                result.history().evictions().count(),
                 (long) MetricId.EVICTED_OR_LOST.find(result.metrics()).orElse(0),
-                refused,
                 findPeak(result.memory()));
     }
 
@@ -73,7 +65,6 @@ public record MemoryFindings(
         return new MemoryFindings(
                 Math.max(evictedKeys, other.evictedKeys),
                 Math.max(evictedOrLost, other.evictedOrLost),
-                Math.max(refused, other.refused),
                 Stream.concat(peak.stream(), other.peak.stream())
                         .max(Comparator.comparingDouble(Peak::share)));
     }
@@ -81,11 +72,7 @@ public record MemoryFindings(
     /// @param prefix precedes each count, such as `up to `
     List<String> sentences(String prefix) {
         List<String> sentences = new ArrayList<>();
-        if (refused > 0)
-            sentences.add(
-                    prefix
-                            + count(refused, "operation")
-                            + " refused with -OOM, which means that a node is at its maxmemory and can evict nothing.");
+
         if (evictedKeys > 0)
             sentences.add(
                     prefix

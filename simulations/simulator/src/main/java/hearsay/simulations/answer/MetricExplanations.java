@@ -45,7 +45,7 @@ public final class MetricExplanations {
                     new Explanation(
                             MetricId.LOST_CONFIRMED_WRITES,
                             Invariants.WAIT_IS_ACCURATE,
-                            "replicas had them, but another replica was elected"));
+                            "WAIT counts replicas, and cannot keep a failover or a crash from losing a write"));
 
     private MetricExplanations() {}
 

@@ -5,224 +5,239 @@ import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.eventlog.LogLine;
 import hearsay.simulations.eventlog.MemberEvent;
-import hearsay.simulations.eventlog.PlatformEvents;
-import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.serverlog.SentinelLine;
+import hearsay.simulations.shard.LossCause;
 import hearsay.simulations.shard.ShardHistory;
-import hearsay.simulations.text.Durations;
+import hearsay.simulations.shard.ShardHistory.Vacancy;
+import hearsay.simulations.world.WorldPlan;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
-/// Explains why no replica took over while a master was down.
+/// Reports that no replica took over from a lost master, with the reason if the run shows one.
 ///
-/// @param reason the reason, in one or two sentences
-/// @param remedy a remedy, as a sentence fragment; empty if only persistence would help
+/// @param reason a sentence
+/// @param remedy a sentence fragment; empty if none is known
 record MissedFailover(String reason, String remedy) {
 
-    /// A master that restarted before a majority noticed its failure.
-    private record Restart(String node, long downtimeNanos, long restartNanos) {}
+    /// Returns empty if every lost master was replaced, or if its absence explains no outage.
+    static Optional<MissedFailover> of(RunResult result, List<Outage> outages) {
+        ShardHistory shards = result.shards();
+        if (outages.isEmpty() && !result.service().requests().isEmpty()) return Optional.empty();
+        Optional<Vacancy> brief =
+                shards.longestWithoutFailover()
+                        .filter(lost -> shards.failovers().isEmpty())
+                        .filter(lost ->
+                                outages.stream()
+                                        .anyMatch(outage ->
+                                                !outage.isOngoing()
+                                                        && outage.causes().contains(lost.cause())));
+        return shards.findMissedFailover()
+                .or(() -> brief)
+                .map(lost -> new Analyzer(result, lost).conclude());
+    }
 
+    /// Collects what the nodes and Sentinels did about one vacancy.
     private static final class Analyzer {
-
         private final RunResult result;
-        private final Optional<ShardHistory.Vacancy> missed;
+        private final WorldPlan world;
+        private final ShardHistory shards;
+        private final Vacancy lost;
+        private final long untilNanos;
+        private final NodeStatuses nodes;
+        private final NodeStatuses.Status master;
 
-        private final Map<String, Long> downSince = new LinkedHashMap<>();
-        private final Set<String> stoppedNodes = new LinkedHashSet<>();
-        private int maxMastersDown;
+        /// The first refusal of each voter.
+        private final Map<String, EventLogEntry> deniedVotes = new LinkedHashMap<>();
+
+        private final Set<String> outdatedReplicas = new HashSet<>(); // never iterated
+        private final Set<String> sentinelEvents = new HashSet<>(); // never iterated
         private boolean isDetected;
-
-        private @Nullable EventLogEntry deniedVote;
-        private @Nullable Restart firstRestart;
-        private long servingNanos;
-        private String firstDown = "";
-        private String obstacle = "";
         private boolean hasElection;
+        private boolean hasCandidate;
 
-        Analyzer(RunResult result) {
+        Analyzer(RunResult result, Vacancy lost) {
             this.result = result;
-            missed = result.shards().findMissedFailover();
-            long untilNanos =
-                    missed.map(lost -> Math.min(lost.untilNanos(), result.shards().endNanos()))
-                            .orElse(ShardHistory.OPEN);
-            long failoverNanos = result.shards().failoverNanos();
+            this.lost = lost;
+            world = result.scenario().world();
+            shards = result.shards();
+            untilNanos = Math.min(lost.untilNanos(), shards.endNanos());
+            nodes = new NodeStatuses(result);
+            master = Objects.requireNonNull(nodes.get(lost.master()));
+            long sinceNanos = absentSinceNanos();
             for (EventLogEntry entry : result.eventLog().entries()) {
                 if (entry.nanos() >= untilNanos) break;
-                onEntry(entry);
-                if (missed.isEmpty()) continue;
-                // Only what lasted until the end has kept the outage going.
-                if (entry.nanos() < untilNanos - failoverNanos) maxMastersDown = downSince.size();
-                if (entry.nanos() < missed.get().fromNanos()) forgetEarlierFailures();
+                nodes.apply(entry);
+                if (entry.nanos() >= sinceNanos) onEntry(entry);
             }
-            missed.ifPresent(lost -> firstDown = lost.master());
         }
 
-        private void forgetEarlierFailures() {
-            isDetected = false;
-            hasElection = false;
-            deniedVote = null;
-            firstRestart = null;
-            obstacle = "";
+        /// A failure may have been detected in an earlier vacancy, such as the exit before a load.
+        private long absentSinceNanos() {
+            long since = lost.fromNanos();
+            for (Vacancy earlier : shards.vacancies().reversed())
+                if (earlier.master().equals(master.name)
+                        && earlier.untilNanos() >= since - Outage.MIN_OUTAGE_NANOS)
+                    since = Math.min(since, earlier.fromNanos());
+            return since;
         }
 
         private void onEntry(EventLogEntry entry) {
-            // A fork or a save is routine, and no reason to expect a failover.
-            if (PlatformEvents.detail(entry, PlatformEvents.NANOS, Long.class).isPresent()) return;
-            String node = entry.source();
-            if (!downSince.isEmpty()) findObstacle(entry).ifPresent(found -> obstacle = found);
-            switch (entry.type()) {
-                case EventNames.ELECTED, EventNames.TAKEOVER -> {
-                    for (var failover : result.shards().failovers())
-                        if (failover.electedNanos() == entry.nanos())
-                            downSince.remove(failover.master());
-                }
-                case EventNames.ASKS_FOR_VOTES -> hasElection = true;
+            if (entry.content() instanceof LogLine(String text))
+                SentinelLine.read(text, line -> isAboutShard(line) ? line.type() : null)
+                        .ifPresent(sentinelEvents::add);
+            if (entry.content() instanceof MemberEvent(ClusterLogEvent event))
+                onClusterEvent(event, entry);
+            hasElection |= sentinelEvents.contains("+try-failover");
+            isDetected |= hasElection || sentinelEvents.contains("+odown");
+            if (isDetected && !hasCandidate)
+                hasCandidate =
+                        nodes.peersOf(master).stream()
+                                .anyMatch(peer -> peer.isUp && !peer.isPaused);
+        }
 
-                case WorldEvent.CRASH,
-                        WorldEvent.POWER_CUT,
-                        WorldEvent.EXITED,
-                        WorldEvent.PAUSE -> {
-                    stoppedNodes.add(node);
-                    if (!result.shards().isMasterAt(node, entry.nanos())) return;
-                    downSince.putIfAbsent(node, entry.nanos());
-                    if (firstDown.isEmpty()) firstDown = node;
-                    maxMastersDown = Math.max(maxMastersDown, downSince.size());
-                }
-                case WorldEvent.START, WorldEvent.RESTART, WorldEvent.RESUME -> {
-                    if (downSince.isEmpty()) stoppedNodes.remove(node);
-                    Long since = downSince.remove(node);
-                    if (since != null && firstRestart == null && !isDetected)
-                        firstRestart = new Restart(node, entry.nanos() - since, entry.nanos());
-                }
-                case "born" -> stoppedNodes.add(node);
-                case EventNames.FAILED -> isDetected = true;
-                case EventNames.REFUSES_VOTE -> {
-                    if (deniedVote == null && !downSince.isEmpty()) deniedVote = entry;
-                }
-                case EventNames.STATE_OK -> {
-                    if (firstRestart != null && servingNanos == 0 && firstRestart.node.equals(node))
-                        servingNanos = entry.nanos();
-                }
+        private boolean isAboutShard(SentinelLine line) {
+            return world.masters() == 1 || line.masterName().equals(world.masterName(master.shard));
+        }
+
+        private void onClusterEvent(ClusterLogEvent event, EventLogEntry entry) {
+            var names = result.eventLog().names();
+            hasElection |= entry.is(EventNames.ASKS_FOR_VOTES) && isInShard(entry.source());
+            switch (event) {
+                case ClusterLogEvent.MarkedFailed(var node) ->
+                        isDetected |= names.of(node.id()).equals(master.name);
+                case ClusterLogEvent.VoteDenied denied
+                        when isInShard(names.of(denied.candidate().id())) ->
+                        deniedVotes.putIfAbsent(entry.source(), entry);
+                case ClusterLogEvent.ElectionStalled(var reason)
+                        when reason == ClusterLogEvent.CantFailoverReason.DATA_AGE ->
+                        outdatedReplicas.add(entry.source());
                 default -> {}
             }
         }
 
-        private Optional<String> findObstacle(EventLogEntry entry) {
-            if (entry.content() instanceof MemberEvent(ClusterLogEvent.ElectionStalled(var reason))
-                    && reason == ClusterLogEvent.CantFailoverReason.DATA_AGE)
+        private boolean isInShard(String name) {
+            var node = nodes.get(name);
+            return node != null && node.shard == master.shard;
+        }
+
+        private MissedFailover conclude() {
+            if (nodes.peersOf(master).isEmpty())
+                return new MissedFailover(
+                        "No failover is possible, because %s has no replica."
+                                .formatted(master.name),
+                        world.platform().isStandalone()
+                                ? "a replica and Sentinels"
+                                : "a replica for each master");
+            return findMissingMajority()
+                    .or(() -> findObstacle().map(obstacle -> blockedBy(obstacle, "")))
+                    .orElseGet(() ->
+                            new MissedFailover(
+                                    "No replica takes over from %s.".formatted(master.name), ""));
+        }
+
+        private Optional<MissedFailover> findMissingMajority() {
+            if (!world.isCluster()) return Optional.empty();
+            long masterCount =
+                    shards.ranges().stream()
+                            .mapToInt(ShardHistory.Range::owner)
+                            .filter(owner -> owner >= 0)
+                            .distinct()
+                            .count();
+            long downCount = countStoppedMasters();
+            if (masterCount - downCount <= masterCount / 2)
+                return Optional.of(
+                        new MissedFailover(
+                                "No replica can take over: %s of %s masters are down, and only a majority of them can elect one."
+                                        .formatted(downCount, masterCount),
+                                masterCount < 3
+                                        ? "at least three masters"
+                                        : "spreading the masters so that no single failure affects half of them"));
+            if (masterCount - Math.max(1, downCount) - deniedVotes.size() > masterCount / 2)
+                return Optional.empty();
+            return deniedVotes.values().stream()
+                    .findFirst()
+                    .map(vote ->
+                            blockedBy(
+                                    vote.source()
+                                            + " "
+                                            + result.eventLog().names().replaceIds(vote.text()),
+                                    "an operator's CLUSTER FAILOVER TAKEOVER"));
+        }
+
+        /// Counts them shortly before the end, because only what lasted has kept the outage going.
+        private long countStoppedMasters() {
+            long nanos = untilNanos - Math.min(shards.nanosOf(lost), shards.failoverNanos()) / 2;
+            return shards.vacancies().stream()
+                    .filter(each ->
+                            each.cause() == LossCause.DOWN || each.cause() == LossCause.PAUSED)
+                    .filter(each -> each.fromNanos() <= nanos && nanos < each.untilNanos())
+                    .map(Vacancy::shard)
+                    .distinct()
+                    .count();
+        }
+
+        private Optional<String> findObstacle() {
+            if (world.platform().isStandalone())
+                return Optional.of("nothing replaces a standalone master");
+            if (world.managed().isPresent()) return Optional.empty();
+            if (!isDetected) return Optional.of(describeUndetected());
+            if (!hasCandidate)
+                return Optional.of("the replicas of %s were down too".formatted(master.name));
+            return world.isCluster() ? findObstacleInCluster() : findObstacleOfSentinels();
+        }
+
+        private String describeUndetected() {
+            String voters = world.isCluster() ? "majority of masters" : "quorum of Sentinels";
+            return shards.findMissedFailover().isPresent()
+                    ? "no %s agreed that %s was down".formatted(voters, master.name)
+                    : "%s is back before a %s has found it down".formatted(master.name, voters);
+        }
+
+        private Optional<String> findObstacleInCluster() {
+            List<String> replicas =
+                    nodes.peersOf(master).stream()
+                            .filter(peer -> peer.isUp)
+                            .map(peer -> peer.name)
+                            .toList();
+            if (replicas.isEmpty()) return Optional.empty();
+            if (outdatedReplicas.containsAll(replicas))
                 return Optional.of(
                         "the data of %s is too old for cluster-replica-validity-factor"
-                                .formatted(entry.source()));
-            if (!(entry.content() instanceof LogLine(String text))) return Optional.empty();
-            String type = SentinelLine.read(text, SentinelLine::type).orElse("");
-            isDetected |= type.equals("+odown");
-            hasElection |= type.equals("+try-failover");
-            return switch (type) {
-                case "-failover-abort-no-good-slave" ->
-                        Optional.of("the Sentinels found no replica that they may promote");
-                case "-failover-abort-not-elected" ->
-                        obstacle.isEmpty()
-                                ? Optional.of("no Sentinel got the votes of a majority")
-                                : Optional.empty();
-                case "-failover-abort-slave-timeout" ->
-                        Optional.of("the chosen replica did not confirm its promotion");
-                default -> Optional.empty();
-            };
-        }
-
-        private Optional<MissedFailover> conclude() {
-            boolean isReplaced =
-                    result.shards().tenures().stream()
-                            .anyMatch(each ->
-                                    each.master().equals(firstDown) && each.endedBy().isPresent());
-            if ((isReplaced && missed.isEmpty()) || firstDown.isEmpty()) return Optional.empty();
-            if (replicaPorts().isEmpty())
-                return explanation(
-                        "No failover is possible, because %s has no replica.".formatted(firstDown),
-                        "a replica for each master");
-            Optional<MissedFailover> ofCluster =
-                    result.scenario().world().isCluster() ? explainInCluster() : Optional.empty();
-            return ofCluster.or(() ->
-                    explanation("No replica takes over: %s.".formatted(describeObstacle()), ""));
-        }
-
-        private List<Integer> replicaPorts() {
-            var world = result.scenario().world();
-            int master = Integer.parseInt(firstDown);
-            return IntStream.rangeClosed(world.firstPort(), world.lastPort())
-                    .filter(port ->
-                            port != master
-                                    && world.shardIndexOf(port) == world.shardIndexOf(master))
-                    .boxed()
-                    .toList();
-        }
-
-        private String describeObstacle() {
-            var world = result.scenario().world();
-            if (!obstacle.isEmpty()) return obstacle;
-            if (world.platform().isStandalone()) return "nothing replaces a standalone master";
-            if (world.managed().isPresent())
-                return "the managed service did not replace " + firstDown;
-            if (!isDetected)
-                return (world.isCluster() ? "no majority of masters" : "no quorum of Sentinels")
-                        + " agreed that %s was down".formatted(firstDown);
-            if (hasElection) return "no election led to a promotion in time";
+                                .formatted(Mechanism.list(replicas)));
+            if (hasElection) return Optional.of("no election was won in time");
             boolean isForbidden =
-                    replicaPorts().stream()
-                            .map(port ->
-                                    world.directivesOf(port).get("cluster-replica-no-failover"))
-                            .allMatch("yes"::equalsIgnoreCase);
-            if (isForbidden)
-                return "the replicas of %s have cluster-replica-no-failover yes"
-                        .formatted(firstDown);
-            return replicaPorts().stream().map(String::valueOf).allMatch(stoppedNodes::contains)
-                    ? "the replicas of %s were down too, or had lost their nodes.conf"
-                            .formatted(firstDown)
-                    : "no election began, and the event log does not show why";
+                    replicas.stream()
+                            .map(name -> world.directivesOf(Integer.parseInt(name)))
+                            .allMatch(directives ->
+                                    "yes"
+                                            .equalsIgnoreCase(
+                                                    directives.get("cluster-replica-no-failover")));
+            return isForbidden
+                    ? Optional.of(
+                            "the replicas of %s have cluster-replica-no-failover yes"
+                                    .formatted(master.name))
+                    : Optional.empty();
         }
 
-        private Optional<MissedFailover> explainInCluster() {
-            int masterCount = result.scenario().world().masters();
-            if (maxMastersDown > 0 && masterCount - maxMastersDown <= masterCount / 2)
-                return explanation(
-                        "No replica can take over: %s of %s masters are down, and only a majority of them can elect one."
-                                .formatted(maxMastersDown, masterCount),
-                        "spreading the masters so that no single failure affects half of them");
-            if (deniedVote != null)
-                return explanation(
-                        "No replica takes over: %s %s."
-                                .formatted(
-                                        deniedVote.source(),
-                                        result.eventLog().names().replaceIds(deniedVote.text())),
-                        "an operator's CLUSTER FAILOVER TAKEOVER");
-            if (missed.isEmpty()
-                    && firstRestart != null
-                    && servingNanos > firstRestart.restartNanos)
-                return explanation(
-                        "%s is back after %s, before a majority has detected the failure, and serves %s later: a restarted master waits, because it may have been replaced."
-                                .formatted(
-                                        firstRestart.node,
-                                        Durations.formatNanos(firstRestart.downtimeNanos),
-                                        Durations.formatNanos(
-                                                servingNanos - firstRestart.restartNanos)),
-                        "");
-            return Optional.empty();
+        /// Names the obstacle of the attempt that got furthest.
+        private Optional<String> findObstacleOfSentinels() {
+            if (sentinelEvents.contains("-failover-abort-slave-timeout"))
+                return Optional.of("the chosen replica did not confirm its promotion");
+            if (sentinelEvents.contains("-failover-abort-no-good-slave"))
+                return Optional.of("the Sentinels found no replica that they may promote");
+            return hasElection && !sentinelEvents.contains("+elected-leader")
+                    ? Optional.of("no Sentinel got the votes of a majority")
+                    : Optional.empty();
         }
 
-        private static Optional<MissedFailover> explanation(String reason, String remedy) {
-            return Optional.of(new MissedFailover(reason, remedy));
+        private static MissedFailover blockedBy(String obstacle, String remedy) {
+            return new MissedFailover("No replica takes over: %s.".formatted(obstacle), remedy);
         }
-    }
-
-    /// Analyzes a run in which no replica took over. Empty if no master was down.
-    static Optional<MissedFailover> of(RunResult result) {
-        return new Analyzer(result).conclude();
     }
 }

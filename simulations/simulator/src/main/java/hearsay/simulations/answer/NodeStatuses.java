@@ -1,14 +1,14 @@
 package hearsay.simulations.answer;
 
 import hearsay.client.connection.Endpoint;
-import hearsay.sentinel.model.Milestone;
 import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.eventlog.LogLine;
 import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.eventlog.PlatformEvents.Cause;
-import hearsay.simulations.eventlog.SentinelMilestoneEvent;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.replica.DataTransfer;
+import hearsay.simulations.replica.ReplicaTimeline;
+import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.serverlog.ServerEvent;
 import hearsay.simulations.world.WorldPlan;
 import java.util.Collection;
@@ -16,9 +16,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/// The status of each node at one point of a replay of the event log.
+/// The status of each pod and process at one point of a replay of the event log. Its syncs and
+/// loads come from the history of the service.
 final class NodeStatuses {
 
     static final class Status {
@@ -31,16 +33,6 @@ final class NodeStatuses {
 
         boolean isUp = true;
         boolean isReady = true;
-        boolean isMaster;
-
-        /// Whether the process has been running since the setup, or has synced since it started.
-        boolean hasSynced = true;
-
-        /// Whether the process has received a snapshot, or begun to.
-        boolean hasRequestedSnapshot;
-
-        /// One of [PlatformEvents#SERVING], `SYNCING` and `LOADING`.
-        String activity = PlatformEvents.SERVING;
 
         boolean isPaused;
 
@@ -50,15 +42,41 @@ final class NodeStatuses {
         /// The reason why the pod is being replaced, until its successor has started.
         @Nullable Cause deletion;
 
+        /// When the process started; 0 if it has been running since the setup.
         long startNanos;
 
-        private Status(String name, int shard) {
-            this.name = name;
+        private final ReplicaTimeline timeline;
+
+        private Status(ReplicaTimeline timeline, int shard) {
+            this.timeline = timeline;
             this.shard = shard;
+            name = timeline.name();
         }
 
-        boolean isLoading() {
-            return activity.equals(PlatformEvents.LOADING);
+        boolean isLoadingAt(long nanos) {
+            return timeline.loads().stream().anyMatch(load -> covers(load, nanos));
+        }
+
+        boolean isSyncingAt(long nanos) {
+            return timeline.fullSyncs().stream().anyMatch(sync -> covers(sync, nanos));
+        }
+
+        /// Returns whether the process has the data of the setup, or has got its master's since.
+        boolean hasSyncedAt(long nanos) {
+            long sinceNanos = lastFullSyncNanos(nanos).orElse(startNanos);
+            return sinceNanos == 0 || timeline.hasSyncedBetween(sinceNanos, nanos);
+        }
+
+        /// Returns the start of this process's last full sync up to some time.
+        OptionalLong lastFullSyncNanos(long nanos) {
+            return timeline.fullSyncs().stream()
+                    .mapToLong(DataTransfer::startNanos)
+                    .filter(start -> startNanos <= start && start <= nanos)
+                    .max();
+        }
+
+        private static boolean covers(DataTransfer transfer, long nanos) {
+            return transfer.startNanos() <= nanos && nanos <= transfer.endNanos();
         }
     }
 
@@ -66,11 +84,16 @@ final class NodeStatuses {
 
     private final boolean isCluster;
 
-    NodeStatuses(WorldPlan world) {
+    NodeStatuses(RunResult result) {
+        WorldPlan world = result.scenario().world();
         isCluster = world.isCluster();
         for (int port = world.firstPort(); port <= world.lastPort(); port++) {
             String name = Integer.toString(port);
-            nodes.put(name, new Status(name, world.shardIndexOf(port)));
+            nodes.put(
+                    name,
+                    new Status(
+                            result.service().replicas().timelineOf(name),
+                            world.shardIndexOf(port)));
         }
     }
 
@@ -88,27 +111,11 @@ final class NodeStatuses {
         return all().stream().filter(other -> other != node && other.shard == node.shard).toList();
     }
 
-    /// Returns the node that the entry reports as promoted in a failover, or null.
-    @Nullable Status promotedBy(EventLogEntry entry) {
-        if (entry.content() instanceof SentinelMilestoneEvent(Milestone.Promoted promoted))
-            return get(Integer.toString(promoted.replica().port()));
-        boolean isPromotion = entry.is(EventNames.ELECTED) || entry.is(WorldEvent.PROMOTED);
-        return isPromotion ? get(entry.source()) : null;
-    }
-
     static boolean isExit(EventLogEntry entry) {
         return entry.is(WorldEvent.CRASH)
                 || entry.is(WorldEvent.POWER_CUT)
                 || entry.is(WorldEvent.EXITED)
                 || entry.is(WorldEvent.FATAL_ERROR);
-    }
-
-    static boolean isEndOfFullSync(EventLogEntry entry) {
-        return entry.serverEvent() == ServerEvent.FULL_SYNC_LOADED;
-    }
-
-    static boolean isEndOfSync(EventLogEntry entry) {
-        return isEndOfFullSync(entry) || entry.serverEvent() == ServerEvent.PARTIAL_SYNC_ACCEPTED;
     }
 
     /// Returns the host and port of the master that the entry reports a connection to.
@@ -123,11 +130,7 @@ final class NodeStatuses {
     }
 
     void apply(EventLogEntry entry) {
-        var promoted = promotedBy(entry);
-        if (promoted != null) {
-            for (var peer : peersOf(promoted)) peer.isMaster = false;
-            promoted.isMaster = true;
-        }
+
         var node = get(entry.source());
         if (node == null) return;
         if (isCluster)
@@ -138,18 +141,14 @@ final class NodeStatuses {
             node.isUp = false;
             node.isPaused = false;
             node.stall = null;
-            node.activity = PlatformEvents.SERVING;
         }
         switch (entry.type()) {
             case WorldEvent.START -> {
                 node.isUp = true;
-                node.hasSynced = false;
-                node.hasRequestedSnapshot = false;
+
                 node.deletion = null;
                 node.startNanos = entry.nanos();
             }
-            case WorldEvent.BECOMES_MASTER -> node.isMaster = true;
-            case WorldEvent.BECOMES_REPLICA -> node.isMaster = false;
             case WorldEvent.PAUSE, WorldEvent.RESUME -> {
                 node.isPaused = entry.is(WorldEvent.PAUSE);
                 node.stall = causeOf(entry);
@@ -157,13 +156,6 @@ final class NodeStatuses {
             case PlatformEvents.POD_READY -> node.isReady = true;
             case PlatformEvents.POD_UNREADY -> node.isReady = false;
             case PlatformEvents.POD_DELETED -> node.deletion = causeOf(entry);
-            case PlatformEvents.SERVING, PlatformEvents.LOADING -> node.activity = entry.type();
-            case PlatformEvents.SYNCING -> {
-                node.activity = entry.type();
-                node.hasSynced = false;
-                node.hasRequestedSnapshot = true;
-            }
-            case LogLine.TYPE -> node.hasSynced |= isEndOfSync(entry);
             default -> {}
         }
     }

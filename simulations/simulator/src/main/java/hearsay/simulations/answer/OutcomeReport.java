@@ -1,6 +1,8 @@
 package hearsay.simulations.answer;
 
 import hearsay.simulations.check.Invariants;
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Unit;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.metric.FailoverTimeline;
 import hearsay.simulations.scenario.OperationResult;
@@ -14,13 +16,11 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
@@ -35,16 +35,23 @@ import java.util.function.ToDoubleFunction;
 /// ```
 public final class OutcomeReport {
 
+    /// Further remedies are details, so that an answer fits on a screen.
+    private static final int MAX_REMEDIES = 2;
+
     /// All runs. `runs` holds only the conclusive ones.
     private final List<RunSummary> all;
 
     private final List<RunSummary> runs;
 
+    /// The readings of `runs`, which the table of limits shows too.
+    private final List<RunRow> rows;
+
     private final List<String> sentences = new ArrayList<>();
 
-    private OutcomeReport(List<RunSummary> all) {
+    private OutcomeReport(List<RunSummary> all, List<RunRow> allRows) {
         this.all = all;
         runs = all.stream().filter(run -> run.verdict().gaps().isEmpty()).toList();
+        rows = allRows.stream().filter(row -> row.outcome() != Outcome.INCONCLUSIVE).toList();
     }
 
     /// Returns the sentences of the answer to one run.
@@ -53,8 +60,8 @@ public final class OutcomeReport {
     }
 
     /// Describes one or more runs of a scenario with different seeds.
-    static Findings findings(List<RunSummary> runs) {
-        var report = new OutcomeReport(List.copyOf(runs));
+    static Findings findings(List<RunSummary> runs, List<RunRow> rows) {
+        var report = new OutcomeReport(List.copyOf(runs), rows);
         return new Findings(
                 report.collect(report::reportServers),
                 report.collect(report::reportClients),
@@ -74,6 +81,7 @@ public final class OutcomeReport {
         reportGuarantees();
         reportUpgrade();
         reportOperations();
+        reportMissedFailovers();
         reportFailovers();
         memory().peak().ifPresent(peak -> addSentence(peak.describe()));
     }
@@ -81,6 +89,7 @@ public final class OutcomeReport {
     private void reportClients() {
         memory().sentences(all.size() > 1 ? "up to " : "").forEach(this::addSentence);
         reportOutages();
+        reportRequests();
         reportConnections();
         reportLosses();
     }
@@ -94,8 +103,7 @@ public final class OutcomeReport {
                                 "The number of lost writes depends on the load: here "
                                         + run.clientLoad()
                                         + "."));
-        String costs = AdviceCollector.describeCosts(remedies()).strip();
-        if (!costs.isEmpty()) addSentence(costs);
+        addRemedies("What also helps: ", remedies().stream().skip(MAX_REMEDIES).toList());
     }
 
     private void reportAlarms() {
@@ -195,107 +203,101 @@ public final class OutcomeReport {
     }
 
     private void reportOutages() {
-        var longest = new Distribution();
-        var secondLongest = new Distribution();
-        var slots = new TreeSet<Integer>();
-        int permanentCount = 0;
-        int affectedCount = 0;
-        for (RunSummary run : runs) {
-            if (run.outages().isEmpty()) continue;
-            affectedCount++;
-            Outage first = run.outages().getFirst();
-            longest.add(first.nanos(), run.seed());
-            slots.add(first.slot());
-            if (first.isOngoing()) permanentCount++;
-            if (run.outages().size() > 1)
-                secondLongest.add(run.outages().get(1).nanos(), run.seed());
-        }
-        if (affectedCount == 0) {
-            reportUninterrupted();
-            return;
-        }
-        String shard = slots.size() == 1 ? "the shard of slot " + slots.first() : "one shard";
-        // In a single run, an outage that never ends is reported as an alarm instead.
-        if (permanentCount == 0 || runs.size() > 1)
+        List<RunSummary> recovered = withOutage(0, false);
+        if (!recovered.isEmpty()) {
+            List<Outage> outages = recovered.stream().map(run -> run.outages().getFirst()).toList();
+            boolean isOneShard = outages.stream().map(Outage::slot).distinct().count() == 1;
+            boolean hasOneCause = outages.stream().map(Outage::causes).distinct().count() == 1;
             addSentence(
-                    runCountPrefix(affectedCount)
-                            + shard
-                            + " refuses writes for "
-                            + describe(longest)
-                            + (permanentCount == 0 ? "." : ", or permanently."));
-        if (permanentCount > 0 && runs.size() > 1)
+                    "%s%s refuses writes for %s%s."
+                            .formatted(
+                                    runCountPrefix(recovered.size()),
+                                    isOneShard
+                                            ? "the shard of slot " + outages.getFirst().slot()
+                                            : "one shard",
+                                    describe(recovered, run -> run.outages().getFirst().nanos()),
+                                    hasOneCause ? outages.getFirst().describeCause() : ""));
+        }
+        // The first outage that never ends is reported as an alarm.
+        List<RunSummary> othersDown = withOutage(1, true);
+        List<RunSummary> othersRecovered = withOutage(1, false);
+        if (!othersDown.isEmpty())
             addSentence(
-                    "in %s of %s runs no client can write there again."
-                            .formatted(permanentCount, runs.size()));
-        if (!secondLongest.isEmpty())
-            addSentence("Other shards refuse writes for " + describe(secondLongest) + ".");
+                    runCountPrefix(othersDown.size())
+                            + "more than one shard refuses writes until the end.");
+        else if (!othersRecovered.isEmpty())
+            addSentence(
+                    "Other shards refuse writes for %s."
+                            .formatted(
+                                    describe(
+                                            othersRecovered, run -> run.outages().get(1).nanos())));
     }
 
-    private void reportUninterrupted() {
-        List<RunSummary> failingRuns =
-                runs.stream().filter(run -> run.failedOperations().count() > 0).toList();
-        if (!failingRuns.isEmpty()) {
-            reportFailedOperations(failingRuns);
-            return;
-        }
-        var slowest = new Distribution();
-        for (RunSummary run : runs)
-            if (run.slowestWriteNanos() > 0) slowest.add(run.slowestWriteNanos(), run.seed());
-        if (!slowest.isEmpty()
+    /// @param rank 0 for the worst shard of a run
+    private List<RunSummary> withOutage(int rank, boolean isOngoing) {
+        return runs.stream()
+                .filter(run ->
+                        run.outages().size() > rank
+                                && run.outages().get(rank).isOngoing() == isOngoing)
+                .toList();
+    }
+
+    /// Includes the errors of inconclusive runs, which may be why no write was acknowledged.
+    private void reportRequests() {
+        List<RunSummary> failing =
+                all.stream().filter(run -> run.failedOperations().count() > 0).toList();
+        List<RunSummary> writing =
+                runs.stream().filter(run -> run.slowestWriteNanos() > 0).toList();
+        if (!failing.isEmpty()) {
+            RunSummary worst = worst(failing, run -> run.failedOperations().count());
+            String seed = all.size() == 1 ? "" : "At worst, with seed %s, ".formatted(worst.seed());
+            addSentence(seed + worst.failedOperations().describe() + ".");
+        } else if (!writing.isEmpty()
                 && runs.stream().noneMatch(run -> run.verdict().has(Doubt.Kind.UNOBSERVED_FAULT)))
             addSentence(
-                    "Writes are never interrupted: the slowest write takes "
-                            + describe(slowest)
-                            + ".");
-    }
-
-    private void reportFailedOperations(List<RunSummary> failingRuns) {
-        RunSummary worst = worst(failingRuns, run -> run.failedOperations().count());
-        String failures = worst.failedOperations().describe();
-        String noOutage =
-                "No outage lasts %s or longer, but "
-                        .formatted(Durations.formatNanos(Outage.MIN_OUTAGE_NANOS));
-        if (runs.size() == 1) addSentence(noOutage + failures + ".");
-        else
-            addSentence(
-                    "%s%soperations failed: at worst %s, with seed %s."
-                            .formatted(
-                                    noOutage,
-                                    runCountPrefix(failingRuns.size()),
-                                    failures,
-                                    worst.seed()));
+                    "No request fails, and the slowest write takes %s."
+                            .formatted(describe(writing, RunSummary::slowestWriteNanos)));
     }
 
     private void reportFailovers() {
-        var failoverTimes = new Distribution();
-        int count = 0;
-        for (RunSummary run : runs) {
-            if (run.failoverMillis().isEmpty()) continue;
-            count++;
-            failoverTimes.add(run.failoverMillis().getAsDouble() * 1e6, run.seed());
-        }
-        reportMissedFailovers();
-        if (count == 0) return;
-        Optional<FailoverTimeline> timeline =
-                runs.size() == 1 ? runs.getFirst().timeline() : Optional.empty();
-        if (timeline.isEmpty()) {
-            addSentence(
-                    runCountPrefix(count)
-                            + "a replica takes over after "
-                            + describe(failoverTimes)
-                            + ".");
-            return;
-        }
-        boolean isFirst =
-                timeline.get().durationNanos()
-                        <= runs.getFirst().failoverMillis().orElse(0) * 1e6 + 1;
-        String length = Durations.formatNanos(timeline.get().durationNanos());
+        List<RunRow> replaced =
+                rows.stream().filter(row -> row.valueOf(MetricId.FAILOVERS) > 0).toList();
+        if (replaced.isEmpty()) return;
+        List<RunSummary> timed =
+                runs.stream().filter(run -> run.failoverMillis().isPresent()).toList();
+        double most =
+                replaced.stream()
+                        .mapToDouble(row -> row.valueOf(MetricId.FAILOVERS))
+                        .max()
+                        .orElseThrow();
+        String first =
+                timed.isEmpty()
+                        ? ""
+                        : " after "
+                                + describe(timed, run -> run.failoverMillis().orElseThrow() * 1e6);
+        String phases =
+                runs.size() == 1
+                        ? runs.getFirst().timeline().map(OutcomeReport::breakdown).orElse("")
+                        : "";
         addSentence(
-                (isFirst ? "a" : "at worst a")
-                        + " replica takes over after "
-                        + length
-                        + breakdown(timeline.get())
-                        + ".");
+                "%sa replica takes over%s%s."
+                        .formatted(
+                                runCountPrefix(replaced.size()), first, most == 1 ? phases : ""));
+        if (most == 1) return;
+        String longest =
+                RunRow.worst(MetricId.LONGEST_FAILOVER, replaced)
+                        .filter(reading -> reading.isExact() && !reading.isNever())
+                        .map(reading ->
+                                ", and the longest takes "
+                                        + MetricId.LONGEST_FAILOVER.format(reading)
+                                        + phases)
+                        .orElse("");
+        addSentence(
+                "%s %s failovers%s."
+                        .formatted(
+                                runs.size() == 1 ? "The run has" : "A run has up to",
+                                Unit.COUNT.format(most),
+                                longest));
     }
 
     private void reportMissedFailovers() {
@@ -321,9 +323,7 @@ public final class OutcomeReport {
         long retryNanos = timeline.lastVoteRequestNanos() - timeline.firstVoteRequestNanos();
         phases.add(
                 Durations.formatNanos(detectionNanos) + " until a majority detected the failure");
-        phases.add(
-                Durations.formatNanos(delayNanos)
-                        + " of election delay, which lets the best replica go first");
+        phases.add(Durations.formatNanos(delayNanos) + " of election delay");
         if (retryNanos > 0) phases.add(Durations.formatNanos(retryNanos) + " of failed elections");
         phases.add(
                 Durations.formatNanos(timeline.electedNanos() - timeline.lastVoteRequestNanos())
@@ -354,12 +354,8 @@ public final class OutcomeReport {
         ToDoubleFunction<RunSummary> lost = run -> run.lost().orElse(0);
         List<RunSummary> lossyRuns =
                 measuredRuns.stream().filter(run -> lost.applyAsDouble(run) > 0).toList();
-        int unreadKeys = measuredRuns.stream().mapToInt(RunSummary::unreadKeyCount).max().orElse(0);
-
-        boolean mayHideLoss = measuredRuns.stream().anyMatch(RunSummary::mayHideLoss);
-
         if (lossyRuns.isEmpty()) {
-            if (unreadKeys == 0 && !mayHideLoss && memory().evictedOrLost() == 0)
+            if (rows.stream().allMatch(row -> row.reading(MetricId.LOST_WRITES).high() == 0))
                 addSentence("Nothing that was acknowledged was lost.");
             return;
         }
@@ -415,18 +411,34 @@ public final class OutcomeReport {
     }
 
     private void reportAdvice() {
-        if (!remedies().isEmpty())
-            addSentence("What helps: " + String.join(", or ", remedies()) + ".");
+        addRemedies("What helps: ", remedies().stream().limit(MAX_REMEDIES).toList());
     }
 
-    private Set<String> remedies() {
-        var remedies = new LinkedHashSet<String>();
-        for (RunSummary run : runs) remedies.addAll(run.remedies());
-        return remedies;
+    private void addRemedies(String prefix, List<String> remedies) {
+        if (!remedies.isEmpty()) addSentence(prefix + String.join(", or ", remedies) + ".");
+    }
+
+    /// Returns those of one run, because the remedies of different runs may exclude each other. It
+    /// is the run whose alarms or losses the answer describes, or else that with the longest
+    /// outage.
+    private List<String> remedies() {
+        List<RunSummary> advised = runs.stream().filter(run -> !run.remedies().isEmpty()).toList();
+        var byHarm =
+                Comparator.comparingDouble((RunSummary run) -> run.lost().orElse(0))
+                        .thenComparingLong(run ->
+                                run.outages().isEmpty() ? 0 : run.outages().getFirst().nanos());
+        return advised.stream()
+                .filter(run -> !run.alarms().isEmpty())
+                .findFirst()
+                .or(() -> advised.stream().max(byHarm))
+                .map(RunSummary::remedies)
+                .orElse(List.of());
     }
 
     /// Formats nanoseconds as `8.7 s (median; 9.6 s at worst, with seed 3)`.
-    private static String describe(Distribution nanos) {
+    private static String describe(List<RunSummary> runs, ToDoubleFunction<RunSummary> nanosOf) {
+        var nanos = new Distribution();
+        for (RunSummary run : runs) nanos.add(nanosOf.applyAsDouble(run), run.seed());
         Sample sample = nanos.sample();
         String median = Durations.formatNanos(sample.median());
         if (sample.size() == 1) return median;

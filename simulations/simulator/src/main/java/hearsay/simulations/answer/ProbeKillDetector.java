@@ -62,18 +62,20 @@ final class ProbeKillDetector implements MechanismDetector {
                         : Probe.Kind.LIVENESS;
         var stall = entry.text().contains("-BUSY") ? Cause.SCRIPT : node.stall;
         kills.computeIfAbsent(
-                        new Reason(probe, situationOf(node, stall), stall), key -> new TreeMap<>())
+                        new Reason(probe, situationOf(node, stall, entry.nanos()), stall),
+                        key -> new TreeMap<>())
                 .merge(node.name, 1, Integer::sum);
     }
 
-    private static Situation situationOf(NodeStatuses.Status node, @Nullable Cause stall) {
+    private static Situation situationOf(
+            NodeStatuses.Status node, @Nullable Cause stall, long nanos) {
         if (stall != null) return stall == Cause.FREE ? Situation.FREEING : Situation.STALLED;
         if (node.isPaused) return Situation.PAUSED;
-        if (node.isLoading())
-            return node.hasRequestedSnapshot
+        if (node.isLoadingAt(nanos))
+            return node.isSyncingAt(nanos)
                     ? Situation.LOADING_FROM_MASTER
                     : Situation.LOADING_FROM_DISK;
-        return node.activity.equals(PlatformEvents.SYNCING) ? Situation.SYNCING : Situation.OTHER;
+        return node.isSyncingAt(nanos) ? Situation.SYNCING : Situation.OTHER;
     }
 
     @Override
@@ -142,9 +144,7 @@ final class ProbeKillDetector implements MechanismDetector {
                         || reason.situation == Situation.LOADING_FROM_MASTER;
         if (!isLoading || platform.data().isEmpty()) return "";
         var data = platform.data().get();
-        var probe =
-                Objects.requireNonNull(
-                        platform.kubernetes().orElseThrow().probes().get(reason.probe));
+        var probe = probeOf(reason);
         var allowed = probe.period().multipliedBy(probe.failures() - 1);
         if (reason.situation == Situation.LOADING_FROM_DISK)
             allowed = allowed.plus(probe.initialDelay());
@@ -156,7 +156,7 @@ final class ProbeKillDetector implements MechanismDetector {
                         Durations.format(allowed));
     }
 
-    private static String remedy(Reason reason) {
+    private String remedy(Reason reason) {
         String probe = "a " + reason.probe.keyword() + " probe that ";
         return switch (reason.situation) {
             case LOADING_FROM_DISK -> "a startup probe that outlasts the load";
@@ -165,7 +165,16 @@ final class ProbeKillDetector implements MechanismDetector {
             case STALLED -> probe + "outlasts the longest " + reason.stall;
             case FREEING -> "replica-lazy-flush yes";
             case PAUSED -> probe + "outlasts the longest pause";
-            case OTHER -> probe + "tests only whether the process answers";
+            case OTHER ->
+                    switch (probeOf(reason).check()) {
+                        case CLUSTER_OK, SYNCED -> probe + "tests only whether the process answers";
+                        case TCP, RESPONDS, PING, PING_OR_LOADING -> "";
+                    };
         };
+    }
+
+    private Probe probeOf(Reason reason) {
+        return Objects.requireNonNull(
+                platform.kubernetes().orElseThrow().probes().get(reason.probe));
     }
 }

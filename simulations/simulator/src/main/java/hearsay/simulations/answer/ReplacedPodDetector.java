@@ -6,6 +6,7 @@ import hearsay.simulations.eventlog.LogLine;
 import hearsay.simulations.eventlog.MemberEvent;
 import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.serverlog.ServerEvent;
 import hearsay.simulations.world.SentinelPlan;
 import hearsay.simulations.world.WorldPlan;
 import java.util.EnumMap;
@@ -62,7 +63,7 @@ final class ReplacedPodDetector implements MechanismDetector {
         NodeStatuses.connectedMaster(entry)
                 .map(to -> ownerByAddress.getOrDefault(to.host(), Integer.toString(to.port())))
                 .ifPresent(master -> masterOf.put(node.name, master));
-        if (NodeStatuses.isEndOfFullSync(entry)) onFullSync(node);
+        if (entry.serverEvent() == ServerEvent.FULL_SYNC_LOADED) onFullSync(node);
     }
 
     private void onCreated(NodeStatuses.Status node, EventLogEntry entry) {
@@ -132,7 +133,8 @@ final class ReplacedPodDetector implements MechanismDetector {
     private void addStrangers() {
         var strangers =
                 nodes.all().stream()
-                        .filter(node -> emptied.contains(node.name) && !node.hasSynced)
+                        .filter(node ->
+                                emptied.contains(node.name) && !node.hasSyncedAt(result.nanos()))
                         .map(node -> node.name)
                         .toList();
         if (strangers.isEmpty()) return;
@@ -144,11 +146,12 @@ final class ReplacedPodDetector implements MechanismDetector {
     }
 
     private boolean isLost(NodeStatuses.Status node) {
-        if (!node.isUp || node.isLoading() || result.nanos() - node.startNanos < MIN_UPTIME_NANOS)
-            return false;
+        if (!node.isUp
+                || node.isLoadingAt(result.nanos())
+                || result.nanos() - node.startNanos < MIN_UPTIME_NANOS) return false;
         if (world.isCluster()) return world.nodeCount() > 1;
-        return !node.hasSynced
-                && !node.hasRequestedSnapshot
+        return !node.hasSyncedAt(result.nanos())
+                && node.lastFullSyncNanos(result.nanos()).isEmpty()
                 && !world.platform().kubernetes().orElseThrow().announcesHostnames();
     }
 

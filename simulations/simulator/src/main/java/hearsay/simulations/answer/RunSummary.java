@@ -21,9 +21,9 @@ import java.util.stream.Stream;
 /// @param guarantees the result of each guarantee of the simulated application code, in declaration
 ///   order
 /// @param upgrade the outcome of the upgrade, if the scenario has one
-/// @param outages shard outages, longest first
+/// @param outages shard outages, worst first
 /// @param slowestWriteNanos latency of the slowest write
-/// @param failedOperations the operations that were refused or got no reply
+/// @param failedOperations the failed requests, by their error
 /// @param connectionFindings sentences about client faults and managed failovers
 /// @param failoverMillis time until the first failed master was replaced, if it was
 /// @param timeline breakdown of the longest failover, if the event log provides one
@@ -103,10 +103,6 @@ public record RunSummary(
         return alarms.stream().findFirst();
     }
 
-    boolean mayHideLoss() {
-        return evidence.isEmpty() || verdict.doubts().contains(RunDoubts.UNANSWERED_ATTEMPTS);
-    }
-
     public Readings readings(List<Metric> metrics) {
         return new Readings(metrics, evidence, verdict::breaches);
     }
@@ -115,34 +111,23 @@ public record RunSummary(
         List<Outage> outages = Outage.of(result.service());
         OptionalDouble takeover = MetricId.FAILOVER.find(result.metrics());
         OptionalDouble lost = MetricId.LOST_WRITES.find(result.metrics());
-        // A backlog explains an outage in which no failover was due.
-        boolean hadBacklog =
-                result.load().filter(load -> load.summary().backlog().millis() > 0).isPresent();
-        boolean failoverMissed =
-                ((takeover.isEmpty() && !hadBacklog)
-                                || result.shards().findMissedFailover().isPresent())
-                        && (!outages.isEmpty()
-                                || result.scenario().workloads().isEmpty()
-                                        && result.scenario().programs().isEmpty());
-        var missedFailover =
-                failoverMissed ? MissedFailover.of(result) : Optional.<MissedFailover>empty();
-        var staleMaster =
-                lost.orElse(0) > 0 ? StaleMaster.of(result) : Optional.<StaleMaster>empty();
+        var missedFailover = MissedFailover.of(result, outages);
+        var staleMaster = StaleMaster.of(result);
         Optional<FailoverTimeline> timeline =
                 FailoverTimeline.findLongest(result.eventLog(), result.shards());
         List<EmptyRestartDetector.EmptyRestart> emptyRestarts = EmptyRestartDetector.of(result);
-        var advice = new AdviceCollector(result);
+        List<Mechanism> mechanisms = Mechanisms.of(result);
+        var advice = new AdviceCollector(result, mechanisms);
         result.load()
                 .ifPresent(
                         load -> advice.onRecovery(load.summary(), result.scenario().workloads()));
         missedFailover.ifPresent(advice::onMissedFailover);
         if (!emptyRestarts.isEmpty()) advice.onEmptyRestart();
-        timeline.ifPresent(failover -> advice.onFailover(failover, outages));
         staleMaster.ifPresent(advice::onStaleMaster);
+        advice.onFailovers();
+        advice.onOutages(outages);
         var connections = new ConnectionFindings(result);
         advice.onConnectionRemedies(connections.remedies(outages));
-        List<Mechanism> mechanisms = Mechanisms.of(result);
-        advice.onMechanisms(mechanisms);
 
         List<GuaranteeResult> guarantees = GuaranteeResult.of(result);
         List<String> alarms = AlarmDetector.of(result, outages, mechanisms);
@@ -157,8 +142,8 @@ public record RunSummary(
                 UpgradeOutcome.of(result),
                 outages,
                 Outage.slowestWriteNanos(result.service()),
-                FailedOperations.of(result.metrics()),
-                connections.sentences(!outages.isEmpty()),
+                FailedOperations.of(result.service()),
+                connections.sentences(),
                 takeover,
                 timeline,
                 MetricId.ACKNOWLEDGED_WRITES.find(result.metrics()),

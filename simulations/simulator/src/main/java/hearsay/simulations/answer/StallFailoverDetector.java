@@ -83,7 +83,7 @@ final class StallFailoverDetector implements MechanismDetector {
         var data = world.platform().data().orElse(DataPlan.EMPTY);
         if (!forks.isEmpty() && data.size() > 0) {
             sentence +=
-                    " That happened %s more, because a replaced master needs a full sync, and its successor stalls for %s to fork %s."
+                    " That happened %s more, because a master stalls for %s to fork %s."
                             .formatted(
                                     Mechanism.times(forks.size()),
                                     Durations.format(data.forkTime()),

@@ -21,10 +21,6 @@ final class SyncLoopDetector implements MechanismDetector {
     /// One full sync is normal after a start, and another one after a fault.
     private static final int THRESHOLD = 3;
 
-    private static final String OVERFLOW =
-            "its output buffer overflowed. Raise client-output-buffer-limit replica";
-    private static final String TIMEOUT = "it timed out. Raise repl-timeout";
-
     private final WorldPlan world;
     private final ReplicaHistory replicas;
 
@@ -68,29 +64,26 @@ final class SyncLoopDetector implements MechanismDetector {
     private Mechanism describe(ReplicaTimeline replica) {
         List<Setback> drops = dropsOf(replica);
         boolean isOverflow = drops.getLast() == Setback.BUFFER_OVERFLOW;
-        String need =
-                world.platform()
-                        .data()
-                        .filter(data -> data.writes() > 0 && isOverflow)
-                        .map(this::describeNeed)
-                        .orElse("");
+
         return new Mechanism(
                 Mechanism.Kind.SYNC_LOOP,
-                "Replica %s %s: its master dropped it %s times, because %s%s."
+                "Replica %s %s: its master dropped it %s times, %sbecause %s."
                         .formatted(
                                 replica.name(),
                                 hasRecovered(replica)
                                         ? "was in a full-sync loop until a sync succeeded"
                                         : "is in a full-sync loop",
                                 drops.size(),
-                                isOverflow ? OVERFLOW : TIMEOUT,
-                                need),
-                "");
+                                drops.stream().distinct().count() > 1 ? "most recently " : "",
+                                isOverflow ? "its output buffer overflowed" : "it timed out"),
+                isOverflow ? describeBufferNeed() : "a higher repl-timeout");
     }
 
-    private String describeNeed(DataPlan data) {
+    private String describeBufferNeed() {
+        var data = world.platform().data().orElse(DataPlan.EMPTY);
+        if (data.writes() == 0) return "a higher client-output-buffer-limit replica";
         var time = FullSyncTime.of(world);
-        return " above %s, the writes during a sync of up to %s. Raise its soft limit too, or set that to 0"
+        return "a hard and soft client-output-buffer-limit replica above %s, the writes during a sync of up to %s"
                 .formatted(
                         ByteSizes.format(data.writes() * (time.toMillis() / 1e3)),
                         Durations.format(time));

@@ -175,13 +175,13 @@ public final class CauseFinder {
 
     private static String describe(EventLogEntry entry) {
         String node = entry.source();
-        if (startsAsMaster(entry)) return node + " had restarted without its data";
+        if (startsAsMaster(entry)) return node + " had restarted";
         return switch (entry.type()) {
             case EventNames.FOLLOWS -> node + " had been replaced, and did not know it yet";
-            case WorldEvent.START, EventNames.STATE_OK -> node + " had restarted without its data";
+            case WorldEvent.START, EventNames.STATE_OK -> node + " had restarted";
             case WorldEvent.FAULT ->
                     entry.text().replace("the clock is", "the clock of " + node + " had been");
-            default -> node + " had taken over without its master's latest writes";
+            default -> node + " had taken over";
         };
     }
 }

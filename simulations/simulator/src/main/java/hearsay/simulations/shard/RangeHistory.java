@@ -53,6 +53,11 @@ public final class RangeHistory {
         return range.owner();
     }
 
+    /// Returns the times in which its master could not serve, in the order of their starts.
+    public List<Vacancy> vacancies() {
+        return Collections.unmodifiableList(vacancies);
+    }
+
     public Downtime downtime() {
         return downtime;
     }

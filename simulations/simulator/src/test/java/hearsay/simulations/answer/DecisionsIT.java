@@ -19,6 +19,7 @@ import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.simulations.serverlog.ServerEvent;
 import hearsay.simulations.story.BadStory;
 import hearsay.tiers.ComputeOnly;
 import java.util.List;
@@ -121,7 +122,9 @@ class DecisionsIT {
                 away.add(entry.source());
                 stopCount++;
             }
-            if (NodeStatuses.isEndOfSync(entry)) away.remove(entry.source());
+            if (entry.serverEvent() == ServerEvent.FULL_SYNC_LOADED
+                    || entry.serverEvent() == ServerEvent.PARTIAL_SYNC_ACCEPTED)
+                away.remove(entry.source());
         }
         assertThat(stopCount).isEqualTo(6);
         assertThat(run.operations()).singleElement().matches(OperationResult::isCompleted);

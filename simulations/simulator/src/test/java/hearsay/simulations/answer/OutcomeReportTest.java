@@ -36,9 +36,14 @@ class OutcomeReportTest {
                 Optional.empty(),
                 outageSeconds == 0
                         ? List.of()
-                        : List.of(new Outage(0, (long) (outageSeconds * SECOND_NANOS), false)),
-                3_000_000,
-                new FailedOperations(0, 0, 40_000),
+                        : List.of(
+                                new Outage(
+                                        0,
+                                        (long) (outageSeconds * SECOND_NANOS),
+                                        false,
+                                        List.of())),
+                outageSeconds == 0 ? 3_000_000 : 0,
+                new FailedOperations(40_000, new TreeMap<>()),
                 List.of(),
                 outageSeconds == 0
                         ? OptionalDouble.empty()
@@ -85,7 +90,7 @@ class OutcomeReportTest {
     void run_without_outage_reports_slowest_write() {
         assertThat(describe(List.of(run(7, 0, 0))))
                 .containsExactly(
-                        "Writes are never interrupted: the slowest write takes 3 ms.",
+                        "No request fails, and the slowest write takes 3 ms.",
                         "Nothing that was acknowledged was lost.");
     }
 
@@ -106,12 +111,9 @@ class OutcomeReportTest {
         var first = RunSummary.of(ScenarioRun.of(scenario, 1));
 
         assertThat(describe(List.of(first)).getFirst())
-                .matches(
-                        "No outage lasts 500 ms or longer, but \\d+ of \\d+ operations got no reply.");
+                .matches("(\\d+) of \\d+ requests failed: \\1 got no reply.");
         assertThat(describe(List.of(first, run(7, 0, 0))).getFirst())
-                .startsWith(
-                        "No outage lasts 500 ms or longer, but in 1 of 2 runs operations failed: at worst ")
-                .endsWith(" got no reply, with seed 1.");
+                .startsWith("At worst, with seed 1, ");
     }
 
     @Test
@@ -130,17 +132,16 @@ class OutcomeReportTest {
         FailoverTimeline timeline = runSummary.timeline().orElseThrow();
         assertThat((timeline.electedNanos() - timeline.failedNanos()) / 1e6)
                 .isEqualTo(runSummary.failoverMillis().orElseThrow());
-        assertThat(OutcomeReport.of(result).get(2))
+        assertThat(OutcomeReport.of(result).get(1))
                 .matches(
                         "A replica takes over after [0-9.]+ s: [0-9.]+ s until a majority detected the failure,"
-                                + " [0-9.]+ m?s of election delay, which lets the best replica go first, [0-9.]+ ms of voting\\.");
+                                + " [0-9.]+ m?s of election delay, [0-9.]+ ms of voting\\.");
     }
 
     @Test
     void reports_empty_restart_with_advice() throws Exception {
         assertThat(summarizeWithFault("{ at = 3s, crash = 7000, for = 200ms }"))
-                .anyMatch(sentence ->
-                        sentence.startsWith("7000 is back after 200 ms, before a majority"))
+                .anyMatch(sentence -> sentence.contains("7000 is back before a majority"))
                 .contains(
                         "7000 restarted empty before a replica had taken over, and its replicas copied the empty data set.",
                         "What helps: nodes that write to disk (appendonly yes), or a master that stays down until a"
@@ -169,7 +170,7 @@ class OutcomeReportTest {
                         summarizeWithFault(
                                 "{ at = 3s, isolate = 7000, clients = both-sides, for = 5s }"))
                 .anyMatch(sentence ->
-                        sentence.matches("7000 acknowledged .*them while it was cut off, .*"));
+                        sentence.matches("7000 acknowledged .*them after it had been cut off."));
     }
 
     private static List<String> summarizeWithFault(String fault) throws Exception {
@@ -244,6 +245,20 @@ class OutcomeReportTest {
     }
 
     private static List<String> describe(List<RunSummary> runs) {
-        return OutcomeReport.findings(runs).main();
+        return OutcomeReport.findings(runs, runs.stream().map(OutcomeReportTest::rowOf).toList())
+                .main();
+    }
+
+    private static RunRow rowOf(RunSummary run) {
+        var metrics =
+                List.of(
+                        MetricId.FAILOVERS.of(run.failoverMillis().stream().count()),
+                        MetricId.LOST_WRITES.of(run.lost().orElse(0)));
+        return new RunRow(
+                run.seed(),
+                run.verdict().outcome(),
+                run.readings(metrics),
+                Optional.empty(),
+                Optional.empty());
     }
 }

@@ -16,24 +16,23 @@ class UpgradeOutcomeTest {
     @Test
     void upgrade_from_redis_7_2_to_valkey_9_0_completes() {
         assertThat(summarize(Map.of()))
-                .startsWith("All 6 nodes run valkey-9.0 now.")
+                .containsSequence("All 6 nodes run valkey-9.0 now.")
                 .contains("Nothing that was acknowledged was lost.");
     }
 
     @Test
     void upgrade_from_redis_7_4_aborts_when_node_cannot_load_rdb() {
         assertThat(summarize(Map.of("from", "redis-7.4")))
-                .startsWith(
+                .containsSequence(
                         "The upgrade to valkey-9.0 stops after 0 of 6 nodes, and 7003 goes back to redis-7.4: 7003 logs"
                                 + " \"Can't handle RDB format version 12\".",
-                        "Writes are never interrupted: the slowest write takes 5.1 ms.",
-                        "Nothing that was acknowledged was lost.");
+                        "No request fails, and the slowest write takes 5.1 ms.");
     }
 
     @Test
     void upgrade_from_redis_7_4_aborts_when_replica_cannot_sync() {
         assertThat(summarize(Map.of("from", "redis-7.4", "appendonly", "no")))
-                .startsWith(
+                .containsSequence(
                         "The upgrade to valkey-9.0 stops after 0 of 6 nodes, and 7003 goes back to redis-7.4: 7003 logs"
                                 + " \"Can't handle RDB format version 12\".");
     }

@@ -61,8 +61,7 @@ class CauseFinderTest {
                                         "starts as a master")));
 
         assertThat(causeFinder.findCause(TWO_HOLDERS, EnumSet.of(Disturbance.FAILOVER))).isEmpty();
-        assertThat(causeFinder.findCause(TWO_HOLDERS))
-                .contains("7002 had restarted without its data");
+        assertThat(causeFinder.findCause(TWO_HOLDERS)).contains("7002 had restarted");
     }
 
     private static Entry lockHold(int worker, long from, long until) {

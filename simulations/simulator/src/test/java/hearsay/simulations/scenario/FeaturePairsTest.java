@@ -106,8 +106,7 @@ class FeaturePairsTest {
                             && violation.text().contains(" and again to ");
             // Replication is asynchronous, and fencing cannot protect a write that a failover
             // loses.
-            case "kept-promises" ->
-                    violation.text().contains("had taken over without its master's latest writes");
+            case "kept-promises" -> violation.text().contains("had taken over");
             default -> false;
         };
     }

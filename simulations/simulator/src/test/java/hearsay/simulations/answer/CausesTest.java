@@ -1,0 +1,71 @@
+package hearsay.simulations.answer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.scenario.ScenarioRun;
+import java.util.TreeMap;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The causes that an answer states")
+class CausesTest {
+
+    @Test
+    void refusal_is_named_by_its_error() {
+        assertThat(
+                        answer(
+                                "masters = 1, redis-conf.min-replicas-to-write = 1",
+                                "{ at = 1s, crash = 7001, for = 1s }"))
+                .contains("because its master answers NOREPLICAS", "got NOREPLICAS");
+    }
+
+    @Test
+    void injected_oom_error_is_not_blamed_on_maxmemory() {
+        assertThat(
+                        answer(
+                                "masters = 1",
+                                "{ at = 1s, error-reply = 7000, error = OOM command not allowed, for = 1s }"))
+                .contains("got OOM")
+                .doesNotContain("maxmemory");
+    }
+
+    @Test
+    void longer_timeout_is_no_remedy_for_a_pause_without_an_end() {
+        assertThat(answer("", "{ at = 1s, pause = 7000 }"))
+                .contains("timeout below")
+                .doesNotContain("longer than the pause");
+    }
+
+    @Test
+    void election_in_another_shard_explains_no_missed_failover() {
+        assertThat(answer("masters = 5", "{ at = 1s, crash = \"7000, 7005, 7001\" }"))
+                .contains("the replicas of 7000 were down too.");
+    }
+
+    @Test
+    void outage_without_an_end_is_told_although_an_earlier_one_was_longer() {
+        assertThat(
+                        answer(
+                                "masters = 1, replicas = 0",
+                                "{ at = 1s, pause = 7000, for = 3s }, { at = 6s, crash = 7000 }"))
+                .contains("does not recover: it still refuses writes after 2.0 s");
+    }
+
+    @Test
+    void later_failovers_are_counted() {
+        assertThat(answer("", "{ at = 1s, failover = 7003 }, { at = 3s, crash = 7001 }"))
+                .contains("The run has 2 failovers, and the longest takes ");
+    }
+
+    private static String answer(String world, String faults) {
+        String text =
+                """
+                about = test, lasts = 8s, settles = 3s, world { node-timeout = 1s, %s }, faults = [%s]
+                workloads = [{ kind = sets, reads = 0, rate = 20, retry.attempts = 1 }]
+                """
+                        .formatted(world, faults);
+        var run = ScenarioRun.of(ScenarioFile.read(text, "test.conf", new TreeMap<>()), 1);
+        return String.join("\n", OutcomeReport.of(run));
+    }
+}
