@@ -7,8 +7,9 @@ import hearsay.simulations.realtime.PortRangeAllocator;
 import hearsay.simulations.realtime.RealRunOutcome;
 import hearsay.simulations.realtime.ScenarioLauncher;
 import hearsay.simulations.realtime.WorldKind;
+import hearsay.simulations.report.AnswerText;
+import hearsay.simulations.report.MetricTable;
 import hearsay.simulations.run.ExperimentPage;
-import hearsay.simulations.run.RealRunReport;
 import hearsay.simulations.run.ScenarioExperiment;
 import hearsay.simulations.run.WorldComparison;
 import hearsay.simulations.run.WorldMetrics;
@@ -88,10 +89,11 @@ abstract class MasterCrashCommand implements Callable<Integer> {
                                 completedRuns.add(outcome);
                                 options.writeJson(toJson(outcomes));
                             });
-            RealRunReport.print(
-                    VariantResults.of(ScenarioExperiment.results(completedRuns)),
-                    /* showsEvidence= */ false,
-                    out);
+            var results = VariantResults.of(ScenarioExperiment.results(completedRuns));
+            out.println();
+            AnswerText.of(results, /* showsAll= */ false)
+                    .table(new MetricTable(results.runs()).toTable())
+                    .print(out);
             page.add(world, ScenarioExperiment.results(completedRuns));
             metrics.add(WorldMetrics.of(world, ScenarioExperiment.results(completedRuns)));
             out.println();

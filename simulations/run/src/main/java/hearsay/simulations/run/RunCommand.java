@@ -170,7 +170,8 @@ public class RunCommand implements Callable<Integer> {
 
     @Option(
             names = "--all",
-            description = "Shows each invariant with its evidence, and each fault with its result.")
+            description =
+                    "Adds the assumptions, all metrics, each invariant with its evidence, and each fault with its result.")
     private boolean showAll;
 
     @Option(
@@ -301,7 +302,7 @@ public class RunCommand implements Callable<Integer> {
 
     private int runSweep(Scenario loaded, WorldKind world)
             throws IOException, InterruptedException {
-        CommandOptions.refuse(spec, "--sweep", "--all");
+
         Sweep grid = sweep.toSweep(settings);
         PortRangeAllocator ports = newPortAllocator(loaded);
         List<Variant> variants =
@@ -315,6 +316,7 @@ public class RunCommand implements Callable<Integer> {
         return new SweepRun(
                         variants,
                         (variant, seed) -> commandOf(world, grid.settingsOf(variant), seed),
+                        showAll,
                         spec)
                 .run(TerminalRunner.local(journal, spec.commandLine().getErr()), directory, report);
     }

@@ -57,7 +57,7 @@ public record Answer(Headline headline, List<Row> table, Findings findings, Verd
     public List<String> warnings() {
         var gaps =
                 verdict.doubts(Doubt.Level.INCONCLUSIVE).stream()
-                        .skip(verdict.outcome() == Outcome.INCONCLUSIVE ? 1 : 0);
+                        .filter(gap -> !headline.reason().contains(gap.text()));
         var doubts = Stream.concat(gaps, verdict.doubts(Doubt.Level.WARNING).stream());
         return Stream.concat(doubts.map(Doubt::describe), verdict.acceptAdvice().stream()).toList();
     }

@@ -37,6 +37,10 @@ public record Harm(Kind kind, String clause, double size) {
             return label;
         }
 
+        public boolean isSerious() {
+            return this != OTHER;
+        }
+
         private Harm of(String clause) {
             return new Harm(this, clause, 0);
         }
@@ -106,10 +110,6 @@ public record Harm(Kind kind, String clause, double size) {
         // Beside serious harm, such a mechanism is only its cause.
         if (worst.size() > 1) worst.remove(Kind.OTHER);
         return List.copyOf(worst.values());
-    }
-
-    public boolean isSerious() {
-        return kind != Kind.OTHER;
     }
 
     public long countIn(List<RunSummary> runs) {

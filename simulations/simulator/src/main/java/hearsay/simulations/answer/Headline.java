@@ -21,7 +21,7 @@ public record Headline(Tone tone, String label, String reason) {
         String harm = Harm.describe(runs);
         if (verdict.outcome() != Outcome.PASSED) {
             Headline failure = ofFailedRuns(verdict, rows);
-            return harms.stream().anyMatch(Harm::isSerious)
+            return harms.stream().anyMatch(each -> each.kind().isSerious())
                     ? failure.plus("Serious harm: " + harm + ".")
                     : failure;
         }
@@ -42,7 +42,7 @@ public record Headline(Tone tone, String label, String reason) {
             boolean hasCriteria, List<Harm> harms, Verdict verdict, String reason) {
         if (!harms.isEmpty()) {
             if (hasCriteria) return new Headline(Tone.CAUTION, "PASSED WITH HARM", reason);
-            return harms.getFirst().isSerious()
+            return harms.getFirst().kind().isSerious()
                     ? new Headline(Tone.BAD, "SERIOUS HARM", reason)
                     : new Headline(Tone.CAUTION, "WENT WRONG", reason);
         }

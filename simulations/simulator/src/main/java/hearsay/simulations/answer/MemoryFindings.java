@@ -24,7 +24,7 @@ public record MemoryFindings(long evictedKeys, long evictedOrLost, Optional<Peak
     /// The highest memory use of the node that came closest to its limit.
     public record Peak(String node, MemoryUse use, long limit) {
 
-        private double share() {
+        public double share() {
             return (double) use.total() / limit;
         }
 

@@ -371,16 +371,7 @@ public record Verdict(
                 .toList();
     }
 
-    /// Returns the closing line of a report, without its period: `9 invariants held; 14 were not
-    /// exercised`.
-    public String conclusion() {
-        if (outcome() == Outcome.INCONCLUSIVE)
-            return "Inconclusive: what the scenario set out to try did not happen";
-        if (outcome() == Outcome.PASSED && hasAllowedFailure)
-            return "The failure above is real, but it violates no invariant, because these faults are known to cause it";
-        return counts();
-    }
-
+    /// Returns `9 invariants held; 14 were not exercised`.
     public String counts() {
         return held.size()
                 + (held.size() == 1 ? " invariant held" : " invariants held")
@@ -410,7 +401,7 @@ public record Verdict(
 
     /// Returns a table of the invariants with their evidence, and one of the faults with their
     /// results.
-    public String details() {
+    public List<Table> details() {
         var invariants = new Table("invariant", "", "examined");
         violated().forEach(name -> invariants.addRow(name, "VIOLATED", ""));
         undecided().forEach(name -> invariants.addRow(name, "unknown", ""));
@@ -425,7 +416,7 @@ public record Verdict(
                     Integer.toString(fault.injections()),
                     Long.toString(fault.hits()),
                     fault.whyNoEffect());
-        return invariants + (faults.isEmpty() ? "" : "\n" + effects);
+        return faults.isEmpty() ? List.of(invariants) : List.of(invariants, effects);
     }
 
     public JsonObject toJson() {

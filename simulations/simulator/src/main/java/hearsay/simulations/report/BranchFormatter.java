@@ -1,8 +1,8 @@
 package hearsay.simulations.report;
 
-import hearsay.simulations.answer.OutcomeReport;
+import hearsay.simulations.answer.Answer;
+import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.branch.Branch;
-import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.text.Durations;
 import java.util.List;
 
@@ -11,31 +11,25 @@ public final class BranchFormatter {
 
     private BranchFormatter() {}
 
-    /// @param showAll true to include all metrics, even if a violation follows
-    public static String of(Branch branch, List<String> faults, boolean showAll) {
+    /// Returns the answer of the changed run, and how the original one differs.
+    public static AnswerText of(Branch branch, List<String> faults, boolean showAll) {
         String at = Durations.formatExactSeconds(branch.at());
-        String table =
-                showAll || ResultFormatter.hasNoFailure(branch.changed())
-                        ? ResultFormatter.comparisonTable(
-                                        "original",
-                                        branch.original(),
-                                        "what if",
-                                        branch.changed(),
-                                        showAll)
-                                + "\n"
-                        : "";
-        return formatSummary("Original run", branch.original())
-                + formatSummary(
-                        "With " + String.join(" and ", faults) + " at " + at, branch.changed())
-                + table
-                + "Both runs are identical until %s: hash %s\n"
-                        .formatted(at, branch.hashBeforeText());
-    }
-
-    private static String formatSummary(String heading, RunResult result) {
-        var text = new StringBuilder(heading).append(":\n");
-        for (String sentence : OutcomeReport.of(result))
-            text.append("  ").append(sentence).append('\n');
-        return text.append('\n').toString();
+        Answer original = Answer.of(branch.original());
+        var text = new AnswerText(Answer.of(branch.changed()), showAll);
+        if (showAll || Verdict.of(branch.changed()).failures().isEmpty())
+            text.table(
+                    RunMetricTable.compare(
+                            "original", branch.original(), "what if", branch.changed(), showAll));
+        return text.remedy(
+                        List.of(
+                                "Original run, without %s at %s:"
+                                        .formatted(String.join(" and ", faults), at),
+                                (showAll
+                                                ? String.join("\n", original.sentences())
+                                                : original.headline().text())
+                                        .indent(2)))
+                .footer(
+                        "Both runs are identical until %s: hash %s"
+                                .formatted(at, branch.hashBeforeText()));
     }
 }

@@ -1,17 +1,16 @@
 package hearsay.simulations.report;
 
+import hearsay.simulations.answer.Harm;
 import hearsay.simulations.answer.ImpliedLimit;
 import hearsay.simulations.answer.LimitResult;
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.RunRow;
+import hearsay.simulations.answer.RunSummary;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.MetricId;
-import hearsay.simulations.check.Reading;
-import hearsay.simulations.check.Unit;
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.console.Table;
-import hearsay.simulations.limit.Aggregate;
+import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.limit.Limit;
 import hearsay.simulations.limit.Share;
 import hearsay.simulations.metric.MemoryMetrics;
@@ -27,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
@@ -43,7 +43,12 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
     }
 
     /// @param cells the result, and then each limit in its worst case
-    record Row(String label, List<Cell> cells, VariantResults worstCase, long worstSeed) {
+    record Row(
+            String label,
+            Candidate candidate,
+            List<Cell> cells,
+            VariantResults worstCase,
+            long worstSeed) {
 
         String describeWorstRun() {
             String each = worstCase.variant().eachCase();
@@ -53,49 +58,96 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
         }
     }
 
+    /// Returns the sentences that name the settings to choose, and all serious harm.
     String headline() {
         Verdict verdict = results.verdict();
-        if (verdict.limits().isEmpty()) {
-            if (!verdict.violated().isEmpty())
-                return "Violated: " + String.join(", ", verdict.violated()) + ".";
-            return verdict.outcome() == Outcome.PASSED
-                    ? "No limit is set, so no setting is recommended. Add one, such as \"worst outage < 10s\"."
-                    : verdict.conclusion() + ".";
-        }
-        List<String> met = results.approved().stream().map(Candidate::label).toList();
-        if (results.first().variant().choice().isEmpty())
-            return met.isEmpty()
-                    ? (verdict.outcome() == Outcome.VIOLATED
-                            ? "Some case fails."
-                            : "The limits are not shown to be met in every case.")
-                    : "All limits are met in every case.";
-        if (met.isEmpty()) return "No setting is shown to meet all limits.";
-        String choice = "All limits are met by: " + String.join("; ", met) + ".";
-        if (verdict.outcome() == Outcome.UNDECIDED && !verdict.rejected().isEmpty())
-            return "The sweep does not pass, because of its warnings. " + choice;
-        return verdict.outcome() == Outcome.PASSED
-                ? choice
-                : "The sweep does not pass, because of the runs with other settings. " + choice;
+        List<String> sentences = new ArrayList<>();
+        if (!verdict.violated().isEmpty())
+            sentences.add("Some runs violate %s.".formatted(String.join(", ", verdict.violated())));
+        else if (verdict.outcome() == Outcome.INCONCLUSIVE)
+            sentences.add(verdict.gaps().getFirst());
+        if (hasLimits()) sentences.addAll(isChoice() ? describeChoice() : List.of(describeCases()));
+        describeHarm().ifPresent(sentences::add);
+        if (!hasLimits())
+            sentences.add(
+                    (isChoice()
+                                    ? "No limit is set, so no setting is recommended."
+                                    : "No limit is set.")
+                            + " Add one, such as \"worst outage < 10s\".");
+        return String.join(" ", sentences);
     }
 
-    String format() {
-        var table = new Table(headings().toArray(String[]::new));
-        for (Row row : rows())
-            table.addRow(
-                    Stream.of(
-                                    List.of(row.label),
-                                    row.cells.stream().map(Cell::text).toList(),
-                                    List.of(row.describeWorstRun()))
-                            .flatMap(List::stream)
-                            .toArray(String[]::new));
-        var text = new StringBuilder(headline()).append("\n\n").append(table);
-        sections()
-                .forEach((heading, lines) ->
-                        text.append('\n')
-                                .append(heading)
-                                .append(":\n")
-                                .append(String.join("\n", lines).indent(2)));
-        return text.toString();
+    boolean hasLimits() {
+        return !results.verdict().limits().isEmpty();
+    }
+
+    /// Returns false if the rows are the cases of one setting.
+    private boolean isChoice() {
+        return !results.first().variant().choice().isEmpty();
+    }
+
+    /// Returns the settings that meet all limits and do no harm.
+    List<Candidate> recommended() {
+        return results.approved().stream()
+                .filter(each -> hasLimits() && each.harms().isEmpty())
+                .toList();
+    }
+
+    private String describeCases() {
+        List<String> failing =
+                rows().stream()
+                        .filter(row -> row.candidate.verdict().outcome() == Outcome.VIOLATED)
+                        .map(Row::label)
+                        .toList();
+        if (!failing.isEmpty()) return "Some case fails: " + String.join("; ", failing) + ".";
+        return results.approved().isEmpty()
+                ? "The limits are not shown to be met in every case."
+                : "All limits are met in every case.";
+    }
+
+    private List<String> describeChoice() {
+        if (results.approved().isEmpty()) return List.of("No setting is shown to meet all limits.");
+        List<String> sentences = new ArrayList<>();
+        Verdict verdict = results.verdict();
+        if (verdict.outcome() == Outcome.UNDECIDED && !verdict.rejected().isEmpty())
+            sentences.add("The sweep does not pass, because of its warnings.");
+        else if (verdict.outcome() != Outcome.PASSED)
+            sentences.add("The sweep does not pass, because of the runs with other settings.");
+        sentences.add(
+                recommended().isEmpty()
+                        ? "The limits are met only with harm, by %s."
+                                .formatted(labelsOf(results.approved()))
+                        : "All limits are met by: %s.".formatted(labelsOf(recommended())));
+        return sentences;
+    }
+
+    private static String labelsOf(List<Candidate> candidates) {
+        return candidates.stream().map(Candidate::label).collect(Collectors.joining("; "));
+    }
+
+    private Optional<String> describeHarm() {
+        List<Row> rows = rows();
+        List<RunSummary> runs = new Candidate(results.variants()).summaries();
+        Map<String, List<String>> clausesByRows = new LinkedHashMap<>();
+        for (Harm harm : Harm.worstIn(runs)) {
+            List<String> labels =
+                    rows.stream()
+                            .filter(row -> harm.countIn(row.candidate.summaries()) > 0)
+                            .map(Row::label)
+                            .toList();
+            String where =
+                    labels.size() == rows.size() && rows.size() > 1
+                            ? "every " + (isChoice() ? "setting" : "case")
+                            : String.join(" or ", labels);
+            clausesByRows
+                    .computeIfAbsent(where, unused -> new ArrayList<>())
+                    .add(harm.describeWorstOf(runs));
+        }
+        return clausesByRows.entrySet().stream()
+                .map(entry ->
+                        "With %s, %s."
+                                .formatted(entry.getKey(), String.join(", and ", entry.getValue())))
+                .reduce((first, next) -> first + " " + next);
     }
 
     JsonObject toJson() {
@@ -107,6 +159,7 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
                                 .map(Candidate::settings)
                                 .filter(unused -> !results.verdict().limits().isEmpty())
                                 .toList())
+                .put("recommended", recommended().stream().map(Candidate::settings).toList())
                 .put("headings", headings())
                 .put("rows", rows().stream().map(this::toJson).toList())
                 .put("notes", sections());
@@ -128,7 +181,7 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
     }
 
     /// A limit may depend on a swept parameter, so the settings need not have the same ones.
-    private List<Limit> limits() {
+    List<Limit> limits() {
         return results.variants().stream()
                 .flatMap(each -> each.scenario().criteria().limits().stream())
                 .distinct()
@@ -160,7 +213,7 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
                         || run.incomplete().isPresent()
                         || run.staysDown()
                         || run.valueOf(MetricId.OOM_KILLS) > 0)
-                    return new Row(label, cells, each, run.seed());
+                    return new Row(label, candidate, cells, each, run.seed());
         MetricId metric =
                 own.stream()
                         .max(
@@ -177,7 +230,7 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
                                         .map(value -> sign * value)
                                         .max()
                                         .orElse(Double.NEGATIVE_INFINITY)));
-        return new Row(label, cells, worst, worst.worstSeed(metric));
+        return new Row(label, candidate, cells, worst, worst.worstSeed(metric));
     }
 
     private static VariantResults worstCase(Candidate candidate, Limit limit) {
@@ -192,7 +245,7 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
                 candidate.cases(), Comparator.comparing(each -> resultOf(each, limit), order));
     }
 
-    private static LimitResult resultOf(VariantResults point, Limit limit) {
+    static LimitResult resultOf(VariantResults point, Limit limit) {
         return point.verdict().limits().get(point.scenario().criteria().limits().indexOf(limit));
     }
 
@@ -222,9 +275,12 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
             return new Cell(
                     verdict.incompleteOperation().get().summary(),
                     Collections.max(List.of(Outcome.UNDECIDED, verdict.outcome())));
-        if (verdict.outcome() == Outcome.PASSED
-                && verdict.limits().isEmpty()
-                && verdict.hasAllowedFailure()) return new Cell("went wrong", Outcome.UNDECIDED);
+        if (verdict.outcome() == Outcome.PASSED && !candidate.harms().isEmpty())
+            return new Cell(
+                    candidate.harms().getFirst().kind().label(),
+                    verdict.limits().isEmpty() && verdict.hasAllowedFailure()
+                            ? Outcome.UNDECIDED
+                            : Outcome.PASSED);
         return new Cell(
                 switch (verdict.outcome()) {
                     case PASSED ->
@@ -241,12 +297,10 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
                         .map(shown -> ": " + shown.formatted())
                         .orElse(result.isVacuous() ? ": not needed" : "");
         return new Cell(
-                switch (result.outcome()) {
-                            case PASSED ->
-                                    result.warning().isPresent() ? "met, with a warning" : "met";
-                            case VIOLATED -> "EXCEEDED";
-                            case UNDECIDED, INCONCLUSIVE -> "undecided";
-                        }
+                result.word()
+                        + (result.outcome() == Outcome.PASSED && result.warning().isPresent()
+                                ? ", with a warning"
+                                : "")
                         + value,
                 result.outcome());
     }
@@ -257,15 +311,25 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
         sections.put("Problems", findings.problems());
         sections.put(
                 "Remaining risk",
-                Stream.concat(describeRisks().stream(), findings.warnings().stream()).toList());
-        sections.put("Assumptions", findings.assumptions());
+                Stream.concat(
+                                describeRisks().stream(),
+                                results.verdict().doubts(Doubt.Level.WARNING).stream()
+                                        .map(Doubt::describe))
+                        .toList());
+        sections.put(
+                "Assumptions",
+                Stream.concat(
+                                findings.assumptions().stream(),
+                                results.verdict().doubts(Doubt.Level.ASSUMPTION).stream()
+                                        .map(Doubt::text))
+                        .toList());
         sections.values().removeIf(List::isEmpty);
         return sections;
     }
 
     /// States what the seeds cannot rule out for each recommended setting, by its weakest limit and
     /// case.
-    private List<String> describeRisks() {
+    List<String> describeRisks() {
         Map<String, List<String>> labelsByRisk = new LinkedHashMap<>();
         for (Candidate candidate : results.approved())
             for (Limit limit : candidate.cases().getFirst().scenario().criteria().limits()) {
@@ -309,18 +373,10 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
         if (limits().isEmpty()
                 || limits().stream().anyMatch(limit -> limit.metric().equals(metric)))
             return Optional.empty();
-        List<Reading> readings =
-                candidate.cases().stream()
-                        .flatMap(each -> each.readingsOf(metric).stream())
-                        .filter(Reading::hasValue)
-                        .toList();
-        if (readings.isEmpty()) return Optional.empty();
-        Reading worst = Aggregate.MAXIMUM.of(readings);
-        if (worst.value() == 0) return Optional.empty();
-        Unit unit = metric.unit();
-        String amount =
-                metric.isNarrow(worst) ? unit.format(worst.value()) : unit.formatRange(worst);
-        return Optional.of(
-                "no limit covers the %s; at worst: %s.".formatted(metric.name(), amount));
+        return RunRow.worst(metric, candidate.rows())
+                .filter(worst -> worst.value() > 0)
+                .map(worst ->
+                        "no limit covers the %s; at worst: %s."
+                                .formatted(metric.name(), metric.format(worst)));
     }
 }

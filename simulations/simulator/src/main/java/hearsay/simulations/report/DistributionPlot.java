@@ -53,8 +53,8 @@ final class DistributionPlot {
                                         scenario,
                                         metric.title(),
                                         sample.size(),
-                                        MetricTable.formatNumber(sample.median()),
-                                        MetricTable.formatNumber(sample.percentile(99))))
+                                        metric.unit().format(sample.median()),
+                                        metric.unit().format(sample.percentile(99))))
                         .xAxisTitle(metric.title())
                         .yAxisTitle("cumulative % of seeds")
                         .build();

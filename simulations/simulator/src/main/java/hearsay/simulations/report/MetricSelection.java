@@ -4,11 +4,8 @@ import hearsay.simulations.check.MetricId;
 import java.util.Comparator;
 import java.util.List;
 
-/// The metrics that a table of `sim` shows. Without `--all`, the output besides the answer must fit
-/// on a terminal of 24 lines.
-///
-/// @param shown the selected metrics, in their original order
-record MetricSelection(List<MetricId> shown, int omittedCount) {
+/// Selects the metrics that a comparison of two runs shows without `--all`.
+final class MetricSelection {
 
     private static final int MAX_ROWS = 8;
 
@@ -50,17 +47,17 @@ record MetricSelection(List<MetricId> shown, int omittedCount) {
                     MetricId.LINEARIZABILITY_KEYS,
                     MetricId.FORGOTTEN_EPOCHS);
 
-    /// @param isBrief true to select only the most important metrics
-    static MetricSelection of(List<MetricId> metrics, boolean isBrief) {
-        if (!isBrief) return new MetricSelection(metrics, 0);
+    private MetricSelection() {}
+
+    /// Returns the most important metrics, in their original order.
+    static List<MetricId> of(List<MetricId> metrics) {
         List<MetricId> best =
                 metrics.stream()
                         .filter(metric -> !BACKGROUND.contains(metric))
                         .sorted(Comparator.comparingInt(MetricSelection::rank))
                         .limit(MAX_ROWS)
                         .toList();
-        return new MetricSelection(
-                metrics.stream().filter(best::contains).toList(), metrics.size() - best.size());
+        return metrics.stream().filter(best::contains).toList();
     }
 
     private static int rank(MetricId metric) {
@@ -68,10 +65,5 @@ record MetricSelection(List<MetricId> shown, int omittedCount) {
         if (MetricId.REDIRECTS.contains(metric)) return Integer.MAX_VALUE;
         int index = PREFERRED.indexOf(metric);
         return index < 0 ? PREFERRED.size() : index;
-    }
-
-    /// Returns the line below the table, or "" if no metric is omitted.
-    String footer() {
-        return omittedCount == 0 ? "" : "… and %s more: add --all\n".formatted(omittedCount);
     }
 }

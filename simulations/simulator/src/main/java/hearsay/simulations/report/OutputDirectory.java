@@ -180,7 +180,7 @@ public final class OutputDirectory {
                 () -> {
                     DistributionPlot.writeAll(plotted, results.scenario().name(), directory);
                     write(results.scenario());
-                    Files.writeString(directory.resolve("figures.txt"), table.format(true));
+                    Files.writeString(directory.resolve("figures.txt"), table.toTable().toString());
                     RunsCsv.write(List.of(results), directory);
                     ResultJson.of(results).writeTo(directory.resolve(METRICS_FILE));
                 });

@@ -1,13 +1,12 @@
 package hearsay.simulations.report;
 
+import hearsay.simulations.answer.Answer;
+import hearsay.simulations.answer.Headline;
 import hearsay.simulations.answer.Outcome;
-import hearsay.simulations.answer.OutcomeReport;
 import hearsay.simulations.answer.RunSummary;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.console.ShellQuoting;
-import hearsay.simulations.doubt.Doubts;
 import hearsay.simulations.scenario.Fix;
-import hearsay.simulations.scenario.MemoryResults;
 import hearsay.simulations.scenario.RunResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,39 +17,50 @@ public record SecondRun(Fix fix, RunResult first, RunResult result) {
 
     /// Returns the change and its effect, followed by the answer of this run.
     public List<String> sentences() {
+        List<String> sentences = new ArrayList<>(List.of(describeChange()));
+        sentences.addAll(Answer.of(result).sentences());
+        sentences.removeAll(Answer.of(first).details());
+        return sentences;
+    }
+
+    /// Returns the change and its effect, followed by this run's verdict and its own warnings.
+    private List<String> summary() {
+        Answer answer = Answer.of(result);
+        List<String> sentences = new ArrayList<>(answer.warnings());
+        sentences.removeAll(Answer.of(first).warnings());
+        Headline headline = answer.headline();
+        sentences.addFirst(
+                describeChange()
+                        + " Its result: "
+                        + (answer.verdict().outcome() == Outcome.PASSED
+                                ? headline.reason()
+                                : headline.text()));
+        return sentences;
+    }
+
+    private String describeChange() {
         String settings =
                 fix.settings().entrySet().stream()
                         .map(entry -> ShellQuoting.quote(entry.getKey() + "=" + entry.getValue()))
                         .collect(Collectors.joining(" --set "));
-        List<String> sentences = new ArrayList<>();
-        sentences.add(
-                "A second run with %s (--set %s) %s"
-                        .formatted(fix.description(), settings, effect()));
-        sentences.addAll(OutcomeReport.of(result));
-        // A caveat about what this run has not shown stays, even if the first run had it too.
-        List<String> repeated =
-                new ArrayList<>(MemoryResults.assumptions(first.scenario().world()));
-        repeated.addAll(Doubts.texts(first.scenario().world().platform().original().notes()));
-        sentences.removeAll(repeated);
-        return sentences;
+        return "A second run with %s (--set %s) %s"
+                .formatted(fix.description(), settings, effect());
     }
 
     private String effect() {
         if (fails(result)) return fails(first) ? "still fails." : "fails, unlike the first.";
         if (RunSummary.of(result).verdict().outcome() != Outcome.PASSED) return "cannot be judged.";
-        return fails(first) ? "avoids this failure." : "gives this result:";
+        return fails(first) ? "avoids this failure." : "was made for comparison.";
     }
 
     private static boolean fails(RunResult run) {
         return Verdict.of(run).outcome() == Outcome.VIOLATED || RunSummary.of(run).hasProblems();
     }
 
-    public String format(boolean showAll) {
-        String answer = String.join("\n", sentences()) + "\n";
-        if (!showAll && !ResultFormatter.hasNoFailure(first)) return answer;
-        return answer
-                + "\n"
-                + ResultFormatter.comparisonTable(
-                        "first run", first, "second run", result, showAll);
+    /// Adds this run to the answer of the first.
+    public void addTo(AnswerText text, boolean showAll) {
+        text.remedy(showAll ? sentences() : summary());
+        if (showAll)
+            text.table(RunMetricTable.compare("first run", first, "second run", result, showAll));
     }
 }

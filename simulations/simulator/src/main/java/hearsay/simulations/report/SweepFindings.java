@@ -2,6 +2,7 @@ package hearsay.simulations.report;
 
 import hearsay.node.config.Directive;
 import hearsay.node.config.Directives;
+import hearsay.simulations.answer.Headline;
 import hearsay.simulations.answer.LimitResult;
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.RecoveryFindings;
@@ -37,8 +38,7 @@ public record SweepFindings(Results results) {
         return results.verdict().warnings();
     }
 
-    /// Returns what went wrong apart from exceeded limits, and why limits are undecided or
-    /// doubtful.
+    /// Returns what went wrong apart from exceeded limits, and why limits are undecided.
     List<String> problems() {
         Map<String, List<String>> labelsByProblem = new LinkedHashMap<>();
         for (VariantResults point : results.variants()) {
@@ -47,16 +47,14 @@ public record SweepFindings(Results results) {
                 boolean needsReason =
                         limit.outcome() == Outcome.UNDECIDED
                                 && point.verdict().incompleteOperation().isEmpty();
-                if (needsReason || limit.warning().isPresent()) problems.addAll(limit.sentences());
+                if (needsReason) problems.add(limit.describe());
             }
             problems.forEach(problem ->
                     labelsByProblem
                             .computeIfAbsent(problem, unused -> new ArrayList<>())
                             .add(point.label()));
         }
-        List<String> lines = new ArrayList<>(toLines(labelsByProblem));
-        lines.addAll(results.verdict().describeRejected());
-        return lines;
+        return toLines(labelsByProblem);
     }
 
     static List<String> toLines(Map<String, List<String>> labelsBySentence) {
@@ -65,7 +63,7 @@ public record SweepFindings(Results results) {
                 .toList();
     }
 
-    /// Returns what all points have in common, and the caveats of any run.
+    /// Returns what all points have in common.
     List<String> assumptions() {
         List<String> shared = describe(results.first().variant());
         results.variants().forEach(point -> shared.retainAll(describe(point.variant())));
@@ -86,12 +84,7 @@ public record SweepFindings(Results results) {
                         .anyMatch(run -> run.recovery().isEmpty()))
             sentences.add(
                     "Without world.capacity, commands take no time, so there is no overload.");
-        results.variants().stream()
-                .flatMap(point -> point.runs().stream())
-                .flatMap(run -> run.runSummary().stream())
-                .flatMap(summary -> summary.caveats().stream())
-                .distinct()
-                .forEach(sentences::add);
+
         return sentences;
     }
 
@@ -172,6 +165,19 @@ public record SweepFindings(Results results) {
         recoveryOf(List.of(point)).problem().ifPresent(sentences::add);
         findKill(point).or(() -> findCause(point)).ifPresent(sentences::add);
         return sentences;
+    }
+
+    /// Returns the sentence that best explains a point's result, if its row does not.
+    static Optional<String> explain(VariantResults point) {
+        Verdict verdict = point.verdict();
+        if (verdict.incompleteOperation().isPresent())
+            return verdict.incompleteOperation().map(OperationResult::describe);
+        if (verdict.outcome() == Outcome.UNDECIDED)
+            return Optional.of("undecided: " + Headline.explainFailure(verdict));
+        return recoveryOf(List.of(point))
+                .problem()
+                .or(() -> findKill(point))
+                .or(() -> findCause(point));
     }
 
     static RecoveryFindings recoveryOf(List<VariantResults> points) {

@@ -1,5 +1,7 @@
 package hearsay.simulations.report;
 
+import hearsay.simulations.answer.Answer;
+import hearsay.simulations.answer.LimitResult;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.console.JsonObject;
@@ -45,6 +47,19 @@ public record SweepReport(
 
     @Override
     public String summary() {
+        return text(/* showAll= */ true).footer(describeWorstRun()).toString();
+    }
+
+    public Answer answer() {
+        return new SweepAnswer(decision(), metrics()).toAnswer();
+    }
+
+    public AnswerText text(boolean showAll) {
+        var text = new AnswerText(answer(), showAll);
+        return showAll ? text.table(estimates()) : text;
+    }
+
+    private Table estimates() {
         var table = new Table("", "value", "95 % interval", "worst seed", "paired difference");
         for (MetricId metric : metrics()) {
             table.addRow(PointEstimate.headingOf(metric));
@@ -54,23 +69,23 @@ public record SweepReport(
                 table.addRow(cells);
             }
         }
+        return table;
+    }
+
+    /// Returns a line with the command that shows the worst run.
+    public String describeWorstRun() {
         Decision.Row worst =
                 Collections.max(
                         decision().rows(),
                         Comparator.comparing(row -> row.cells().getFirst().outcome()));
-        return decision().format()
-                + "\n"
-                + table
-                + "\nSee a run: "
-                + commandOf.apply(worst.worstCase().variant(), worst.worstSeed())
-                + "\n";
+        return "See a run: " + commandOf.apply(worst.worstCase().variant(), worst.worstSeed());
     }
 
     public JsonObject toJson() {
         Verdict verdict = results.verdict();
         return new JsonObject()
                 .put("story", title())
-                .put("answer", answer())
+                .put("answer", sentences())
                 .put("decision", decision().toJson())
                 .put("outcome", verdict.outcome().label())
                 .put("result", verdict.toJson())
@@ -100,13 +115,14 @@ public record SweepReport(
         return results.variants();
     }
 
-    private List<String> answer() {
+    private List<String> sentences() {
         List<String> sentences = new ArrayList<>(List.of(decision().headline()));
-        sentences.addAll(new SweepFindings(results).warnings());
+        sentences.addAll(answer().warnings());
         for (VariantResults point : points())
-            for (String sentence :
-                    point.verdict().addLimitsTo(SweepFindings.describeProblems(point)))
-                sentences.add(point.label() + ": " + sentence);
+            Stream.concat(
+                            point.verdict().limits().stream().map(LimitResult::describe),
+                            SweepFindings.describeProblems(point).stream())
+                    .forEach(sentence -> sentences.add(point.label() + ": " + sentence));
         return sentences;
     }
 

@@ -24,7 +24,7 @@ public final class ViolationFormatter {
 
     /// Formats the first violated invariant of a run without the event log, and only the headings
     /// of further ones. Undecided invariants follow the violated ones.
-    public static String formatBriefly(RunResult result, String replayCommand) {
+    public static String formatBriefly(RunResult result) {
         List<String> reports = new ArrayList<>();
         for (InvariantResult verdict : result.verdicts())
             if (verdict instanceof InvariantResult.Violated violated)
@@ -46,9 +46,7 @@ public final class ViolationFormatter {
                 .skip(1)
                 .limit(BRIEF_OTHER_VERDICTS)
                 .forEach(report -> lines.add(report.substring(0, report.indexOf('\n'))));
-        lines.add("replay: " + replayCommand);
-        lines.add("Add --all for the metrics, and for each violation in full with its event log.");
-        return "\n" + String.join("\n", lines) + "\n";
+        return String.join("\n", lines) + "\n";
     }
 
     /// Formats each violated or undecided invariant of a run, after an empty line.

@@ -1,5 +1,8 @@
 package hearsay.simulations.runner;
 
+import hearsay.simulations.answer.Harm;
+import hearsay.simulations.answer.RunRow;
+import hearsay.simulations.answer.RunSummary;
 import hearsay.simulations.answer.Verdict;
 import java.util.List;
 import java.util.Map;
@@ -25,5 +28,17 @@ public record Candidate(List<VariantResults> cases) {
 
     public Verdict verdict() {
         return Verdict.ofEach(cases.stream().map(VariantResults::verdict).toList());
+    }
+
+    public List<RunSummary> summaries() {
+        return cases.stream().flatMap(each -> each.summaries().stream()).toList();
+    }
+
+    public List<RunRow> rows() {
+        return cases.stream().flatMap(each -> each.rows().stream()).toList();
+    }
+
+    public List<Harm> harms() {
+        return Harm.worstIn(summaries());
     }
 }

@@ -92,6 +92,13 @@ public final class VariantResults {
         return Answer.of(verdict, summaries(), rows);
     }
 
+    /// Returns the first run that violated an invariant, or else one that left one undecided.
+    public Optional<SeedResult> firstFailure() {
+        return runs.stream()
+                .filter(run -> !run.failedVerdicts().isEmpty())
+                .max(Comparator.comparing(run -> run.verdict().outcome()));
+    }
+
     /// Returns the summaries of the runs that reached their end.
     public List<RunSummary> summaries() {
         return runs.stream().flatMap(run -> run.runSummary().stream()).toList();

@@ -1,7 +1,9 @@
 package hearsay.simulations.sim;
 
+import hearsay.simulations.check.InvariantResult;
+import hearsay.simulations.report.AnswerText;
 import hearsay.simulations.report.OutputDirectory;
-import hearsay.simulations.report.ResultFormatter;
+import hearsay.simulations.report.ViolationFormatter;
 import hearsay.simulations.runner.RunJournal;
 import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.runner.SeedResult;
@@ -19,8 +21,8 @@ import java.util.function.Consumer;
 /// Runs many seeds of one scenario for `sim` or `run`, and prints and writes their report.
 ///
 /// @param showAll true to print all metrics and invariants
-/// @param isBrief true to keep the report within one screen
-public record CampaignRun(Variant variant, boolean showAll, boolean isBrief, PrintWriter out) {
+
+public record CampaignRun(Variant variant, boolean showAll, PrintWriter out) {
 
     /// Runs one of several campaigns that a command compares.
     public static VariantResults ofComparison(
@@ -31,11 +33,7 @@ public record CampaignRun(Variant variant, boolean showAll, boolean isBrief, Pri
             PrintWriter errors)
             throws IOException, InterruptedException {
         var journal = directory.map(path -> new RunJournal(path, List.of(), /* resumes= */ true));
-        return new CampaignRun(
-                        Variant.of(scenario, seeds),
-                        /* showAll= */ false,
-                        /* isBrief= */ false,
-                        out)
+        return new CampaignRun(Variant.of(scenario, seeds), /* showAll= */ false, out)
                 .run(TerminalRunner.local(journal, errors), directory, results -> {});
     }
 
@@ -47,15 +45,13 @@ public record CampaignRun(Variant variant, boolean showAll, boolean isBrief, Pri
         TerminalRunner.Reporter reporter =
                 results -> {
                     onResults.accept(results.first());
-                    printHeading(results.first().runs(), (System.nanoTime() - startNanos) / 1e9);
-                    out.print(ResultFormatter.of(results.first(), showAll, isBrief));
-                    out.flush();
+                    print(results.first(), (System.nanoTime() - startNanos) / 1e9);
                     if (directory.isEmpty()) return;
                     new OutputDirectory(directory.get())
                             .write(
                                     results.first(),
                                     /* hasPlots= */ isComplete(results.first().runs()));
-                    out.printf("%nwritten to %s%n", directory.get()).flush();
+                    out.printf("written to %s%n", directory.get()).flush();
                 };
         return runner.run(List.of(variant), /* isChoice= */ false, reporter).first();
     }
@@ -64,11 +60,25 @@ public record CampaignRun(Variant variant, boolean showAll, boolean isBrief, Pri
         return runs.size() == variant.seeds().count();
     }
 
-    private void printHeading(List<SeedResult> runs, double seconds) {
+    private void print(VariantResults results, double seconds) {
+        AnswerText text = AnswerText.of(results, showAll);
+        if (!showAll && isComplete(results.runs()))
+            results.firstFailure().map(this::describeFailure).ifPresent(text::evidence);
+        text.origin(describeRuns(results.runs(), seconds)).print(out);
+    }
+
+    private String describeFailure(SeedResult run) {
+        if (run.verdict().violated().isEmpty()
+                && run.failedVerdicts().getFirst() instanceof InvariantResult.Unknown unknown)
+            return ViolationFormatter.format(unknown, run.seed());
+        return run.hash() == 0 ? "" : ViolationFormatter.formatBriefly(variant.replay(run.seed()));
+    }
+
+    private String describeRuns(List<SeedResult> runs, double seconds) {
         double virtualSeconds = runs.stream().mapToDouble(run -> run.durationNanos() / 1e9).sum();
-        out.printf(
+        return String.format(
                 Locale.ROOT,
-                "%s, seeds %s: %s runs in %.1f s, %.1f per second, %.0f virtual seconds per second, on %s%n%n",
+                "%s, seeds %s: %s runs in %.1f s, %.1f per second, %.0f virtual seconds per second, on %s",
                 variant.scenario().name(),
                 variant.seeds(),
                 isComplete(runs) ? runs.size() : "interrupted after " + runs.size(),

@@ -9,6 +9,7 @@ import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.Table;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Level;
+import hearsay.simulations.console.Terminal;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.museum.KnownBug;
 import hearsay.simulations.museum.KnownBugComparison;
@@ -17,8 +18,8 @@ import hearsay.simulations.page.RuleComparisonData.RuleRun;
 import hearsay.simulations.page.RunData;
 import hearsay.simulations.report.CommandLineBuilder;
 import hearsay.simulations.report.OutputDirectory;
-import hearsay.simulations.report.ResultFormatter;
 import hearsay.simulations.report.ResultJson;
+import hearsay.simulations.report.RunMetricTable;
 import hearsay.simulations.runner.ExhibitResults;
 import hearsay.simulations.runner.Experiment;
 import hearsay.simulations.runner.Results;
@@ -87,12 +88,24 @@ final class KnownBugRunner {
             throws IOException, InterruptedException {
         List<RunResult> runs = Experiment.record(scenarios(), seed);
         var comparison = new KnownBugComparison(knownBug, runs.getFirst(), runs.getLast());
-        out.printf("%s%n%s%n%n", knownBug.description(), knownBug.url());
-        out.printf("%s: %s%n%n", knownBug.affectedVersions(), comparison.describeBefore());
-        out.printf("%s: %s%n%n", knownBug.fixedVersion(), comparison.describeAfter());
+        out.println(
+                Terminal.of(out)
+                        .wrap(
+                                String.join(
+                                        "\n",
+                                        knownBug.description(),
+                                        knownBug.url(),
+                                        "",
+                                        knownBug.affectedVersions()
+                                                + ": "
+                                                + comparison.describeBefore(),
+                                        knownBug.fixedVersion()
+                                                + ": "
+                                                + comparison.describeAfter())));
         out.print(
-                ResultFormatter.comparisonTable(
-                        "old rule", comparison.before(), "fixed", comparison.now(), showAll));
+                RunMetricTable.compare(
+                                "old rule", comparison.before(), "fixed", comparison.now(), showAll)
+                        .format(Terminal.of(out).columns()));
         if (!comparison.reproducesBug())
             out.printf(
                     "%nSeed %s does not reproduce the bug as described; --seeds 20 lists seeds that do.%n",
@@ -140,8 +153,7 @@ final class KnownBugRunner {
         String divergence =
                 Durations.formatExactSeconds(comparison.divergedAt().truncatedTo(MILLIS));
         out.printf("%nBoth runs have seed %s, and are identical until %s.%n", seed, divergence);
-        var commands = new Table("", "");
-        commands.addRow("Test the fix:", options.commandLineBuilder(name).seeds("60"));
+        var commands = new Table("Test the fix:", options.commandLineBuilder(name).seeds("60"));
         commands.addRow("See it:", options.commandLineBuilder(name).simCommand(seed) + " --watch");
         commands.addRow(
                 "Share it:",

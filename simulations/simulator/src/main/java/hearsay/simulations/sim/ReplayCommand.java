@@ -10,6 +10,7 @@ import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.ProgramName;
+import hearsay.simulations.console.Terminal;
 import hearsay.simulations.console.TimeOption;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventLogFormatter;
@@ -17,6 +18,7 @@ import hearsay.simulations.eventlog.Excerpt;
 import hearsay.simulations.limit.Limit;
 import hearsay.simulations.page.ReportOption;
 import hearsay.simulations.page.RunData;
+import hearsay.simulations.report.AnswerText;
 import hearsay.simulations.report.OutputDirectory;
 import hearsay.simulations.report.ResultJson;
 import hearsay.simulations.report.ViolationFormatter;
@@ -199,19 +201,15 @@ public final class ReplayCommand implements Callable<Integer> {
         writer().print(
                         ViolationFormatter.formatAll(
                                 result, options.commandLineBuilder(file).replayCommand(seed)));
-        List<String> reasons = verdict.addLimitsTo(verdict.gaps());
-        scenario.world()
-                .platform()
-                .original()
-                .notes()
-                .forEach(note -> writer().printf("%n%s%n", note));
-        if (!reasons.isEmpty())
-            writer().printf("%n%s%n%s.%n", String.join("\n", reasons), verdict.conclusion());
+        writer().println();
+        AnswerText.of(result, /* showsAll= */ false).print(writer());
         for (Limit limit : scenario.criteria().limits())
             if (verdict.limits().stream().noneMatch(judged -> judged.limit().equals(limit.text())))
-                writer().printf(
-                                "%nLimit not judged: %s (it is about many seeds, and this run does not count against it).%n",
-                                limit.text());
+                writer().print(
+                                Terminal.of(writer())
+                                        .wrap(
+                                                "Limit not judged: %s (it is about many seeds, and this run does not count against it)."
+                                                        .formatted(limit.text())));
         boolean isOutdated = earlierMetrics.isPresent() && !result.hashText().equals(recordedHash);
         boolean isSame = verifyHash(scenario, seed, result, isOutdated ? null : recordedHash);
         earlierMetrics.ifPresent(metrics -> compareMetrics(metrics, result, isOutdated));

@@ -16,10 +16,10 @@ import hearsay.simulations.console.TimeOption;
 import hearsay.simulations.museum.KnownBug;
 import hearsay.simulations.page.BranchData;
 import hearsay.simulations.page.RunData;
+import hearsay.simulations.report.AnswerText;
 import hearsay.simulations.report.BranchFormatter;
 import hearsay.simulations.report.CommandLineBuilder;
 import hearsay.simulations.report.OutputDirectory;
-import hearsay.simulations.report.ResultFormatter;
 import hearsay.simulations.report.ResultJson;
 import hearsay.simulations.report.SecondRun;
 import hearsay.simulations.report.ViolationFormatter;
@@ -38,6 +38,7 @@ import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFormatter;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.scenario.ScenarioSubject;
+import hearsay.simulations.text.Durations;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -46,7 +47,6 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.TreeMap;
@@ -154,7 +154,7 @@ public final class SimCommand implements Callable<Integer> {
     @Option(
             names = "--all",
             description =
-                    "Shows all metrics, each invariant, and each violation with its event log. Default: the answer and at most one screen.")
+                    "Adds the assumptions, all metrics, each invariant, and each violation with its event log.")
     private boolean showAll;
 
     @Option(
@@ -229,15 +229,14 @@ public final class SimCommand implements Callable<Integer> {
                 sweep.isSweep()
                         ? "--sweep"
                         : "a scenario with several cases, of which --set each=CASE chooses one",
-                "--seed",
                 "--at",
                 "--save",
                 "--shrink",
-                "--watch",
-                "--all");
+                "--watch");
         Sweep grid = sweep.toSweep(options.settings());
         SeedRange range =
                 seeds == null ? SeedRange.of(1, Sweep.DEFAULT_SEED_COUNT) : seeds.toRange(1);
+        if (seed != null) range = SeedRange.of(parseSeed(seed), 1);
         List<Variant> variants =
                 grid.variants(
                         settings -> options.loadScenario(scenarioName, settings),
@@ -249,6 +248,7 @@ public final class SimCommand implements Callable<Integer> {
                         (variant, runSeed) ->
                                 command.withSettings(grid.settingsOf(variant)).watchCommandPrefix()
                                         + runSeed,
+                        showAll,
                         spec)
                 .run(runner(), Optional.ofNullable(outputDirectory), pageOptions.report());
     }
@@ -403,24 +403,28 @@ public final class SimCommand implements Callable<Integer> {
                         .toList();
         List<RunResult> runs = Experiment.record(scenarios, seedValue);
         RunResult result = runs.getFirst();
-        double seconds = (System.nanoTime() - startNanos) / 1e9;
-        writer().printf(
-                        Locale.ROOT,
-                        "%s, seed %s: %.1f s of virtual time in %.2f s, on %s%n%n",
-                        scenario.name(),
-                        seedValue,
-                        result.nanos() / 1e9,
-                        seconds,
-                        scenario.world().describeServers());
-        writer().print(ResultFormatter.of(result, showAll));
-        writer().println();
-        writer().flush();
+        long elapsedNanos = System.nanoTime() - startNanos;
+        AnswerText text = AnswerText.of(result, showAll);
         Optional<SecondRun> second =
                 scenario.fix().map(fix -> new SecondRun(fix, result, runs.getLast()));
         if (second.isPresent()) {
-            writer().println(second.get().format(showAll));
+            second.get().addTo(text, showAll);
             JsonReport.put(writer(), "secondRun", ResultJson.of(second.get().result()));
         }
+        if (!showAll) text.evidence(ViolationFormatter.formatBriefly(result));
+        String speed =
+                ": %s of virtual time in %s"
+                        .formatted(
+                                Durations.formatNanos(result.nanos()),
+                                Durations.formatNanos(elapsedNanos));
+        text.origin(
+                        "%s, seed %s%s, on %s"
+                                .formatted(
+                                        scenario.name(),
+                                        seedValue,
+                                        showAll ? speed : "",
+                                        scenario.world().describeServers()))
+                .print(writer());
         writer().println("hash " + result.hashText());
         if (outputDirectory != null) {
             new OutputDirectory(outputDirectory).write(result);
@@ -448,17 +452,16 @@ public final class SimCommand implements Callable<Integer> {
     /// Compares the scenario with a run of the same seed that has extra faults from a given moment
     /// on.
     private int runBranch(Scenario scenario, long seedValue, Duration at) throws Exception {
-        long startNanos = System.nanoTime();
         Branch branch = Branch.of(scenario, seedValue, at, faults);
-        double seconds = (System.nanoTime() - startNanos) / 1e9;
-        writer().printf(
-                        Locale.ROOT,
-                        "%s, seed %s: two runs of %.1f s of virtual time in %.2f s%n%n",
-                        scenario.name(),
-                        seedValue,
-                        branch.changed().nanos() / 1e9,
-                        seconds);
-        writer().print(BranchFormatter.of(branch, faults, showAll));
+        BranchFormatter.of(branch, faults, showAll)
+                .evidence(showAll ? "" : ViolationFormatter.formatBriefly(branch.changed()))
+                .origin(
+                        "%s, seed %s, on %s"
+                                .formatted(
+                                        scenario.name(),
+                                        seedValue,
+                                        scenario.world().describeServers()))
+                .print(writer());
         JsonReport.put(writer(), "original", ResultJson.of(branch.original()));
         writer().println("hash " + branch.changed().hashText());
         if (outputDirectory != null) {
@@ -500,7 +503,7 @@ public final class SimCommand implements Callable<Integer> {
 
     private int finishRun(Scenario scenario, RunResult result, String replayCommand)
             throws IOException {
-        writer().print(formatViolations(result, replayCommand));
+        if (showAll) writer().print(ViolationFormatter.formatAll(result, replayCommand));
         if (JsonReport.isRequested(writer()))
             JsonReport.putAll(writer(), ResultJson.of(result).members());
         writer().flush();
@@ -509,16 +512,17 @@ public final class SimCommand implements Callable<Integer> {
         return Verdict.of(result).exitCode();
     }
 
-    private String formatViolations(RunResult result, String replayCommand) {
-        return showAll
-                ? ViolationFormatter.formatAll(result, replayCommand)
-                : ViolationFormatter.formatBriefly(result, replayCommand);
-    }
-
     private int runSeeds(Scenario scenario, SeedRange range) throws Exception {
         VariantResults results =
-                new CampaignRun(Variant.of(scenario, range), showAll, !showAll, writer())
+                new CampaignRun(Variant.of(scenario, range), showAll, writer())
                         .run(runner(), Optional.ofNullable(outputDirectory), this::putJson);
+        if (!showAll)
+            results.firstFailure()
+                    .ifPresent(run ->
+                            writer().println(
+                                            "replay: "
+                                                    + options.commandLineBuilder(scenarioName)
+                                                            .replayCommand(run.seed())));
         showViolations(scenario.withoutCriteria(), results.runs());
         pageOptions.show(results, options.commandLineBuilder(scenarioName), writer());
         return results.verdict().exitCode();
@@ -538,8 +542,7 @@ public final class SimCommand implements Callable<Integer> {
                                 "no implementation of Machines on the class path"));
     }
 
-    /// Reruns the first few failing seeds, and prints their violations. Without `--all`, only one
-    /// seed is printed.
+    /// Reruns the first few failing seeds for `--all`, `--out` and `--shrink`.
     private void showViolations(Scenario scenario, List<SeedResult> summaries) throws IOException {
         List<SeedResult> failedRuns =
                 summaries.stream()
@@ -548,20 +551,20 @@ public final class SimCommand implements Callable<Integer> {
                         .toList();
         boolean shrunk = false;
         for (SeedResult summary : failedRuns) {
-            boolean isPrinted = showAll || summary.seed() == failedRuns.getFirst().seed();
+
             if (summary.hash() == 0 || summary.verdict().outcome() != Outcome.VIOLATED) {
                 for (InvariantResult verdict : summary.failedVerdicts())
-                    if (isPrinted && verdict instanceof InvariantResult.Unknown unknown)
+                    if (showAll && verdict instanceof InvariantResult.Unknown unknown)
                         writer().print("\n" + ViolationFormatter.format(unknown, summary.seed()));
                 continue;
             }
-            if (!isPrinted && outputDirectory == null && (shrunk || !shrink)) continue;
+            if (!showAll && outputDirectory == null && (shrunk || !shrink)) continue;
             RunResult result = ScenarioRun.runRecorded(scenario, summary.seed());
             if (outputDirectory != null)
                 new OutputDirectory(outputDirectory).forSeed(summary.seed()).write(result);
-            if (isPrinted)
+            if (showAll)
                 writer().print(
-                                formatViolations(
+                                ViolationFormatter.formatAll(
                                         result,
                                         options.commandLineBuilder(scenarioName)
                                                 .replayCommand(result.seed())));

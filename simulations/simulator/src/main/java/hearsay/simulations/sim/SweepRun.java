@@ -24,7 +24,10 @@ import picocli.CommandLine.Model.CommandSpec;
 ///
 /// @param commandOf returns the command that shows the run of a variant with a seed
 public record SweepRun(
-        List<Variant> variants, BiFunction<Variant, Long, String> commandOf, CommandSpec spec) {
+        List<Variant> variants,
+        BiFunction<Variant, Long, String> commandOf,
+        boolean showAll,
+        CommandSpec spec) {
 
     /// Returns the exit code.
     public int run(TerminalRunner runner, Optional<Path> directory, ReportOption page)
@@ -49,13 +52,16 @@ public record SweepRun(
                                 .filter(Variant::isInVirtualTime)
                                 .map(variant -> variant.scenario().world())
                                 .toList());
-        out.printf(
-                "%s, seeds %s at %s%s%n%n%s",
-                report.title(),
-                variants.getFirst().seeds(),
-                describeSize(results),
-                servers.isEmpty() ? "" : ", on " + servers,
-                report.summary());
+        report.text(showAll)
+                .origin(
+                        "%s, seeds %s at %s%s"
+                                .formatted(
+                                        report.title(),
+                                        variants.getFirst().seeds(),
+                                        describeSize(results),
+                                        servers.isEmpty() ? "" : ", on " + servers))
+                .footer(report.describeWorstRun())
+                .print(out);
         JsonReport.putAll(out, report.toJson().members());
         if (directory.isPresent()) {
             new OutputDirectory(directory.get()).write(report);

@@ -2,6 +2,7 @@ package hearsay.simulations.specification;
 
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Verdict;
+import hearsay.simulations.console.InterruptHook;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.OutputPath;
@@ -11,18 +12,20 @@ import hearsay.simulations.page.ReportOption;
 import hearsay.simulations.runner.Experiment;
 import hearsay.simulations.runner.Results;
 import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.sim.ClassPathOption;
 import hearsay.simulations.sim.CriteriaOptions;
 import hearsay.simulations.sim.ScenarioGuard;
+import hearsay.simulations.sim.SeedProgressBar;
 import hearsay.simulations.sim.SeedsOption;
-import hearsay.simulations.specification.RuleResult.Status;
 import hearsay.simulations.story.BadStory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,11 +68,6 @@ import picocli.CommandLine.Spec;
 public final class ProtocolCommand implements Callable<Integer> {
 
     private static final int MAX_SEEDS = 10_000;
-
-    /// In a longer table, the reasons for tests that do not apply would bury the failures.
-    private static final int MAX_SHORT_TABLE = 20;
-
-    private static final int MIN_COLUMN_WIDTH = 21;
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -124,6 +122,11 @@ public final class ProtocolCommand implements Callable<Integer> {
             paramLabel = "FILE.xml",
             description = "Writes the results as JUnit XML.")
     private @Nullable Path junitFile;
+
+    @Option(
+            names = "--all",
+            description = "Lists every test, also in a long table, and adds the assumptions.")
+    private boolean showAll;
 
     @Mixin private ClassPathOption classPath = new ClassPathOption();
 
@@ -217,13 +220,22 @@ public final class ProtocolCommand implements Callable<Integer> {
         // CI must not publish the results of an earlier command if this one is interrupted.
         if (junitFile != null && Files.isRegularFile(junitFile))
             Files.write(junitFile, new byte[0]);
-        int nameWidth = tests.stream().mapToInt(test -> test.name().length()).max().orElseThrow();
-        printRow("", nameWidth, servers, servers.stream().map(ServerColumn::label), out);
-        List<RuleTable.Row> rows = new ArrayList<>();
+
+        List<RuleTable.Row> rows = Collections.synchronizedList(new ArrayList<>());
         List<RuleTable.Cell> cells = new ArrayList<>();
-        var printer =
+        var bar =
+                new SeedProgressBar(
+                        "protocol",
+                        runs.stream().mapToInt(each -> each.variant().seeds().count()).sum(),
+                        spec.commandLine().getErr());
+        var collector =
                 new Experiment.Listener() {
                     private CheckCounts baselineCounts = new CheckCounts();
+
+                    @Override
+                    public void onRun(SeedResult run) {
+                        bar.onComplete(run);
+                    }
 
                     @Override
                     public void onFinish(int variant, VariantResults results) {
@@ -240,22 +252,21 @@ public final class ProtocolCommand implements Callable<Integer> {
                                         results,
                                         compare(server, baselineCounts, counts)));
                         if (cells.size() < servers.size()) return;
-                        printRow(
-                                test.name(),
-                                nameWidth,
-                                servers,
-                                cells.stream().map(RuleTable.Cell::label),
-                                out);
+
                         rows.add(new RuleTable.Row(test, List.copyOf(cells)));
                         JsonReport.add(out, "rules", rows.getLast().toJson(false));
                         cells.clear();
                     }
                 };
-        Results results =
-                new Experiment(runs.stream().map(RuleRuns::variant).toList())
-                        .listener(printer)
-                        .keepingOnlyVerdicts()
-                        .run();
+        Results results;
+        try (bar;
+                var hook = InterruptHook.open(() -> printPartial(List.copyOf(rows), out))) {
+            results =
+                    new Experiment(runs.stream().map(RuleRuns::variant).toList())
+                            .listener(collector)
+                            .keepingOnlyVerdicts()
+                            .run();
+        }
         var arguments = new ArrayList<>(names);
         if (baseline != null) arguments.addAll(List.of("--baseline", baseline));
         serverNames.forEach(name -> arguments.addAll(List.of("--server", name)));
@@ -265,6 +276,17 @@ public final class ProtocolCommand implements Callable<Integer> {
         Verdict verdict = RuleTable.verdictOf(rows, results.verdict(), runs);
         var table = new RuleTable(servers, rows, verdict, command(arguments.stream()));
         return baseline == null ? table : table.judgedByBaseline();
+    }
+
+    private static void printPartial(List<RuleTable.Row> rows, PrintWriter out) {
+        var table = new Table("Interrupted after these tests:");
+        for (RuleTable.Row row : rows)
+            table.addRow(
+                    Stream.concat(
+                                    Stream.of(row.test().name()),
+                                    row.cells().stream().map(RuleTable.Cell::label))
+                            .toArray(String[]::new));
+        out.append(table.toString()).flush();
     }
 
     private Optional<BaselineComparison> compare(
@@ -299,28 +321,6 @@ public final class ProtocolCommand implements Callable<Integer> {
                 results.verdict().doubts());
     }
 
-    private static void printRow(
-            String name,
-            int nameWidth,
-            List<ServerColumn> servers,
-            Stream<String> cells,
-            PrintWriter out) {
-        var line = new StringBuilder(pad(name, nameWidth));
-        List<String> texts = cells.toList();
-        for (int i = 0; i < texts.size(); i++)
-            line.append("  ")
-                    .append(
-                            pad(
-                                    texts.get(i),
-                                    Math.max(MIN_COLUMN_WIDTH, servers.get(i).label().length())));
-        out.println(line.toString().stripTrailing());
-        out.flush();
-    }
-
-    private static String pad(String text, int width) {
-        return text + " ".repeat(Math.max(0, width - text.length()));
-    }
-
     private String command(Stream<String> arguments) {
         return Stream.concat(
                         Stream.concat(arguments, classPath.toArguments().stream()),
@@ -333,24 +333,7 @@ public final class ProtocolCommand implements Callable<Integer> {
     }
 
     private int finish(RuleTable table, PrintWriter out) throws IOException {
-        for (var row : table.rows())
-            for (int server = 0; server < row.cells().size(); server++) {
-                RuleTable.Cell cell = row.cells().get(server);
-                if (table.servers().get(server).isBaseline()
-                        && cell.result().status().compareTo(Status.CANNOT_TELL) < 0) continue;
-                if (cell.explanation().isEmpty()) continue;
-                if (cell.result().status() == Status.NOT_APPLICABLE
-                        && table.rows().size() > MAX_SHORT_TABLE) continue;
-                out.printf(
-                        "%n%s, %s: %s%n",
-                        row.test().name(), table.servers().get(server).label(), cell.word());
-                out.print(cell.explanation().indent(4));
-                if (cell.result().status().compareTo(Status.CANNOT_TELL) >= 0
-                        || cell.outcome() != Outcome.PASSED)
-                    out.println("    see it: " + cell.command());
-            }
-        table.warnings().forEach(warning -> out.printf("%n%s%n", warning));
-        out.printf("%n%s%n%s%n", table.describeServers(), table.summary());
+        new RuleAnswer(table, showAll).toText().print(out);
         JsonReport.put(out, "servers", table.servers().stream().map(ServerColumn::label).toList());
         JsonReport.put(out, "warnings", table.warnings());
         if (JsonReport.isRequested(out)) JsonReport.put(out, "sources", table.sources());

@@ -1,5 +1,6 @@
 package hearsay.simulations.specification;
 
+import hearsay.simulations.answer.Answer;
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.Invariant;
@@ -170,6 +171,10 @@ record RuleTable(List<ServerColumn> servers, List<Row> rows, Verdict verdict, St
         doubts.addAll(verdict.doubts(Level.WARNING));
         doubts.addAll(verdict.doubts(Level.ASSUMPTION));
         return new RuleTable(servers, rows, Verdict.of(regressions, doubts), command);
+    }
+
+    Answer answer() {
+        return new RuleAnswer(this, /* showsAll= */ false).toAnswer();
     }
 
     Stream<Cell> cellsOf(int server) {

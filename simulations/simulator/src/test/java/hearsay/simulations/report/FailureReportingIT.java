@@ -29,7 +29,7 @@ class FailureReportingIT {
                         lasts = 15s
                         """);
 
-        assertThat(ResultFormatter.of(result, false))
+        assertThat(AnswerText.of(result, false).toString())
                 .startsWith("The shard of slot 0 does not recover")
                 .contains(
                         "7000 restarted without its nodes.conf", "keys could not be read back, so")
@@ -51,7 +51,7 @@ class FailureReportingIT {
                         lasts = 8s
                         """);
 
-        assertThat(ResultFormatter.of(result, false))
+        assertThat(AnswerText.of(result, false).toString())
                 .startsWith("Replica 7001 is in a full-sync loop")
                 .contains("client-output-buffer-limit")
                 .doesNotContain("invariants held");
@@ -61,7 +61,7 @@ class FailureReportingIT {
     void reports_lock_violation_and_owner_of_expired_key() {
         RunResult result = ScenarioRun.runRecorded(ScenarioCatalogue.scenario("lock"), 1);
 
-        assertThat(ResultFormatter.of(result, false))
+        assertThat(AnswerText.of(result, false).toString())
                 .startsWith("Two workers held the lock")
                 .doesNotContain("invariants held");
         List<KeyLifetime> expiredKeys =

@@ -40,7 +40,8 @@ class MemoryDecisionTest {
 
         assertThat(results.approved()).hasSize(approved);
         assertThat(decision.rows().getFirst().cells().getFirst().text()).isEqualTo(cell);
-        assertThat(decision.format()).contains(note, "the fault restart on 7001 at 1s.");
+        assertThat(new SweepReport(results, (variant, seed) -> "", "").summary())
+                .contains(note, "the fault restart on 7001 at 1s.");
     }
 
     @Test
@@ -61,7 +62,12 @@ class MemoryDecisionTest {
         var runs = List.of(SeedResult.of(ScenarioRun.of(scenario, 1)));
         var point = new VariantResults(Variant.of(scenario, new SeedRange(1, 1)), runs);
 
-        assertThat(new Decision(new Results(List.of(point), true), (variant, seed) -> "").format())
+        assertThat(
+                        new SweepReport(
+                                        new Results(List.of(point), true),
+                                        (variant, seed) -> "",
+                                        "")
+                                .summary())
                 .contains("1 master and 1 replica")
                 .doesNotContain("down-after");
     }
@@ -77,7 +83,7 @@ class MemoryDecisionTest {
         var second =
                 new SecondRun(fix, ScenarioRun.of(scenario, 1), ScenarioRun.of(fix.scenario(), 1));
 
-        assertThat(second.format(false)).contains("Memory peaks").doesNotContain("Assumed");
+        assertThat(second.toTable().toString()).contains("Memory peaks").doesNotContain("Assumed");
     }
 
     @Test

@@ -33,7 +33,7 @@ class MetricTableTest {
                 elections      1       1       1       1      any   all
                 lost writes    55      95      100     100    100   10
                 """,
-                new MetricTable(summaries).format(true));
+                new MetricTable(summaries).toTable().toString());
     }
 
     @Test

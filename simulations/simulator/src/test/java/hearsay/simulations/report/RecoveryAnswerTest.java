@@ -85,12 +85,12 @@ class RecoveryAnswerTest {
                 new Results(List.of(VariantResults.of(List.of(good, run(STORM, ""), good))), true);
 
         assertThat(results.approved()).isEmpty();
-        assertThat(new Decision(results, (variant, seed) -> "").format())
+        assertThat(new SweepReport(results, (variant, seed) -> "", "").summary())
                 .contains("STAYS DOWN", "a capacity of 50")
                 .doesNotContain("no overload");
         assertThat(String.join("\n", results.first().answer().sentences()))
                 .contains("stays down in 1 of 3 runs");
-        assertThat(new MetricTable(results.first().runs()).format(false))
+        assertThat(new MetricTable(results.first().runs()).toTable().toString())
                 .containsPattern("recovery time \\(ms\\).*never");
     }
 

@@ -15,9 +15,10 @@ import hearsay.simulations.page.ManyRunsData;
 import hearsay.simulations.page.PageData;
 import hearsay.simulations.page.RunData;
 import hearsay.simulations.page.SavedPage;
+import hearsay.simulations.report.AnswerText;
 import hearsay.simulations.report.CommandLineBuilder;
+import hearsay.simulations.report.MetricTable;
 import hearsay.simulations.report.OutputDirectory;
-import hearsay.simulations.report.ResultFormatter;
 import hearsay.simulations.report.SeedsPage;
 import hearsay.simulations.report.SweepReport;
 import hearsay.simulations.report.ViolationFormatter;
@@ -75,7 +76,9 @@ record ExperimentAnswer(
             return heading + rule.get().detail() + "\nreplay: " + command(rule.get().seed());
         return heading
                 + (isCampaign()
-                        ? ResultFormatter.of(point(), /* showAll= */ false, /* isBrief= */ true)
+                        ? AnswerText.of(point(), /* showsAll= */ false)
+                                .table(new MetricTable(point().runs()).toTable())
+                                .toString()
                         : sweepReport().summary())
                 + describeFirstFailure();
     }

@@ -1,0 +1,212 @@
+package hearsay.simulations.report;
+
+import hearsay.simulations.answer.Answer;
+import hearsay.simulations.answer.Findings;
+import hearsay.simulations.answer.Harm;
+import hearsay.simulations.answer.Headline;
+import hearsay.simulations.answer.LimitResult;
+import hearsay.simulations.answer.MemoryFindings;
+import hearsay.simulations.answer.Outcome;
+import hearsay.simulations.answer.RunRow;
+import hearsay.simulations.answer.Tone;
+import hearsay.simulations.answer.Verdict;
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Unit;
+import hearsay.simulations.limit.Limit;
+import hearsay.simulations.limit.Share;
+import hearsay.simulations.metric.MemoryMetrics;
+import hearsay.simulations.runner.Candidate;
+import hearsay.simulations.runner.Results;
+import hearsay.simulations.text.ByteSizes;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Selects the parts of a [Decision] that fit on one screen.
+///
+/// @param metrics those that are worth a column, the most important first
+record SweepAnswer(Decision decision, List<MetricId> metrics) {
+
+    /// The price of a setting is often in these metrics, even if they have no limit.
+    private static final List<MetricId> PRICES =
+            List.of(MetricId.OUTAGE, MetricId.LOST_WRITES, MetricId.RECOVERY_TIME);
+
+    private static final int MAX_COLUMNS = 4;
+    private static final int MAX_CAUSES = 2;
+
+    Answer toAnswer() {
+        var findings = new SweepFindings(results());
+        List<String> details =
+                Stream.of(findings.problems(), decision.describeRisks(), findings.assumptions())
+                        .flatMap(List::stream)
+                        .collect(Collectors.toCollection(ArrayList::new));
+        List<String> happened =
+                Stream.of(describeCauses(), describeMargins(), describeRisk())
+                        .flatMap(List::stream)
+                        .toList();
+        details.removeAll(happened);
+        return new Answer(
+                headline(),
+                table(),
+                new Findings(happened, List.of(), advice(), details),
+                results().verdict());
+    }
+
+    private Results results() {
+        return decision.results();
+    }
+
+    private Headline headline() {
+        Verdict verdict = results().verdict();
+        if (verdict.outcome() != Outcome.PASSED)
+            return Headline.ofFailure(verdict, decision.headline());
+        List<Harm> harms =
+                decision.recommended().isEmpty()
+                        ? new Candidate(results().variants()).harms()
+                        : List.of();
+        return Headline.ofPass(decision.hasLimits(), harms, verdict, decision.headline());
+    }
+
+    private List<Answer.Row> table() {
+        List<Decision.Row> rows = decision.rows();
+        List<MetricId> unlimited = unlimitedMetrics(rows);
+        List<String> headings = new ArrayList<>(List.of("setting", "result"));
+        decision.limits().forEach(limit -> headings.add(limit.text()));
+        if (limitsMemory()) headings.add("memory needed");
+        unlimited.forEach(metric ->
+                headings.add(
+                        "worst "
+                                + (metric.equals(MetricId.LOST_WRITES)
+                                        ? "lost writes"
+                                        : metric.name())));
+        List<Answer.Row> table = new ArrayList<>(List.of(Answer.Row.plain(headings)));
+        rows.forEach(row -> table.add(toRow(row, unlimited)));
+        return table;
+    }
+
+    private Answer.Row toRow(Decision.Row row, List<MetricId> unlimited) {
+        Decision.Cell result = row.cells().getFirst();
+        boolean isHarmful =
+                result.outcome() == Outcome.PASSED && !row.candidate().harms().isEmpty();
+        List<Answer.Cell> cells = new ArrayList<>(List.of(Answer.Cell.plain(row.label())));
+        cells.add(
+                new Answer.Cell(
+                        result.text(), isHarmful ? Tone.CAUTION : Tone.of(result.outcome())));
+        row.cells().stream()
+                .skip(1)
+                .forEach(cell -> cells.add(new Answer.Cell(cell.text(), Tone.of(cell.outcome()))));
+        if (limitsMemory()) cells.add(Answer.Cell.plain(describeMemory(row.candidate())));
+        unlimited.forEach(metric -> cells.add(Answer.Cell.plain(formatWorst(metric, row))));
+        return new Answer.Row(cells);
+    }
+
+    private boolean limitsMemory() {
+        return results().variants().stream()
+                .anyMatch(each -> each.scenario().world().limitsMemory());
+    }
+
+    /// A node that was killed needed more than its peak.
+    private static String describeMemory(Candidate candidate) {
+        OptionalDouble need =
+                candidate.rows().stream()
+                        .map(RunRow::readings)
+                        .filter(MemoryMetrics::hasKills)
+                        .mapToDouble(MemoryMetrics::needPercent)
+                        .max();
+        if (need.isPresent())
+            return Double.isFinite(need.getAsDouble())
+                    ? Unit.PERCENT.format(Math.ceil(need.getAsDouble()))
+                    : "over 100 %";
+        return candidate.summaries().stream()
+                .flatMap(run -> run.memory().peak().stream())
+                .max(Comparator.comparingDouble(MemoryFindings.Peak::share))
+                .map(peak ->
+                        ByteSizes.format(peak.use().total())
+                                + " of "
+                                + ByteSizes.format(peak.limit()))
+                .orElse("-");
+    }
+
+    /// Beside limits, only the prices have columns. The metrics that tell the settings apart come
+    /// first.
+    private List<MetricId> unlimitedMetrics(List<Decision.Row> rows) {
+        List<MetricId> limited = decision.limits().stream().map(Limit::metric).toList();
+        return metrics.stream()
+                .filter(metric ->
+                        !limited.contains(metric)
+                                && (!decision.hasLimits() || PRICES.contains(metric)))
+                .sorted(
+                        Comparator.comparing(metric ->
+                                rows.stream()
+                                                .map(row -> formatWorst(metric, row))
+                                                .distinct()
+                                                .count()
+                                        == 1))
+                .limit(Math.max(0, MAX_COLUMNS - limited.size() - (limitsMemory() ? 1 : 0)))
+                .toList();
+    }
+
+    private static String formatWorst(MetricId metric, Decision.Row row) {
+        return RunRow.worst(metric, row.candidate().rows()).map(metric::format).orElse("-");
+    }
+
+    /// An undecided setting comes first, because it may be the one to choose.
+    private List<String> describeCauses() {
+        Map<String, List<String>> labelsByCause = new LinkedHashMap<>();
+        results().variants().stream()
+                .sorted(
+                        Comparator.comparing(
+                                point -> point.verdict().outcome() != Outcome.UNDECIDED))
+                .forEach(point ->
+                        SweepFindings.explain(point)
+                                .ifPresent(cause ->
+                                        labelsByCause
+                                                .computeIfAbsent(cause, unused -> new ArrayList<>())
+                                                .add(point.label())));
+        return SweepFindings.toLines(labelsByCause).stream().limit(MAX_CAUSES).toList();
+    }
+
+    private List<String> describeMargins() {
+        return results().approved().stream()
+                .flatMap(each ->
+                        SweepFindings.recoveryOf(each.cases())
+                                .atOtherCapacities()
+                                .map(margin -> each.label() + ": " + margin)
+                                .stream())
+                .toList();
+    }
+
+    /// States what the seeds cannot rule out, by the weakest limit of any approved setting.
+    private List<String> describeRisk() {
+        return results().approved().stream()
+                .flatMap(each -> each.cases().stream())
+                .flatMap(point ->
+                        point.scenario().criteria().limits().stream()
+                                .filter(Limit::appliesToEachRun)
+                                .map(limit -> Decision.resultOf(point, limit)))
+                .flatMap(limit -> limit.evidence().stream())
+                .map(LimitResult.Evidence::maxShare)
+                .max(Comparator.naturalOrder())
+                .map(share ->
+                        "Where the limits are met, up to %s %% of all seeds may still exceed one. More seeds narrow this."
+                                .formatted(Share.formatPercent(Share.roundUp(share))))
+                .stream()
+                .toList();
+    }
+
+    /// If no setting will do, the advice for the best one says what else to try.
+    private List<String> advice() {
+        if (!decision.hasLimits() || !decision.recommended().isEmpty()) return List.of();
+        Decision.Row best =
+                Collections.min(
+                        decision.rows(),
+                        Comparator.comparing(row -> row.candidate().verdict().outcome()));
+        return best.worstCase().answer().findings().advice();
+    }
+}
