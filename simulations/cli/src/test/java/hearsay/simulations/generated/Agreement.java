@@ -12,6 +12,8 @@ final class Agreement {
 
     private static final Map<String, Integer> EXIT_CODES =
             Map.of(Answer.MET, 0, Answer.EXCEEDED, 1, Answer.UNDECIDED, 2, "inconclusive", 4);
+    private static final Map<String, String> LIMIT_WORDS =
+            Map.of(Answer.MET, "met", Answer.EXCEEDED, "EXCEEDED", Answer.UNDECIDED, "undecided");
     private static final Pattern LOSS =
             Pattern.compile("([0-9,]+) of [0-9,]+ acknowledged writes? w\\w+ lost");
 
@@ -67,7 +69,10 @@ final class Agreement {
             findings.report(
                     "limit and value of " + limit.metric(),
                     answer.describe(limit) + " at " + figure);
-        if (outcome.equals(Answer.MET) != answer.text().contains("Limit met: " + limit + " "))
+        String row =
+                "(?m)^%s +%s( |$)"
+                        .formatted(Pattern.quote(limit.toString()), LIMIT_WORDS.get(outcome));
+        if (!Pattern.compile(row).matcher(answer.text()).find())
             findings.report("limit in text and JSON", answer.describe(limit));
         if (outcome.equals(Answer.EXCEEDED))
             findings.requireEqual("exit code and limit", 1, answer.exitCode());

@@ -176,7 +176,7 @@ final class TestGroup implements AutoCloseable {
             StringWriter messages)
             throws IOException, InterruptedException {
         var out = new StringWriter();
-        new CampaignRun(Variant.of(SCENARIO, seeds), true, false, new PrintWriter(out, true))
+        new CampaignRun(Variant.of(SCENARIO, seeds), true, new PrintWriter(out, true))
                 .run(
                         new TerminalRunner(
                                 1, remote, Optional.empty(), new PrintWriter(messages, true)),

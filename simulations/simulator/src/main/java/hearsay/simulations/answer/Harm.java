@@ -8,7 +8,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Damage that an answer reports in its first lines, whether or not a limit covers it.
@@ -58,7 +57,7 @@ public record Harm(Kind kind, String clause, double size) {
             harms.add(Kind.LOST_DATA_SET.of("a shard lost all its data"));
         for (GuaranteeResult guarantee : guarantees)
             if (!guarantee.isSatisfied())
-                harms.add(Kind.BROKEN_GUARANTEE.of(guarantee.violation()));
+                harms.add(Kind.BROKEN_GUARANTEE.of(uncapitalize(guarantee.violation())));
         mechanisms.forEach(mechanism -> harms.add(ofMechanism(mechanism.kind())));
         return worstOfEachKind(harms.stream());
     }
@@ -125,13 +124,28 @@ public record Harm(Kind kind, String clause, double size) {
 
     /// Describes all harm in these runs as one clause; "" if there is none.
     public static String describe(List<RunSummary> runs) {
-        return worstIn(runs).stream()
-                .map(harm ->
-                        harm.describeWorstOf(runs)
-                                + (runs.size() == 1
-                                        ? ""
-                                        : " in %s of %s runs"
-                                                .formatted(harm.countIn(runs), runs.size())))
-                .collect(Collectors.joining(", and "));
+        return join(
+                worstIn(runs).stream()
+                        .map(harm ->
+                                harm.describeWorstOf(runs)
+                                        + (runs.size() == 1
+                                                ? ""
+                                                : " in %s of %s runs"
+                                                        .formatted(
+                                                                harm.countIn(runs), runs.size())))
+                        .toList());
+    }
+
+    public static String join(List<String> clauses) {
+        if (clauses.size() < 2) return String.join("", clauses);
+        return String.join(", ", clauses.subList(0, clauses.size() - 1))
+                + ", and "
+                + clauses.getLast();
+    }
+
+    private static String uncapitalize(String text) {
+        return text.matches("(?s)[A-Z][a-z ].*")
+                ? Character.toLowerCase(text.charAt(0)) + text.substring(1)
+                : text;
     }
 }

@@ -119,7 +119,7 @@ public record Headline(Tone tone, String label, String reason) {
         List<String> facts = new ArrayList<>();
         verdict.incompleteOperation().map(operation -> operation.summary()).ifPresent(facts::add);
         worst(MetricId.OUTAGE, rows)
-                .filter(outage -> outage.value() > 0)
+                .filter(outage -> outage.value() * 1e6 >= Outage.MIN_OUTAGE_NANOS)
                 .ifPresent(outage ->
                         facts.add("the longest outage is " + MetricId.OUTAGE.format(outage)));
         if (facts.isEmpty()) facts.add("no invariant was violated");

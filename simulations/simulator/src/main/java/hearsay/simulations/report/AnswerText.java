@@ -74,7 +74,10 @@ public final class AnswerText {
 
     /// Adds the closing line of a command that has `--all`.
     public AnswerText origin(String whatRan) {
-        return footer(whatRan + (showsAll ? "." : ". Add --all for more."));
+        if (!showsAll)
+            footer.addFirst(
+                    (footer.isEmpty() ? "" : footer.removeFirst() + " ") + "Add --all for more.");
+        return footer(whatRan);
     }
 
     public void print(PrintWriter out) {

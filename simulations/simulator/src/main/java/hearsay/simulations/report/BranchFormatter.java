@@ -28,6 +28,7 @@ public final class BranchFormatter {
                                                 ? String.join("\n", original.sentences())
                                                 : original.headline().text())
                                         .indent(2)))
+                .footer(Verdict.of(branch.changed()).counts() + ".")
                 .footer(
                         "Both runs are identical until %s: hash %s"
                                 .formatted(at, branch.hashBeforeText()));

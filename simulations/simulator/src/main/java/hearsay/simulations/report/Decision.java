@@ -144,9 +144,7 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
                     .add(harm.describeWorstOf(runs));
         }
         return clausesByRows.entrySet().stream()
-                .map(entry ->
-                        "With %s, %s."
-                                .formatted(entry.getKey(), String.join(", and ", entry.getValue())))
+                .map(entry -> "With %s, %s.".formatted(entry.getKey(), Harm.join(entry.getValue())))
                 .reduce((first, next) -> first + " " + next);
     }
 

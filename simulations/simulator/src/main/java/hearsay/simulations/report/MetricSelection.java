@@ -7,7 +7,7 @@ import java.util.List;
 /// Selects the metrics that a comparison of two runs shows without `--all`.
 final class MetricSelection {
 
-    private static final int MAX_ROWS = 8;
+    private static final int MAX_ROWS = 5;
 
     /// The metrics that are selected first, most important first.
     private static final List<MetricId> PREFERRED =

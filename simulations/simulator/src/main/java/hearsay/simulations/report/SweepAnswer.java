@@ -133,8 +133,8 @@ record SweepAnswer(Decision decision, List<MetricId> metrics) {
                 .orElse("-");
     }
 
-    /// Beside limits, only the prices have columns. The metrics that tell the settings apart come
-    /// first.
+    /// Beside limits, only the prices have columns. Otherwise the metrics that tell the settings
+    /// apart follow them.
     private List<MetricId> unlimitedMetrics(List<Decision.Row> rows) {
         List<MetricId> limited = decision.limits().stream().map(Limit::metric).toList();
         return metrics.stream()
@@ -142,12 +142,13 @@ record SweepAnswer(Decision decision, List<MetricId> metrics) {
                         !limited.contains(metric)
                                 && (!decision.hasLimits() || PRICES.contains(metric)))
                 .sorted(
-                        Comparator.comparing(metric ->
-                                rows.stream()
-                                                .map(row -> formatWorst(metric, row))
-                                                .distinct()
-                                                .count()
-                                        == 1))
+                        Comparator.comparing((MetricId metric) -> !PRICES.contains(metric))
+                                .thenComparing(metric ->
+                                        rows.stream()
+                                                        .map(row -> formatWorst(metric, row))
+                                                        .distinct()
+                                                        .count()
+                                                == 1))
                 .limit(Math.max(0, MAX_COLUMNS - limited.size() - (limitsMemory() ? 1 : 0)))
                 .toList();
     }

@@ -77,7 +77,8 @@ public record SweepReport(
         Decision.Row worst =
                 Collections.max(
                         decision().rows(),
-                        Comparator.comparing(row -> row.cells().getFirst().outcome()));
+                        Comparator.comparing((Decision.Row row) -> row.cells().getFirst().outcome())
+                                .thenComparingInt(row -> row.candidate().harms().size()));
         return "See a run: " + commandOf.apply(worst.worstCase().variant(), worst.worstSeed());
     }
 

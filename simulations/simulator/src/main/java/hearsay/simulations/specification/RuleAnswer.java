@@ -49,9 +49,7 @@ record RuleAnswer(RuleTable table, boolean showsAll) {
                 explain(row, server).ifPresent(explanations::add);
         var text = new AnswerText(toAnswer(), showsAll).evidence(String.join("\n", explanations));
         if (!RuleTable.hasNoRun(table.rows()))
-            text.footer(
-                    table.describeServers()
-                            + (listsEveryTest() ? "" : " Add --all to list every test."));
+            text.footer(table.describeServers() + (listsEveryTest() ? "" : " Add --all for more."));
         return text.footer(table.summary());
     }
 
@@ -138,9 +136,13 @@ record RuleAnswer(RuleTable table, boolean showsAll) {
         RuleTable.Cell cell = row.cells().get(column);
         ServerColumn server = table.servers().get(column);
         boolean isFailure = cell.result().status().compareTo(Status.CANNOT_TELL) >= 0;
+        boolean isNews =
+                isNotable(cell)
+                        && !(cell.result().status().isKnownFailure()
+                                && cell.outcome() == Outcome.PASSED);
         if (cell.explanation().isEmpty()
                 || (server.isBaseline() && !isFailure)
-                || !(listsEveryTest() || isNotable(cell))) return Optional.empty();
+                || !(listsEveryTest() || isNews)) return Optional.empty();
         String command =
                 isFailure || cell.outcome() != Outcome.PASSED ? "\nsee it: " + cell.command() : "";
         return Optional.of(

@@ -10,7 +10,6 @@ import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioFormatter;
 import hearsay.simulations.scenario.ScenarioRun;
-import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +29,7 @@ class VerdictTest {
         assertThat(verdict.notExercised())
                 .contains("sums-stay", "wait-is-true", "one-vote-per-epoch", "minority-stops");
         assertThat(verdict.held()).containsEntry("replicas-equal-master", 3L);
-        assertThat(verdict.conclusion()).isEqualTo("9 invariants held; 14 were not exercised");
+        assertThat(verdict.counts()).isEqualTo("9 invariants held; 14 were not exercised");
         assertThat(ResultJson.of(run).toString())
                 .doesNotContain("\"law\":\"sums-stay\"")
                 .contains("\"outcome\":\"passed\"");
@@ -54,7 +53,7 @@ class VerdictTest {
 
         assertThat(Verdict.of(run).exitCode()).isEqualTo(4);
         assertThat(String.join(" ", OutcomeReport.of(run))).contains(reason);
-        assertThat(Verdict.ofAll(List.of(Verdict.of(run))).conclusion()).startsWith("Inconclusive");
+        assertThat(Answer.of(run).headline().label()).isEqualTo("INCONCLUSIVE");
     }
 
     @Test

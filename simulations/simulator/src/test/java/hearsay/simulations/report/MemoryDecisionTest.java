@@ -83,7 +83,9 @@ class MemoryDecisionTest {
         var second =
                 new SecondRun(fix, ScenarioRun.of(scenario, 1), ScenarioRun.of(fix.scenario(), 1));
 
-        assertThat(second.toTable().toString()).contains("Memory peaks").doesNotContain("Assumed");
+        assertThat(String.join("\n", second.sentences()))
+                .contains("Memory peaks")
+                .doesNotContain("Assumed");
     }
 
     @Test
