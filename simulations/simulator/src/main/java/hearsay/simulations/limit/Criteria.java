@@ -134,6 +134,13 @@ public record Criteria(
         return new Criteria(limits, confidence, strict.max(level), accepted, conclusive, isReplay);
     }
 
+    /// Applies the level of the environment. Strict mode concerns only limits, so criteria without
+    /// any stay as they are.
+    public Criteria withRequestedLevel() {
+        StrictLevel level = StrictLevel.requested();
+        return level == StrictLevel.STRICT && limits.isEmpty() ? this : atLeast(level);
+    }
+
     public Criteria forReplay() {
         return new Criteria(limits, confidence, strict, accepted, conclusive, true);
     }

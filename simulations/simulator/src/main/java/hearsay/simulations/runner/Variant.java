@@ -1,6 +1,5 @@
 package hearsay.simulations.runner;
 
-import hearsay.simulations.doubt.StrictLevel;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioRun;
@@ -28,12 +27,7 @@ public record Variant(
     public static Variant of(Scenario scenario, SeedRange seeds) {
         scenario.schedule().requireOneCase();
         scenario.world().requireApplicableRules();
-        StrictLevel level = StrictLevel.requested();
-        boolean applies =
-                level == StrictLevel.ALL
-                        || (level == StrictLevel.STRICT && !scenario.criteria().limits().isEmpty());
-        Scenario judged =
-                applies ? scenario.withCriteria(scenario.criteria().atLeast(level)) : scenario;
+        Scenario judged = scenario.withCriteria(scenario.criteria().withRequestedLevel());
         var runner = new LocalSeedRunner(seed -> ScenarioRun.of(scenario, seed));
         return new Variant(Map.of(), judged, seeds, new Local(runner::runSeed));
     }

@@ -75,11 +75,7 @@ public final class CriteriaOptions {
 
     /// Adds the options to the scenario, so that its saved copy is judged in the same way.
     public Scenario applyTo(Scenario scenario) {
-        Criteria combined = scenario.criteria().with(criteria());
-        return scenario.withCriteria(
-                StrictLevel.requested() == StrictLevel.ALL
-                        ? combined.atLeast(StrictLevel.ALL)
-                        : combined);
+        return scenario.withCriteria(scenario.criteria().with(criteria()).withRequestedLevel());
     }
 
     /// Takes a level only after `=`, so that `--strict FILE` leaves the file to the command.
