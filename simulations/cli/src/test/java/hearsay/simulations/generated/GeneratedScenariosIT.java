@@ -34,6 +34,8 @@ class GeneratedScenariosIT {
         draw.printSummary(Boolean.parseBoolean(System.getProperty("hearsay.draw.shrink", "true")));
 
         assertThat(draw.failures().stream().filter(failure -> !failure.isKnown())).isEmpty();
+        if (seeds.equals(FIXED_SEEDS))
+            assertThat(draw.warnings().percent()).as("%s", draw.warnings()).isLessThanOrEqualTo(20);
     }
 
     /// Parses a list of seeds and ranges, such as `7,100..199`.

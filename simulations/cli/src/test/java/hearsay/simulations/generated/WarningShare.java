@@ -13,14 +13,11 @@ final class WarningShare {
     private int scenarioCount;
     private int warnedCount;
 
-    /// Asks again without the ladder of limits, because an exceeded one makes some warnings moot.
+    /// Asks again without the ladder, because a warning may be about one of its limits.
     void add(Run run, Cli cli) {
         if (!run.answer().haveAllFaultsHit()) return;
-        boolean dependsOnLimits =
-                run.answer().result().getBoolean("allowedFailure")
-                        || !warningsOf(run.answer()).isEmpty();
-        List<String> kinds =
-                warningsOf(dependsOnLimits ? cli.ask(run.draft(), List.of()) : run.answer());
+        List<String> kinds = warningsOf(run.answer());
+        if (!kinds.isEmpty()) kinds = warningsOf(cli.ask(run.draft(), List.of()));
         scenarioCount++;
         if (!kinds.isEmpty()) warnedCount++;
         for (String kind : kinds)

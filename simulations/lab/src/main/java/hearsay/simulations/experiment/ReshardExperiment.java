@@ -162,7 +162,8 @@ final class ReshardExperiment {
                     moved.seconds(),
                     clients,
                     difference,
-                    notes);
+                    notes,
+                    failoverReshard.filter(ReshardWithFailover::wasRepaired).isPresent());
         } catch (NodeRequestException failure) {
             throw new CommandFailedException(failure.text());
         } finally {

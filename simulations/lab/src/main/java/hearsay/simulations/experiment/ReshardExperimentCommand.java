@@ -165,9 +165,7 @@ final class ReshardExperimentCommand implements Callable<Integer> {
     }
 
     private boolean hasPassed(ReshardRun run) {
-        if (failoverVictim.isPresent())
-            return run.notes().contains(ReshardWithFailover.REPAIRED_NOTE)
-                    && !run.notes().contains(ReshardWithFailover.NO_NODE_KILLED_NOTE);
+        if (failoverVictim.isPresent()) return run.wasRepaired();
         return run.difference().isEmpty()
                 && run.clients().stream()
                         .allMatch(c -> !c.name().equals("hearsay") || c.failedCount() == 0);

@@ -15,6 +15,8 @@ import java.util.Map;
 /// @param clients the results seen by each client
 /// @param difference the difference between the keyspace before and after
 /// @param notes additional findings and actions, such as repairs
+/// @param wasRepaired whether a node was killed during the reshard, and the cluster was healthy
+///   afterwards
 record ReshardRun(
         String world,
         String tool,
@@ -23,7 +25,8 @@ record ReshardRun(
         double seconds,
         List<ClientResult> clients,
         KeyspaceDigest.Difference difference,
-        List<String> notes) {
+        List<String> notes,
+        boolean wasRepaired) {
 
     /// The requests of one client during the reshard.
     ///

@@ -20,11 +20,6 @@ import java.util.concurrent.atomic.AtomicLong;
 /// Kills the source or the target halfway through a reshard, then repairs the cluster.
 final class ReshardWithFailover {
 
-    static final String REPAIRED_NOTE = "repaired";
-
-    /// The note added when the reshard ended before its halfway point.
-    static final String NO_NODE_KILLED_NOTE = "no node was killed";
-
     private static final long FAILOVER_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(120);
     private static final int POLL_MILLIS = 200;
 
@@ -33,6 +28,7 @@ final class ReshardWithFailover {
     private final ReshardTimer reshard;
     private final String victim;
     private final String repairTool;
+    private boolean wasRepaired;
 
     /// @param reshard provides the plan of slot moves
     /// @param victim `source` or `target`
@@ -76,7 +72,7 @@ final class ReshardWithFailover {
             notes.add(
                     killer.hasKilled.get()
                             ? "killed the " + victim + ", " + node.address()
-                            : NO_NODE_KILLED_NOTE);
+                            : "no node was killed");
             outcome.errors().forEach(notes::add);
             notes.add(
                     "half open: "
@@ -84,9 +80,15 @@ final class ReshardWithFailover {
                                     .strip()
                                     .replaceAll("\\s*\n\\s*", "; "));
             if (outcome.isComplete()) notes.add("the reshard completed before the node died");
-            repair(awaitFailover(connections, notes), connections, notes);
+            boolean isHealthy = repair(awaitFailover(connections, notes), connections, notes);
+            wasRepaired = isHealthy && killer.hasKilled.get();
             return moved;
         }
+    }
+
+    /// Returns whether [#run] has killed a node, and left the cluster healthy.
+    boolean wasRepaired() {
+        return wasRepaired;
     }
 
     /// Kills the node once half of the slots and some keys of the following slots have been moved.
@@ -138,7 +140,8 @@ final class ReshardWithFailover {
         }
     }
 
-    private void repair(MergedTopology topology, ClusterConnections connections, List<String> notes)
+    private boolean repair(
+            MergedTopology topology, ClusterConnections connections, List<String> notes)
             throws IOException, InterruptedException, NodeRequestException {
         Diagnosis diagnosis = Diagnosis.of(topology, connections.countKeys(topology));
         diagnosis.findings().forEach(finding -> notes.add("found: " + finding));
@@ -158,6 +161,7 @@ final class ReshardWithFailover {
         MergedTopology after = connections.awaitConvergence();
         Diagnosis remaining = Diagnosis.of(after, connections.countKeys(after));
         remaining.findings().forEach(finding -> notes.add("still: " + finding));
-        notes.add(remaining.isHealthy() ? REPAIRED_NOTE : "not repaired");
+        notes.add(remaining.isHealthy() ? "repaired" : "not repaired");
+        return remaining.isHealthy();
     }
 }

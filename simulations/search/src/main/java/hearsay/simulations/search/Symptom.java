@@ -1,6 +1,5 @@
 package hearsay.simulations.search;
 
-import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.runner.LocalSeedRunner;
 import hearsay.simulations.scenario.Scenario;
@@ -46,7 +45,7 @@ record Symptom(String invariant, String text) {
     static Optional<Symptom> of(List<InvariantResult> verdicts) {
         for (InvariantResult verdict : verdicts)
             if (verdict instanceof InvariantResult.Unknown unknown
-                    && unknown.reason().startsWith(ServerException.ENDLESS_TURN))
+                    && unknown.invariant().equals(LocalSeedRunner.FINISHES_TURNS))
                 return Optional.of(ENDLESS_LOOP);
         return violationIn(verdicts)
                 .map(violation -> {

@@ -341,18 +341,18 @@ class ModelSearchIT {
 
     @Test
     void a_turn_that_never_ends_is_a_symptom_and_another_failure_is_not() {
-        Function<String, Optional<Symptom>> symptomOf =
-                message -> {
+        Function<ServerException.Reason, Optional<Symptom>> symptomOf =
+                reason -> {
                     var runner =
                             new LocalSeedRunner(seed -> {
-                                throw new ServerException(message);
+                                throw new ServerException(reason, "It failed.");
                             });
                     return Symptom.of(runner.runSeed(1).failedVerdicts());
                 };
 
-        assertThat(symptomOf.apply(ServerException.ENDLESS_TURN + " in 5 s"))
+        assertThat(symptomOf.apply(ServerException.Reason.ENDLESS_TURN))
                 .contains(Symptom.ENDLESS_LOOP);
-        assertThat(symptomOf.apply("The machine is out of memory.")).isEmpty();
+        assertThat(symptomOf.apply(ServerException.Reason.OTHER)).isEmpty();
     }
 
     @Test

@@ -61,10 +61,6 @@ public record LimitResult(
         return "%s: %s (%s).".formatted(result, limit, detail);
     }
 
-    public Optional<String> describeWarning() {
-        return warning().map(Doubt::describe);
-    }
-
     public Optional<Doubt> warning() {
         return warnings.stream().findFirst();
     }
@@ -76,10 +72,6 @@ public record LimitResult(
                 Kind.UNDECIDED_LIMIT.about(
                         limit, "The limit '%s' is undecided (%s).".formatted(limit, detail));
         return Stream.concat(Stream.of(undecided), warnings.stream()).toList();
-    }
-
-    public List<String> sentences() {
-        return Stream.concat(Stream.of(describe()), describeWarning().stream()).toList();
     }
 
     /// Returns why this limit fails the runs, as the reason of a [Headline].

@@ -16,7 +16,7 @@ import java.util.Set;
 
 /// Collects the doubts about one run: those of its world, and those that its checks leave.
 final class RunDoubts {
-    static final Doubt UNANSWERED_ATTEMPTS =
+    private static final Doubt UNANSWERED_ATTEMPTS =
             Kind.HIDDEN_LOSS.of(
                     "Later writes to the same keys may hide lost writes. To count losses exactly, use kind = sets.");
 
@@ -86,7 +86,7 @@ final class RunDoubts {
         return doubts;
     }
 
-    static Doubt unobservedFault(String fault) {
+    private static Doubt unobservedFault(String fault) {
         return Kind.UNOBSERVED_FAULT.about(
                 fault,
                 "The clients had stopped before the fault '%s', so no outage could be measured for it. Let the workloads run for longer."

@@ -35,11 +35,7 @@ import java.util.stream.Stream;
 /// @param staleMaster the stale master that acknowledged the lost writes, if there was one
 /// @param emptyRestarts masters that restarted empty before a replica took over
 /// @param remedies possible remedies, as sentence fragments
-/// @param unobservedFault the first fault that came after the clients had stopped
 /// @param alarms sentences about bad outcomes that no invariant forbids
-/// @param unreadKeyCount number of keys that could not be read at the end, so that their writes may
-///   be lost
-/// @param caveats sentences about how the run differed from real servers
 /// @param lacksFailover whether a lost master was never replaced
 /// @param evidence the evidence that the run has for its metrics
 public record RunSummary(
@@ -60,10 +56,7 @@ public record RunSummary(
         List<EmptyRestartDetector.EmptyRestart> emptyRestarts,
         List<String> remedies,
         Verdict verdict,
-        Optional<String> unobservedFault,
         List<String> alarms,
-        int unreadKeyCount,
-        List<String> caveats,
         boolean lacksFailover,
         List<Evidence> evidence,
         MemoryFindings memory,
@@ -78,7 +71,7 @@ public record RunSummary(
         remedies = List.copyOf(remedies);
 
         alarms = List.copyOf(alarms);
-        caveats = List.copyOf(caveats);
+
         // The runs of 8fc7ff73a and earlier name no evidence, so none of their readings is exact.
         if (evidence == null)
             verdict = verdict.withDoubts(List.of(RunDoubts.NOT_RECORDED), Criteria.NONE);
@@ -158,11 +151,7 @@ public record RunSummary(
                         RunDoubts.of(result),
                         hasProblems,
                         MetricId.OUTAGE.read(result.metrics()).isNever()),
-                result.unobservedFault(),
                 alarms,
-                // This metric is absent if all keys were readable.
-                (int) MetricId.UNREADABLE_KEYS.find(result.metrics()).orElse(0),
-                result.caveats(),
                 MetricId.FAILOVER.read(result.metrics()).isNever()
                         || MetricId.LONGEST_FAILOVER.read(result.metrics()).isNever(),
                 Stream.of(Evidence.values()).filter(each -> has(result, each)).toList(),

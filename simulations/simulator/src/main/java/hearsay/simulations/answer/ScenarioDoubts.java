@@ -98,15 +98,14 @@ final class ScenarioDoubts {
                                         + " Change the scenario so that it hits, or remove it."));
         for (OperationResult operation : conclusive.operations())
             if (!operation.isCompleted()) doubts.add(operation.toDoubt());
-        // Steps without clients bring a failure about in order to check it.
-        boolean isIntended =
-                conclusive.held().containsKey(Invariants.STEPS.name())
-                        && scenario.workloads().isEmpty()
-                        && scenario.programs().isEmpty();
-        if (conclusive.hasAllowedFailure() && all.outcome() != Outcome.VIOLATED && !isIntended)
+        // The answer reports such a failure itself. Only the level all needs a name to reject it
+        // by.
+        if (conclusive.hasAllowedFailure()
+                && all.violated().isEmpty()
+                && scenario.criteria().rejects(Kind.ALLOWED_FAILURE))
             doubts.add(
                     Kind.ALLOWED_FAILURE.of(
-                            "A run had a failure that violates no invariant. To forbid it, add a limit."));
+                            "A run had a failure that violates no invariant. Remove its cause, or accept it."));
     }
 
     /// Rules that no run has called at all are [Kind#UNUSED_RULES], or not the subject of this

@@ -98,11 +98,16 @@ public record Verdict(
     }
 
     /// Combines variants among which the user chooses. The limits are those of the best one, and
-    /// any other problem counts in all.
+    /// any other problem counts in all. A warning cannot change the choice if only variants that
+    /// fail anyway have it.
     public static Verdict ofChoice(List<Verdict> variants) {
         Verdict best = Collections.min(variants, Comparator.comparing(Verdict::outcome));
         Verdict all = ofAll(variants);
-        return all.with(all.doubts, best.limits);
+        List<Doubt> moot = new ArrayList<>(all.doubts(Level.WARNING));
+        for (Verdict variant : variants)
+            if (variant.outcome() != Outcome.VIOLATED || best.outcome() != Outcome.PASSED)
+                moot.removeAll(variant.doubts);
+        return all.with(all.doubts, best.limits).without(moot);
     }
 
     /// Returns the verdict on one case among several. A case that needs no failover meets a limit
@@ -280,27 +285,6 @@ public record Verdict(
 
     private boolean hasLimit(Outcome outcome) {
         return limits.stream().anyMatch(limit -> limit.outcome() == outcome);
-    }
-
-    /// Adds the limits to the sentences about the runs: first those that decide a bad outcome, and
-    /// last the others. The rejected warnings move to the end, and get their names.
-    public List<String> addLimitsTo(List<String> sentences) {
-        List<String> first = new ArrayList<>();
-        List<String> rest = new ArrayList<>(sentences);
-        for (LimitResult limit : limits) {
-            boolean decides = limit.outcome() != Outcome.PASSED && limit.outcome() == outcome();
-            (decides ? first : rest).addAll(limit.sentences());
-        }
-        first.addAll(rest);
-        first.removeAll(rejected.stream().map(Doubt::text).toList());
-        first.addAll(describeRejected());
-        return first;
-    }
-
-    /// Returns a sentence for each rejected warning, and one about how to accept them.
-    public List<String> describeRejected() {
-        return Stream.concat(rejected.stream().map(Doubt::describe), acceptAdvice().stream())
-                .toList();
     }
 
     public List<Doubt> doubts(Level level) {

@@ -409,8 +409,9 @@ public final class BinaryServer {
                             .withDetail(CRASHED, true));
         } else if (launch.startCount() == 1 && status() == null) {
             throw failure(
-                    "exited with status %s %s:\n%s"
-                            .formatted(status, ServerException.WHILE_STARTING, log.tail()));
+                    ServerException.Reason.EXIT_AT_START,
+                    "exited with status %s while it was starting:\n%s"
+                            .formatted(status, log.tail()));
         } else if (status == 0 || status == SIGNALLED + SIGTERM) {
             host.onExit(WorldEvent.of(WorldEvent.EXITED, "the process was shut down"));
         } else {
@@ -447,7 +448,12 @@ public final class BinaryServer {
     }
 
     private ServerException failure(String predicate) {
+        return failure(ServerException.Reason.OTHER, predicate);
+    }
+
+    private ServerException failure(ServerException.Reason reason, String predicate) {
         return new ServerException(
+                reason,
                 "%s on %s %s".formatted(launch.program().describe(), launch.name(), predicate));
     }
 }

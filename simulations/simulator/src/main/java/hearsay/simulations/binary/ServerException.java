@@ -5,19 +5,33 @@ public final class ServerException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    /// The start of the message about a turn that never ends.
-    public static final String ENDLESS_TURN = "A real server did not finish a turn";
+    public enum Reason {
+        ENDLESS_TURN,
+        EXIT_AT_START,
+        OTHER
+    }
 
-    /// Part of the message about a server that exits at its first start.
-    static final String WHILE_STARTING = "while it was starting";
+    private final Reason reason;
 
     public ServerException(String message) {
+        this(Reason.OTHER, message);
+    }
+
+    public ServerException(Reason reason, String message) {
         super(message);
+        this.reason = reason;
+    }
+
+    ServerException withLine(String line) {
+        return new ServerException(reason, getMessage() + "\n" + line);
+    }
+
+    public boolean isEndlessTurn() {
+        return reason == Reason.ENDLESS_TURN;
     }
 
     /// Returns whether the server hangs or does not start, as opposed to a limit of the simulator.
     public boolean isFaultOfServer() {
-        String message = String.valueOf(getMessage());
-        return message.contains(ENDLESS_TURN) || message.contains(WHILE_STARTING);
+        return reason != Reason.OTHER;
     }
 }

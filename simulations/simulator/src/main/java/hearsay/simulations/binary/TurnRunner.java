@@ -85,7 +85,7 @@ final class TurnRunner {
         try {
             return channel.exchange(events);
         } catch (ServerException e) {
-            throw new ServerException(e.getMessage() + "\n" + listener.describe());
+            throw e.withLine(listener.describe());
         }
     }
 

@@ -143,8 +143,8 @@ final class PreloadedProcess implements ServerProcess {
     private void requireNoTimeout() {
         if (hasTimedOut)
             throw new ServerException(
-                    (ServerException.ENDLESS_TURN
-                                    + " of its event loop within %s of real time, and was killed."
+                    ServerException.Reason.ENDLESS_TURN,
+                    ("A real server did not finish a turn of its event loop within %s of real time, and was killed."
                                     + " Virtual time does not pass while a server computes, so a script that waits for the clock never ends.")
                             .formatted(Durations.format(turnTimeout)));
     }

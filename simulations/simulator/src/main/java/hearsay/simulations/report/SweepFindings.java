@@ -10,7 +10,6 @@ import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Unit;
-import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.runner.Results;
@@ -67,25 +66,9 @@ public record SweepFindings(Results results) {
     List<String> assumptions() {
         List<String> shared = describe(results.first().variant());
         results.variants().forEach(point -> shared.retainAll(describe(point.variant())));
-        List<String> sentences = new ArrayList<>();
-        if (!shared.isEmpty()) sentences.add("Every run has " + String.join("; ", shared) + ".");
-        if (results.first()
-                .scenario()
-                .allFaults()
-                .anyMatch(each ->
-                        each.fault() instanceof Fault.Order order
-                                && order.command()
-                                        .matches("(?is)\\s*(config|sentinel)\\s+set\\s.*")))
-            sentences.add(
-                    "The scenario changes settings while it runs, which replaces any swept value of them.");
-        if (results.first().variant().isInVirtualTime()
-                && results.variants().stream()
-                        .flatMap(point -> point.rows().stream())
-                        .anyMatch(run -> run.recovery().isEmpty()))
-            sentences.add(
-                    "Without world.capacity, commands take no time, so there is no overload.");
-
-        return sentences;
+        return shared.isEmpty()
+                ? List.of()
+                : List.of("Every run has " + String.join("; ", shared) + ".");
     }
 
     private static List<String> describe(Variant variant) {

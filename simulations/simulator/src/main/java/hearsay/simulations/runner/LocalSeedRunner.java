@@ -17,6 +17,13 @@ public record LocalSeedRunner(LongFunction<RunResult> run) {
     static final Invariant RUNS_TO_COMPLETION =
             new Invariant("runs-to-its-end", "The simulator itself does not fail.");
 
+    /// The case of [#RUNS_TO_COMPLETION] for which the server is to blame. Results give both one
+    /// name.
+    public static final Invariant FINISHES_TURNS =
+            new Invariant(
+                    RUNS_TO_COMPLETION.name(),
+                    "A real server finishes each turn of its event loop.");
+
     /// Runs one seed. If the simulator fails, the verdict is unknown and the other seeds continue.
     ///
     /// @throws BadStory if the run shows that the user's input is invalid
@@ -31,9 +38,13 @@ public record LocalSeedRunner(LongFunction<RunResult> run) {
     }
 
     public static SeedResult failed(long seed, Throwable cause) {
+        Invariant invariant =
+                cause instanceof ServerException server && server.isEndlessTurn()
+                        ? FINISHES_TURNS
+                        : RUNS_TO_COMPLETION;
         return new SeedResult(
                 seed,
-                List.of(new InvariantResult.Unknown(RUNS_TO_COMPLETION, describeFailure(cause))),
+                List.of(new InvariantResult.Unknown(invariant, describeFailure(cause))),
                 List.of(),
                 0,
                 0,

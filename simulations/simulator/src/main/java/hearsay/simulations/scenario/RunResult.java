@@ -165,11 +165,6 @@ public record RunResult(
         return Long.rotateLeft(hash, 21) ^ world.network().fingerprint();
     }
 
-    /// Returns the texts of the doubts.
-    public List<String> caveats() {
-        return doubts.stream().map(Doubt::text).toList();
-    }
-
     /// Returns the texts of the doubts that make the run inconclusive.
     public List<String> coverageGaps() {
         return Doubts.texts(Doubts.at(Level.INCONCLUSIVE, doubts));

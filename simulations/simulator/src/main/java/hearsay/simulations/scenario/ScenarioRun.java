@@ -196,7 +196,7 @@ public final class ScenarioRun {
                         return run.result();
                     } catch (ServerException e) {
                         String text = String.valueOf(e.getMessage());
-                        if (!text.startsWith(ServerException.ENDLESS_TURN)) throw e;
+                        if (!e.isEndlessTurn()) throw e;
                         var violation =
                                 new InvariantResult.Violated(
                                         responsiveness, text, run.world.nanos(), "a real server");

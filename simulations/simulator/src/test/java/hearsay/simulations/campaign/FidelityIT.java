@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.preload.PreloadedProgram;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.RunResult;
@@ -91,7 +92,8 @@ class FidelityIT {
                                         ScenarioRun.of(read(text.formatted("valkey-9.1.0")), seed))
                                 .anyMatch(run -> MetricId.LOST_WRITES.require(run.metrics()) > 5))
                 .isTrue();
-        assertThat(ScenarioRun.of(read(text.formatted("redis-7.2")), 1).caveats())
+        assertThat(ScenarioRun.of(read(text.formatted("redis-7.2")), 1).doubts())
+                .map(Doubt::text)
                 .anyMatch(caveat -> caveat.contains("sender-is-verified"));
     }
 
@@ -116,7 +118,9 @@ class FidelityIT {
             assertThat(run.faultResults()).allMatch(fault -> fault.hits() > 0);
             assertThat(MetricId.FAILOVERS.require(run.metrics())).isEqualTo(1);
             assertThat(MetricId.ACKNOWLEDGED_WRITES.require(run.metrics())).isGreaterThan(30);
-            assertThat(run.caveats()).anyMatch(caveat -> caveat.contains("masterauth"));
+            assertThat(run.doubts())
+                    .map(Doubt::text)
+                    .anyMatch(caveat -> caveat.contains("masterauth"));
         }
     }
 

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.story.BadStory;
 import hearsay.simulations.testbed.RuntimeKind;
 import java.util.List;
@@ -39,7 +40,7 @@ class CapacityTest {
                                 .formatted(clients));
 
         assertThat(metric(MetricId.FAILOVERS, result) > 0).isEqualTo(failsOver);
-        assertThat(result.caveats().toString().contains("real servers may fail over"))
+        assertThat(result.doubts().toString().contains("real servers may fail over"))
                 .isEqualTo(warns);
         assertThat(Verdict.of(result).violated()).isEmpty();
     }
@@ -107,7 +108,8 @@ class CapacityTest {
 
     @Test
     void a_duration_that_never_applied_is_named() {
-        assertThat(run("lasts = 1s, world { masters = 1, capacity.scripts.typo = 1s }").caveats())
+        assertThat(run("lasts = 1s, world { masters = 1, capacity.scripts.typo = 1s }").doubts())
+                .map(Doubt::text)
                 .anyMatch(caveat -> caveat.contains("'typo' had no effect"));
     }
 

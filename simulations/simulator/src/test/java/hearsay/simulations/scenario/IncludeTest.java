@@ -3,6 +3,7 @@ package hearsay.simulations.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.syntax.FaultRequest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,7 +71,8 @@ class IncludeTest {
     void missing_optional_file_is_named_in_the_answer() throws IOException {
         Scenario scenario = read("lasts = 1s, settles = 1s\ninclude file(\"gone.conf\")");
 
-        assertThat(ScenarioRun.of(scenario, 1).caveats())
+        assertThat(ScenarioRun.of(scenario, 1).doubts())
+                .map(Doubt::text)
                 .anyMatch(text -> text.contains("gone.conf, which is missing"));
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.simulations.answer.Verdict;
+import hearsay.simulations.doubt.Doubt;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -176,7 +177,9 @@ class StepEvidenceTest {
                                 "{ crash = 7000 }, { expect = elected, node = \"7003, 7004\" }"),
                         1);
         assertThat(Verdict.of(run).exitCode()).isZero();
-        assertThat(run.caveats()).anyMatch(text -> text.contains("any one node of '7003, 7004'"));
+        assertThat(run.doubts())
+                .map(Doubt::text)
+                .anyMatch(text -> text.contains("any one node of '7003, 7004'"));
     }
 
     @Test

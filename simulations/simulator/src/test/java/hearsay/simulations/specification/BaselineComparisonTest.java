@@ -85,7 +85,10 @@ class BaselineComparisonTest {
         var counts = new CheckCounts();
         for (int seed = 0; seed < runs.length(); seed++) {
             char run = runs.charAt(seed);
-            if (run == 'h') counts.add(new ServerException(ServerException.ENDLESS_TURN), seed);
+            if (run == 'h')
+                counts.add(
+                        new ServerException(ServerException.Reason.ENDLESS_TURN, "It hangs."),
+                        seed);
             else if (run == '?') counts.add(new ServerException("It is not simulated."), seed);
             else {
                 counts.add(CheckCounts.KEEPS_RUNNING, true, seed);

@@ -107,6 +107,12 @@ record ExperimentAnswer(
     @Override
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>(results.verdict().warnings());
+        // A test that passes prints no answer, so the harm in its headline would go unseen.
+        for (VariantResults point : results.variants())
+            if (rule.isEmpty() && point.verdict().hasAllowedFailure())
+                warnings.add(
+                        (point.label().isEmpty() ? "" : point.label() + ": ")
+                                + point.answer().headline().text());
         knownFailure().ifPresent(warnings::add);
         return warnings;
     }

@@ -300,8 +300,8 @@ class InfoDataReaderTest {
                         "saved.conf",
                         new TreeMap<>(Map.of("world.data.size", "3gb")));
 
-        assertThat(ScenarioRun.of(scenario, 1).caveats().toString()).containsOnlyOnce("250 MB/s");
-        assertThat(ScenarioRun.of(changed, 1).caveats().toString()).contains("3.0 GB per shard");
+        assertThat(ScenarioRun.of(scenario, 1).doubts().toString()).contains("250 MB/s");
+        assertThat(ScenarioRun.of(changed, 1).doubts().toString()).contains("3.0 GB per shard");
     }
 
     private DataPlan read(String info) throws IOException {
