@@ -3,6 +3,7 @@ package hearsay.simulations.evidence;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.Launcher;
+import hearsay.simulations.console.Terminal;
 import hearsay.simulations.eventlog.EventLogFormatter;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioRun;
@@ -25,6 +26,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import javax.tools.ToolProvider;
+import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +59,9 @@ class DocumentedOutputIT {
     /// directory.
     private static final List<String> EXAMPLE_FILES = List.of("classes", "seven", "nodes.txt");
 
+    /// A table prints a median count of 100 or more as a whole number.
+    private static final Offset<Double> ROUNDING = Offset.offset(0.5);
+
     /// The output of each command, because several pages may show the same one.
     private final Map<String, String> outputs = new HashMap<>();
 
@@ -87,6 +92,12 @@ class DocumentedOutputIT {
             }
         }
         assertThat(matchCount).isPositive();
+        outputs.forEach((command, output) -> {
+            if (command.contains("--sweep") && !command.contains("--all"))
+                assertThat(new Terminal(100, false).wrap(output).lines())
+                        .as(output)
+                        .hasSizeLessThanOrEqualTo(24);
+        });
     }
 
     private String outputOf(MatchResult session) {
@@ -183,8 +194,10 @@ class DocumentedOutputIT {
 
         var command = "sim sentinel-split-brain --seeds 20 --all ";
         var output = run(command + (settings.startsWith("--") ? settings : ""));
-        assertThat(median(output, "refused operations")).isEqualTo(parseNumber(row.group(1)));
-        assertThat(median(output, "lost acknowledged writes")).isEqualTo(parseNumber(row.group(2)));
+        assertThat(median(output, "refused operations"))
+                .isCloseTo(parseNumber(row.group(1)), ROUNDING);
+        assertThat(median(output, "lost acknowledged writes"))
+                .isCloseTo(parseNumber(row.group(2)), ROUNDING);
     }
 
     @Test
@@ -197,9 +210,9 @@ class DocumentedOutputIT {
 
         for (int i = 1; i <= 2; i++) {
             var clients = i == 1 ? "30" : "600";
-            var command = "sim partition-minority --seeds 20 --set clients=" + clients;
+            var command = "sim partition-minority --seeds 20 --all --set clients=" + clients;
             assertThat(median(run(command), "lost acknowledged writes"))
-                    .isEqualTo(parseNumber(documented.group(i)));
+                    .isCloseTo(parseNumber(documented.group(i)), ROUNDING);
         }
     }
 
@@ -215,7 +228,7 @@ class DocumentedOutputIT {
 
     /// Returns a metric's median, which is the first column after its name in the output.
     private static double median(String output, String metric) {
-        var line = Pattern.compile("(?m)^" + metric + " +([0-9.]+) ").matcher(output);
+        var line = Pattern.compile("(?m)^" + metric + " +([0-9,.]+) ").matcher(output);
         assertThat(line.find()).as(output).isTrue();
         return parseNumber(line.group(1));
     }

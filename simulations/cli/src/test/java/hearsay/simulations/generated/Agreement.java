@@ -4,7 +4,6 @@ import static java.lang.Double.POSITIVE_INFINITY;
 
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Checks that the statements of one answer agree: exit code, text, limits and metrics.
@@ -14,8 +13,6 @@ final class Agreement {
             Map.of(Answer.MET, 0, Answer.EXCEEDED, 1, Answer.UNDECIDED, 2, "inconclusive", 4);
     private static final Map<String, String> LIMIT_WORDS =
             Map.of(Answer.MET, "met", Answer.EXCEEDED, "EXCEEDED", Answer.UNDECIDED, "undecided");
-    private static final Pattern LOSS =
-            Pattern.compile("([0-9,]+) of [0-9,]+ acknowledged writes? w\\w+ lost");
 
     /// No metric in one of these lists can exceed the next.
     private static final List<List<String>> ASCENDING =
@@ -53,12 +50,12 @@ final class Agreement {
                             metrics.get(i - 1) + " above " + metrics.get(i),
                             answer.figures().toString());
         checkLosses(answer, findings);
+        new TextAgreement(answer, findings).check();
         int failovers = Answer.objects(answer.json().getJSONObject("shards"), "failovers").size();
         findings.checkValue(answer, new Range("failovers", failovers, failovers));
         if (failovers > 0 && answer.json().getString("failoverState").equals("not needed"))
             findings.report("failoverState denies a failover", failovers + " failovers");
-        if (answer.result().getBoolean("endsInOutage")
-                || answer.text().contains("does not recover: it still refuses"))
+        if (answer.result().getBoolean("endsInOutage"))
             findings.checkLimits(answer, Range.atLeast("outage", POSITIVE_INFINITY));
     }
 
@@ -94,13 +91,5 @@ final class Agreement {
                         .sum();
         if (answer.violatedInvariants().isEmpty())
             findings.requireEqual("losses and their causes", lost, byCause);
-        Matcher sentence = LOSS.matcher(answer.text());
-        if (sentence.find())
-            findings.requireEqual(
-                    "losses in text and JSON",
-                    lost,
-                    Double.valueOf(sentence.group(1).replace(",", "")));
-        if (answer.text().contains("Nothing that was acknowledged was lost."))
-            findings.requireEqual("losses in text and JSON", lost, 0.0);
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import hearsay.simulations.Launcher;
+import hearsay.simulations.console.Terminal;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.tiers.ComputeOnly;
 import java.io.IOException;
@@ -251,6 +252,20 @@ class SimCommandIT {
         assertEquals(4, hearsay("sim", scenario.toString(), "--seeds", "2").exitCode);
     }
 
+    @Test
+    void a_scenario_with_cases_accepts_one_seed_and_all() throws IOException {
+        Path scenario =
+                writeFile(
+                        "each.conf",
+                        "about = cases, lasts = 1s, faults = [{ at = 0s, pause = each master, for = 100ms }]");
+
+        CommandResult result = hearsay("sim", scenario.toString(), "--seed", "7", "--all");
+
+        assertThat(result.out)
+                .as(result.err)
+                .contains("seeds 7..7 at each of 3 cases", "Every run has");
+    }
+
     /// The rows are a run, a second run with a fix, a branch, several seeds, and a museum exhibit.
     @ParameterizedTest
     @ValueSource(
@@ -264,8 +279,8 @@ class SimCommandIT {
     void prints_the_answer_and_at_most_one_screen(String arguments) {
         String brief = hearsay(("sim " + arguments).split(" ")).out;
 
-        assertThat(brief).contains("metric").doesNotContain("keys checked for linearizability");
-        assertThat(countLinesBesidesSentences(brief)).as(brief).isLessThanOrEqualTo(SCREEN_LINES);
+        assertThat(brief).doesNotContain("keys checked for linearizability");
+        assertThat(countLines(brief)).as(brief).isLessThanOrEqualTo(SCREEN_LINES);
     }
 
     @ParameterizedTest
@@ -291,19 +306,16 @@ class SimCommandIT {
         assertThat(brief.out)
                 .contains("VIOLATED ", "replay: ", "--all")
                 .doesNotContain("latency p99", "client-fault");
-        assertThat(countLinesBesidesSentences(brief.out))
-                .as(brief.out)
-                .isLessThanOrEqualTo(SCREEN_LINES);
+        assertThat(countLines(brief.out)).as(brief.out).isLessThanOrEqualTo(SCREEN_LINES);
         assertThat(full.out).contains("VIOLATED runs-once", "latency p99", "client-fault");
     }
 
-    /// Counts the lines that are not part of the answer, which consists of sentences.
-    private static long countLinesBesidesSentences(String output) {
-        return output.lines().filter(line -> !line.matches("(  )?[A-Z0-9].*\\.")).count();
+    private static long countLines(String output) {
+        return new Terminal(100, false).wrap(output).lines().count();
     }
 
     @Test
-    void multiple_seeds_print_table_and_write_all_results() throws IOException {
+    void multiple_seeds_print_answer_and_write_all_results() throws IOException {
         Path out = directory.resolve("many");
 
         CommandResult result =
@@ -319,7 +331,7 @@ class SimCommandIT {
 
         assertEquals(0, result.exitCode, result.out);
         assertTrue(result.out.contains("calm, seeds 3..6: 4 runs in "), result.out);
-        assertTrue(result.out.contains("metric"), result.out);
+        assertTrue(result.out.startsWith("NO LIMIT SET: "), result.out);
         String metrics = Files.readString(out.resolve("figures.json"));
         for (int seed = 3; seed <= 6; seed++)
             assertTrue(metrics.contains("\"seed\" : " + seed), metrics);

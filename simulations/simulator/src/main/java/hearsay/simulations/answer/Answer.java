@@ -55,11 +55,18 @@ public record Answer(Headline headline, List<Row> table, Findings findings, Verd
 
     /// Returns the doubts that a reader must see, apart from those in the headline and the table.
     public List<String> warnings() {
-        var gaps =
-                verdict.doubts(Doubt.Level.INCONCLUSIVE).stream()
-                        .filter(gap -> !headline.reason().contains(gap.text()));
-        var doubts = Stream.concat(gaps, verdict.doubts(Doubt.Level.WARNING).stream());
+        var doubts =
+                verdict.doubts().stream()
+                        .filter(doubt ->
+                                doubt.level() != Doubt.Level.ASSUMPTION && !isShownAbove(doubt));
         return Stream.concat(doubts.map(Doubt::describe), verdict.acceptAdvice().stream()).toList();
+    }
+
+    private boolean isShownAbove(Doubt doubt) {
+        if (doubt.kind() == Doubt.Kind.UNDECIDED_LIMIT)
+            return table.stream()
+                    .anyMatch(row -> row.cells.getFirst().text.equals(doubt.subject()));
+        return doubt.level() != Doubt.Level.WARNING && headline.reason().contains(doubt.text());
     }
 
     /// Returns the sentences that are shown only on request.

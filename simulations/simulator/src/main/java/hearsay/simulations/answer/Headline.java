@@ -93,9 +93,8 @@ public record Headline(Tone tone, String label, String reason) {
         if (!verdict.violated().isEmpty()) return String.join(", ", verdict.violated()) + ".";
         Optional<LimitResult> limit = decidingLimit(verdict);
         if (limit.isPresent()) return limit.get().explain();
-        for (InvariantResult failure : verdict.failures())
-            if (failure instanceof InvariantResult.Unknown(var invariant, String why))
-                return "%s could not be checked: %s".formatted(invariant.name(), firstLineOf(why));
+        List<Doubt> undecided = verdict.doubts(Doubt.Level.UNDECIDED);
+        if (!undecided.isEmpty()) return firstLineOf(undecided.getFirst().text());
         return "the strict level does not accept the warning below (%s)."
                 .formatted(namesOf(verdict.rejected()));
     }

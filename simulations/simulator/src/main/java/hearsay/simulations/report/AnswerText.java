@@ -45,7 +45,9 @@ public final class AnswerText {
         if (showsAll) tables.addAll(answer.verdict().details());
         footer(answer.verdict().counts() + ".");
         List<String> unchecked = scenario.uncheckedInvariants();
-        return unchecked.isEmpty() ? this : footer("Not checked: " + String.join(", ", unchecked));
+        return unchecked.isEmpty() || showsAll
+                ? this
+                : footer("Not checked: " + String.join(", ", unchecked));
     }
 
     /// Adds the report of a failed step or a violated invariant, which follows the limits.

@@ -157,13 +157,10 @@ record SweepAnswer(Decision decision, List<MetricId> metrics) {
         return RunRow.worst(metric, row.candidate().rows()).map(metric::format).orElse("-");
     }
 
-    /// An undecided setting comes first, because it may be the one to choose.
     private List<String> describeCauses() {
         Map<String, List<String>> labelsByCause = new LinkedHashMap<>();
-        results().variants().stream()
-                .sorted(
-                        Comparator.comparing(
-                                point -> point.verdict().outcome() != Outcome.UNDECIDED))
+        results()
+                .variants()
                 .forEach(point ->
                         SweepFindings.explain(point)
                                 .ifPresent(cause ->

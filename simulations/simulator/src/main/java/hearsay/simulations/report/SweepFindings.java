@@ -2,7 +2,6 @@ package hearsay.simulations.report;
 
 import hearsay.node.config.Directive;
 import hearsay.node.config.Directives;
-import hearsay.simulations.answer.Headline;
 import hearsay.simulations.answer.LimitResult;
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.RecoveryFindings;
@@ -150,13 +149,9 @@ public record SweepFindings(Results results) {
         return sentences;
     }
 
-    /// Returns the sentence that best explains a point's result, if its row does not.
+    /// Returns the sentence that best explains a point's result.
     static Optional<String> explain(VariantResults point) {
-        Verdict verdict = point.verdict();
-        if (verdict.incompleteOperation().isPresent())
-            return verdict.incompleteOperation().map(OperationResult::describe);
-        if (verdict.outcome() == Outcome.UNDECIDED)
-            return Optional.of("undecided: " + Headline.explainFailure(verdict));
+
         return recoveryOf(List.of(point))
                 .problem()
                 .or(() -> findKill(point))

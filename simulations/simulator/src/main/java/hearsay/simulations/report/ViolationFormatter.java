@@ -23,15 +23,13 @@ public final class ViolationFormatter {
     private ViolationFormatter() {}
 
     /// Formats the first violated invariant of a run without the event log, and only the headings
-    /// of further ones. Undecided invariants follow the violated ones.
+    /// of further ones.
     public static String formatBriefly(RunResult result) {
         List<String> reports = new ArrayList<>();
         for (InvariantResult verdict : result.verdicts())
             if (verdict instanceof InvariantResult.Violated violated)
                 reports.add(describe(result, violated));
-        for (InvariantResult verdict : result.verdicts())
-            if (verdict instanceof InvariantResult.Unknown unknown)
-                reports.add(format(unknown, result.seed()));
+
         if (reports.isEmpty()) return "";
         List<String> lines =
                 new ArrayList<>(

@@ -1,6 +1,5 @@
 package hearsay.simulations.sim;
 
-import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.report.AnswerText;
 import hearsay.simulations.report.OutputDirectory;
 import hearsay.simulations.report.ViolationFormatter;
@@ -63,15 +62,11 @@ public record CampaignRun(Variant variant, boolean showAll, PrintWriter out) {
     private void print(VariantResults results, double seconds) {
         AnswerText text = AnswerText.of(results, showAll);
         if (!showAll && isComplete(results.runs()))
-            results.firstFailure().map(this::describeFailure).ifPresent(text::evidence);
+            results.firstFailure()
+                    .filter(run -> run.hash() != 0 && !run.verdict().violated().isEmpty())
+                    .map(run -> ViolationFormatter.formatBriefly(variant.replay(run.seed())))
+                    .ifPresent(text::evidence);
         text.origin(describeRuns(results.runs(), seconds)).print(out);
-    }
-
-    private String describeFailure(SeedResult run) {
-        if (run.verdict().violated().isEmpty()
-                && run.failedVerdicts().getFirst() instanceof InvariantResult.Unknown unknown)
-            return ViolationFormatter.format(unknown, run.seed());
-        return run.hash() == 0 ? "" : ViolationFormatter.formatBriefly(variant.replay(run.seed()));
     }
 
     private String describeRuns(List<SeedResult> runs, double seconds) {

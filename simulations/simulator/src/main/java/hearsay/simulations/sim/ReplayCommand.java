@@ -143,6 +143,9 @@ public final class ReplayCommand implements Callable<Integer> {
     @Option(names = "--hash", paramLabel = "HASH", description = "The hash that the run must have.")
     private @Nullable String hash;
 
+    @Option(names = "--all", description = "Adds the assumptions, all metrics and each invariant.")
+    private boolean showAll;
+
     /// The metrics of a run whose hash another version has computed.
     private Optional<Map<String, Object>> earlierMetrics = Optional.empty();
 
@@ -202,7 +205,7 @@ public final class ReplayCommand implements Callable<Integer> {
                         ViolationFormatter.formatAll(
                                 result, options.commandLineBuilder(file).replayCommand(seed)));
         writer().println();
-        AnswerText.of(result, /* showsAll= */ false).print(writer());
+        AnswerText.of(result, showAll).print(writer());
         for (Limit limit : scenario.criteria().limits())
             if (verdict.limits().stream().noneMatch(judged -> judged.limit().equals(limit.text())))
                 writer().print(

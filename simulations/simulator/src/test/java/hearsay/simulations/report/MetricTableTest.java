@@ -20,7 +20,7 @@ class MetricTableTest {
         List<SeedResult> summaries = new ArrayList<>();
         for (int seed = 1; seed <= 100; seed++) {
             List<Metric> metrics = new ArrayList<>();
-            metrics.add(new Metric("failover", 2000 + (seed * 37) % 100, "ms"));
+            metrics.add(new Metric("failover", 2000 + (seed * 37) % 100 * 200, "ms"));
             metrics.add(Metric.count("elections", 1));
             if (seed % 10 == 0) metrics.add(Metric.count("lost writes", seed));
             summaries.add(new SeedResult(seed, List.of(), metrics, 1, 1, Optional.empty()));
@@ -28,10 +28,10 @@ class MetricTableTest {
 
         assertEquals(
                 """
-                metric         median  p90     p99     worst  seed  runs
-                failover (ms)  2049.5  2089.5  2098.5  2099   27    all
-                elections      1       1       1       1      any   all
-                lost writes    55      95      100     100    100   10
+                metric       median  p90     p99     worst   seed  runs
+                failover     11.9 s  19.9 s  21.7 s  21.8 s  27    all
+                elections    1       1       1       1       any   all
+                lost writes  55      95      100     100     100   10
                 """,
                 new MetricTable(summaries).toTable().toString());
     }

@@ -18,7 +18,7 @@ class SecondRunIT {
         "0, 1, avoids this failure.",
         "0, 00, still fails.",
         "1, 0, 'fails, unlike the first.'",
-        "1, 2, gives this result:"
+        "1, 2, was made for comparison."
     })
     void a_fix_is_claimed_only_if_a_failure_is_gone(String before, String after, String effect) {
         var scenario =

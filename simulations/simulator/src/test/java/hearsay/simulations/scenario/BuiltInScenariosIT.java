@@ -3,6 +3,7 @@ package hearsay.simulations.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.answer.Verdict;
+import hearsay.simulations.report.AnswerText;
 import hearsay.tiers.ComputeOnly;
 import java.io.IOException;
 import java.util.Set;
@@ -36,5 +37,6 @@ class BuiltInScenariosIT {
         assertThat(Verdict.of(result).exitCode())
                 .as("%s: %s %s", name, result.verdicts(), result.coverageGaps())
                 .isEqualTo(VIOLATING_SCENARIOS.contains(name) ? 1 : 0);
+        ScenarioFixture.assertFitsOnOneScreen(AnswerText.of(result, false), result);
     }
 }

@@ -6,6 +6,8 @@ import hearsay.simulations.answer.Mechanism;
 import hearsay.simulations.answer.Mechanisms;
 import hearsay.simulations.answer.RunSummary;
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.report.AnswerText;
+import hearsay.simulations.report.SecondRun;
 import hearsay.tiers.ComputeOnly;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +41,9 @@ class FailureModesIT {
         assertThat(ScenarioFixture.answer(failing)).contains(words);
 
         var fixed = ScenarioRun.of(scenario.fix().orElseThrow().scenario(), 1);
+        var text = AnswerText.of(failing, false);
+        new SecondRun(scenario.fix().orElseThrow(), failing, fixed).addTo(text, false);
+        ScenarioFixture.assertFitsOnOneScreen(text, failing);
         assertThat(RunSummary.of(fixed).alarms()).isEmpty();
         assertThat(ScenarioFixture.failedInvariants(fixed)).isEmpty();
         assertThat(MetricId.LOST_WRITES.require(fixed.metrics()))

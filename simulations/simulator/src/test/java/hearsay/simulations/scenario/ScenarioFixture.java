@@ -1,7 +1,12 @@
 package hearsay.simulations.scenario;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import hearsay.simulations.answer.OutcomeReport;
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.console.Terminal;
+import hearsay.simulations.report.AnswerText;
+import hearsay.simulations.report.ViolationFormatter;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -36,5 +41,19 @@ final class ScenarioFixture {
 
     static Scenario saveAndLoad(Scenario scenario) {
         return ScenarioFile.read(ScenarioFormatter.of(scenario), "test.conf", new TreeMap<>());
+    }
+
+    /// Checks that an answer fits in 24 lines of 100 columns, with the closing lines of `sim`.
+    static void assertFitsOnOneScreen(AnswerText answer, RunResult result) {
+        String text =
+                answer.evidence(ViolationFormatter.formatBriefly(result))
+                        .origin(result.scenario().name())
+                        .footer("hash")
+                        .footer("replay")
+                        .format(new Terminal(100, false));
+        assertThat(text.lines())
+                .as(text)
+                .hasSizeLessThanOrEqualTo(24)
+                .allMatch(line -> line.length() <= 100);
     }
 }

@@ -1,0 +1,92 @@
+package hearsay.simulations.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.simulations.console.Terminal;
+import hearsay.simulations.runner.Results;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.runner.Sweep;
+import hearsay.simulations.runner.VariantResults;
+import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.scenario.ScenarioRun;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class AnswerTextTest {
+
+    private static final String RESTART =
+            """
+            about = "The only node restarts, and has its data only if it had an AOF."
+            parameters.aof = no, lasts = 3s, settles = 1s
+            world { standalone = yes, replicas = 0, redis-conf { appendonly = ${aof}, appendfsync = always } }
+            workloads = [{ kind = sets, rate = 20 }]
+            faults = [{ at = 1s, crash = 7000, for = 1s }]
+            """;
+    private static final String LOOSE_LIMIT = "limits = [\"worst outage < 10s\"]";
+
+    @Test
+    void lost_writes_are_in_the_first_line_with_or_without_a_limit() {
+        String loss = "\\d+ acknowledged writes were lost\\.";
+        assertThat(run("").toString()).containsPattern("^SERIOUS HARM: " + loss);
+        assertThat(run(LOOSE_LIMIT).toString())
+                .containsPattern("^PASSED WITH HARM: all limits are met, but " + loss);
+        assertThat(run("limits = [\"worst outage < 100ms\"]").toString())
+                .containsPattern(
+                        "^LIMIT EXCEEDED: worst outage < 100ms .* 1.0 s. Serious harm: " + loss);
+    }
+
+    @Test
+    void one_run_says_nothing_about_other_seeds() {
+        assertThat(run(LOOSE_LIMIT).toString())
+                .contains("worst outage < 10s  met  maximum: 1.0 s\n");
+    }
+
+    @Test
+    void only_the_verdict_has_a_colour() {
+        assertThat(run("").format(new Terminal(100, true)))
+                .matches("\033\\[1;31mSERIOUS HARM\033\\[0m: [^\033]*");
+    }
+
+    @Test
+    void a_sweep_does_not_recommend_a_setting_that_loses_writes() {
+        assertThat(sweep(LOOSE_LIMIT, "no", "yes"))
+                .containsPattern(
+                        "^PASSED.*: All limits are met by: aof=yes. With aof=no, \\d+ acknowledged writes were lost")
+                .containsPattern("aof=no +LOSES WRITES +met");
+        assertThat(sweep(LOOSE_LIMIT, "no"))
+                .startsWith("PASSED WITH HARM: The limits are met only with harm, by aof=no.");
+        assertThat(sweep("", "no"))
+                .startsWith("SERIOUS HARM: With aof=no, ")
+                .doesNotContain("invariants held");
+    }
+
+    private static AnswerText run(String limits) {
+        return AnswerText.of(ScenarioRun.of(scenario(limits, Map.of()), 1), false);
+    }
+
+    private static String sweep(String limits, String... values) {
+        var sweep = new Sweep(List.of(new Sweep.Axis("aof", List.of(values))), Map.of());
+        List<VariantResults> points =
+                sweep
+                        .variants(settings -> scenario(limits, settings), SeedRange.of(1, 1), false)
+                        .stream()
+                        .map(variant ->
+                                new VariantResults(
+                                        variant,
+                                        List.of(
+                                                SeedResult.of(
+                                                        ScenarioRun.of(variant.scenario(), 1)))))
+                        .toList();
+        return new SweepReport(new Results(points, true), (variant, seed) -> "", "")
+                .text(false)
+                .toString();
+    }
+
+    private static Scenario scenario(String limits, Map<String, String> settings) {
+        return ScenarioFile.read(RESTART + limits, "test.conf", new TreeMap<>(settings));
+    }
+}
