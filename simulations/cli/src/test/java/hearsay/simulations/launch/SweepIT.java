@@ -90,6 +90,7 @@ class SweepIT {
             "6",
             "--limit",
             "most failover < 3s",
+            "--all",
             "--out",
             out.toString()
         };
@@ -115,7 +116,7 @@ class SweepIT {
 
     @Test
     void setting_without_effect_shows_no_difference() throws IOException {
-        assertThat(sim("", "--sweep", "maxclients=5000,6000", "--seeds", "6").text)
+        assertThat(sim("", "--sweep", "maxclients=5000,6000", "--all", "--seeds", "6").text)
                 .contains("no difference shown")
                 .doesNotContain("more than", "less than");
     }

@@ -2,7 +2,7 @@ package hearsay.simulations.pattern;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.answer.OutcomeReport;
+import hearsay.simulations.answer.Answer;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioRun;
@@ -50,7 +50,7 @@ class PatternsDocTest {
     @MethodSource("examples")
     @DisplayName("shows the actual output, apart from the numbers")
     void example_produces_documented_output(Example example) {
-        var output = String.join("\n", OutcomeReport.of(run(example.command)));
+        var output = String.join("\n", Answer.of(run(example.command)).findings().main());
         assertThat(maskNumbers(output)).as(output).startsWith(maskNumbers(example.output));
     }
 

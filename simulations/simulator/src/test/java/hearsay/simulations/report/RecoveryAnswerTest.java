@@ -91,7 +91,7 @@ class RecoveryAnswerTest {
         assertThat(String.join("\n", results.first().answer().sentences()))
                 .contains("stays down in 1 of 3 runs");
         assertThat(new MetricTable(results.first().runs()).toTable().toString())
-                .containsPattern("recovery time \\(ms\\).*never");
+                .containsPattern("recovery time  .*never");
     }
 
     @Test

@@ -129,8 +129,8 @@ class ClientFaultScenarioTest {
         var result = run(scenario("", "{ at = 1s, drop-reply = all, key = conter }", ""));
 
         assertThat(answer(result))
-                .isEqualTo(
-                        "This run is inconclusive: The fault 'at = 1s, drop-reply = all, key = \"conter\"' never matched a command.");
+                .startsWith(
+                        "INCONCLUSIVE: The fault 'at = 1s, drop-reply = all, key = \"conter\"' never matched a command.");
     }
 
     @Test
@@ -155,7 +155,7 @@ class ClientFaultScenarioTest {
                                 .coverageGaps())
                 .isEmpty();
         assertThat(answer(run(scenario("", often.formatted("skip = 1"), ""))))
-                .contains("inconclusive", "100 were already active");
+                .contains("INCONCLUSIVE", "100 were already active");
     }
 
     @Test
