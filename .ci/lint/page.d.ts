@@ -22,3 +22,9 @@ declare module "hearsay/sweepplot" {
   export const colourOf: Module["colourOf"];
   export const plot: Module["plot"];
 }
+
+declare module "hearsay/verdict" {
+  type Module = typeof import("../../simulations/simulator/src/main/resources/hearsay/simulations/page/verdict.js");
+  export type Answer = import("../../simulations/simulator/src/main/resources/hearsay/simulations/page/verdict.js").Answer;
+  export const rowOf: Module["rowOf"];
+}

@@ -6,6 +6,7 @@ import hearsay.simulations.console.ShellQuoting;
 import hearsay.simulations.page.ManyRunsData;
 import hearsay.simulations.page.ManyRunsData.Run;
 import hearsay.simulations.page.ManyRunsData.World;
+import hearsay.simulations.page.Question;
 import hearsay.simulations.page.ReportOption;
 import hearsay.simulations.page.RunData;
 import hearsay.simulations.realtime.WorldKind;
@@ -57,6 +58,7 @@ public final class ExperimentPage {
                         scenario.description(),
                         command,
                         ReferenceValue.of(scenario));
+        page.setQuestion(new Question(scenario));
     }
 
     /// Returns the user's command line without its output paths, which mean nothing to other
@@ -130,6 +132,7 @@ public final class ExperimentPage {
 
     public void write(PrintWriter out) throws IOException {
         page.setResult(Results.ofEach(worlds).verdict());
+        if (worlds.size() == 1) page.setAnswer(worlds.getFirst().answer());
         report.write(page, out);
     }
 }

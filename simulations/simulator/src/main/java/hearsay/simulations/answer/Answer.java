@@ -1,6 +1,5 @@
 package hearsay.simulations.answer;
 
-import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.scenario.RunResult;
 import java.util.Comparator;
@@ -23,10 +22,6 @@ public record Answer(Headline headline, List<Row> table, Findings findings, Verd
     public record Cell(String text, Tone tone) {
         public static Cell plain(String text) {
             return new Cell(text, Tone.PLAIN);
-        }
-
-        private JsonObject toJson() {
-            return new JsonObject().put("text", text).put("tone", tone.keyword());
         }
     }
 
@@ -84,22 +79,5 @@ public record Answer(Headline headline, List<Row> table, Findings findings, Verd
                 .flatMap(List::stream)
                 .distinct()
                 .toList();
-    }
-
-    public JsonObject toJson() {
-        return new JsonObject()
-                .put("tone", headline.tone().keyword())
-                .put("label", headline.label())
-                .put("reason", headline.reason())
-                .put(
-                        "table",
-                        table.stream()
-                                .map(row -> row.cells.stream().map(Cell::toJson).toList())
-                                .toList())
-                .put("happened", findings.happened())
-                .put("clients", findings.clients())
-                .put("advice", findings.advice())
-                .put("details", findings.details())
-                .put("doubts", verdict.doubts().stream().map(Doubt::toJson).toList());
     }
 }

@@ -17,7 +17,7 @@ public enum Tone {
         };
     }
 
-    String keyword() {
+    public String keyword() {
         return name().toLowerCase(Locale.ROOT);
     }
 }

@@ -1,14 +1,17 @@
 package hearsay.simulations.page;
 
+import hearsay.simulations.answer.Answer;
 import hearsay.simulations.answer.ReferenceValue;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.Metric;
+import hearsay.simulations.check.MetricId;
 import hearsay.simulations.console.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Page data for many runs: the values of each metric across all runs, in one or more worlds, plus
@@ -17,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// | member    | content |
 /// |-----------|---------|
 /// | `worlds`  | name, `words` for use in a sentence, `software`, `answer`, `each`: what distinguishes runs, the `seeds` of its runs, and `again`: the command that shows a run when a seed is appended |
-/// | `figures` | name and unit; `numbers`, a list for each world, in the order of its seeds; `known`: published measurements; `apart`: each world's distance from the first |
+/// | `figures` | name and unit; `numbers`, a list for each world, in the order of its seeds; `never`: for each world, the runs in which it had no end; `limits`; `known`: published measurements; `apart`: each world's distance from the first |
 /// | `runs`    | keyed by world and seed, as in `virtual 17`: a run as in [RunData] |
 /// | `verdict` | how closely the worlds agree, if there are several |
 public final class ManyRunsData implements PageData {
@@ -57,6 +60,7 @@ public final class ManyRunsData implements PageData {
     private final JsonObject fullRuns = new JsonObject();
     private final JsonObject extraMembers = new JsonObject();
     private String verdict = "";
+    private Optional<Question> question = Optional.empty();
 
     /// @param description a one-sentence description
     /// @param command the command that reproduces all runs
@@ -79,6 +83,16 @@ public final class ManyRunsData implements PageData {
     /// Sets the judgement of all runs in all worlds.
     public void setResult(Verdict result) {
         extraMembers.put("result", result.toJson().put("counts", result.counts()));
+    }
+
+    /// Sets the answer of a page that has only one world.
+    public void setAnswer(Answer answer) {
+        extraMembers.put(AnswerData.MEMBER, AnswerData.of(answer));
+    }
+
+    public void setQuestion(Question asked) {
+        question = Optional.of(asked);
+        extraMembers.put("asked", asked.metrics().stream().map(MetricId::name).toList());
     }
 
     /// Sets the verdict: one sentence on how closely the worlds agree.
@@ -155,6 +169,8 @@ public final class ManyRunsData implements PageData {
                         .put(
                                 "numbers",
                                 worlds.stream().map(world -> valuesPerRun(name, world)).toList());
+        json.put("never", worlds.stream().map(world -> countNever(metric.id(), world)).toList());
+        json.put("limits", question.map(asked -> asked.limitsOn(metric.id())).orElse(List.of()));
         var keys = worlds.stream().map(world -> new DistanceKey(name, world.name()));
         if (!distances.isEmpty())
             json.put("apart", keys.map(key -> distances.getOrDefault(key, "")).toList());
@@ -168,23 +184,28 @@ public final class ManyRunsData implements PageData {
         for (World world : worlds)
             for (Run run : world.runs())
                 for (Metric metric : run.metrics())
-                    if (metric.wasSeen()) byName.putIfAbsent(metric.name(), metric);
+                    if (metric.wasSeen() || metric.reading().isNever())
+                        byName.putIfAbsent(metric.name(), metric);
         return new ArrayList<>(byName.values());
     }
 
     /// Returns a metric for each run, rounded to three decimals for display, or null if the run
-    /// lacks it.
+    /// lacks it or never saw its end.
     private static List<@Nullable Number> valuesPerRun(String name, World world) {
         List<@Nullable Number> numbers = new ArrayList<>();
         for (Run run : world.runs()) {
             var metric =
                     run.metrics().stream()
-                            .filter(Metric::wasSeen)
+                            .filter(each -> each.wasSeen() && !each.reading().isNever())
                             .filter(runLabel -> runLabel.name().equals(name))
                             .findFirst();
             numbers.add(metric.map(byName -> round(byName.value())).orElse(null));
         }
         return numbers;
+    }
+
+    private static long countNever(MetricId metric, World world) {
+        return world.runs().stream().filter(run -> metric.read(run.metrics()).isNever()).count();
     }
 
     private static Number round(double number) {

@@ -46,6 +46,7 @@ public final class Page {
                     "cluster",
                     "beliefs",
                     "events",
+                    "verdict",
                     "answer",
                     "pair",
                     "play",

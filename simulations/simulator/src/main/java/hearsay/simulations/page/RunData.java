@@ -2,8 +2,10 @@ package hearsay.simulations.page;
 
 import static hearsay.simulations.page.PageData.millis;
 
+import hearsay.simulations.answer.Answer;
 import hearsay.simulations.answer.MetricExplanations;
 import hearsay.simulations.answer.OutcomeReport;
+import hearsay.simulations.answer.RunSummary;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.belief.BeliefLog;
 import hearsay.simulations.check.InvariantResult;
@@ -11,6 +13,8 @@ import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.LostWrites;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.Operation;
+import hearsay.simulations.check.Reading;
+import hearsay.simulations.check.Readings;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.eventlog.DeliveredMessage;
 import hearsay.simulations.eventlog.NodeNames;
@@ -100,15 +104,21 @@ public final class RunData implements PageData {
         if (scenario.world().isCluster())
             json.put("patience", scenario.world().nodeTimeout().toMillis());
         if (scenario.hasSteps()) json.put("steps", StepsData.of(result));
-        Verdict verdict = Verdict.of(result);
-        return json.put("answer", pods.replacePorts(OutcomeReport.of(result)))
+        Answer answer = Answer.of(result);
+        Verdict verdict = answer.verdict();
+        Readings readings = RunSummary.of(result).readings(result.metrics());
+        return json.put("answer", pods.replacePorts(answer.sentences()))
+                .put(AnswerData.MEMBER, AnswerData.of(answer, pods))
                 .put("result", verdict.toJson().put("counts", verdict.counts()))
                 .put("begin", millis(startNanos))
                 .put("end", millis(result.nanos()))
                 .putAll(historyJson(startNanos))
                 .put(
                         "figures",
-                        result.metrics().stream().filter(Metric::wasSeen).map(this::json).toList())
+                        result.metrics().stream()
+                                .filter(Metric::wasSeen)
+                                .map(metric -> json(metric, readings.of(metric.id())))
+                                .toList())
                 .put("laws", result.verdicts().stream().map(this::json).toList())
                 .putAll(extraMembers)
                 .toString();
@@ -155,11 +165,12 @@ public final class RunData implements PageData {
                 : DeliveredMessage.of(result.messages(), names);
     }
 
-    private JsonObject json(Metric metric) {
+    private JsonObject json(Metric metric, Reading reading) {
         return new JsonObject()
                 .put("name", metric.name())
                 .put("number", metric.value())
                 .put("unit", metric.unit())
+                .put("text", reading.hasValue() ? metric.id().format(reading) : null)
                 .put("remark", MetricExplanations.explain(metric, result.verdicts()));
     }
 

@@ -24,7 +24,7 @@ public record SecondRun(Fix fix, RunResult first, RunResult result) {
     }
 
     /// Returns the change and its effect, followed by this run's verdict and its own warnings.
-    private List<String> summary() {
+    public List<String> summary() {
         Answer answer = Answer.of(result);
         List<String> sentences = new ArrayList<>(answer.warnings());
         sentences.removeAll(Answer.of(first).warnings());

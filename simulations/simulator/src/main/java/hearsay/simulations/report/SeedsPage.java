@@ -5,6 +5,7 @@ import hearsay.simulations.check.MetricId;
 import hearsay.simulations.page.ManyRunsData;
 import hearsay.simulations.page.ManyRunsData.Run;
 import hearsay.simulations.page.ManyRunsData.World;
+import hearsay.simulations.page.Question;
 import hearsay.simulations.page.RunData;
 import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.runner.VariantResults;
@@ -60,6 +61,8 @@ public final class SeedsPage {
                         command.seeds(results.variant().seeds().toString()),
                         ReferenceValue.of(scenario));
         addTo(page);
+        page.setQuestion(new Question(scenario));
+        page.setAnswer(results.answer());
         page.setResult(results.verdict());
         return page;
     }

@@ -15,6 +15,7 @@ import hearsay.simulations.check.Unit;
 import hearsay.simulations.limit.Limit;
 import hearsay.simulations.limit.Share;
 import hearsay.simulations.metric.MemoryMetrics;
+import hearsay.simulations.page.Question;
 import hearsay.simulations.runner.Candidate;
 import hearsay.simulations.runner.Results;
 import hearsay.simulations.text.ByteSizes;
@@ -119,6 +120,13 @@ record SweepAnswer(Decision decision, List<MetricId> metrics) {
                         .filter(MemoryMetrics::hasKills)
                         .mapToDouble(MemoryMetrics::needPercent)
                         .max();
+        List<OptionalDouble> limits =
+                candidate.cases().stream()
+                        .map(each -> new Question(each.scenario()).memoryLimitMegabytes())
+                        .distinct()
+                        .toList();
+        if (need.isPresent() && limits.size() == 1 && limits.getFirst().isPresent())
+            return describeNeed(need.getAsDouble(), limits.getFirst().getAsDouble());
         if (need.isPresent())
             return Double.isFinite(need.getAsDouble())
                     ? Unit.PERCENT.format(Math.ceil(need.getAsDouble()))
@@ -131,6 +139,13 @@ record SweepAnswer(Decision decision, List<MetricId> metrics) {
                                 + " of "
                                 + ByteSizes.format(peak.limit()))
                 .orElse("-");
+    }
+
+    private static String describeNeed(double percent, double limitMegabytes) {
+        String limit = Unit.MEGABYTES.format(limitMegabytes);
+        return Double.isFinite(percent)
+                ? Unit.MEGABYTES.format(percent / 100 * limitMegabytes) + " of " + limit
+                : "over " + limit;
     }
 
     /// Beside limits, only the prices have columns. Otherwise the metrics that tell the settings

@@ -3,6 +3,8 @@ package hearsay.simulations.report;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.metric.MemoryMetrics;
+import hearsay.simulations.page.Question;
 import hearsay.simulations.runner.Variant;
 import hearsay.simulations.runner.VariantResults;
 import java.util.ArrayList;
@@ -60,21 +62,10 @@ final class SweepPlot {
     }
 
     static JsonObject toJson(MetricId metric, List<VariantResults> points) {
-        var limits =
-                points.stream()
-                        .flatMap(point -> point.scenario().criteria().limits().stream())
-                        .filter(limit -> limit.metric().equals(metric) && limit.appliesToEachRun())
-                        .distinct();
+
         return new JsonObject()
                 .put("name", metric.name())
                 .put("unit", metric.unit().symbol())
-                .put(
-                        "limits",
-                        limits.map(limit ->
-                                        new JsonObject()
-                                                .put("text", limit.text())
-                                                .put("bound", limit.bound().limit()))
-                                .toList())
                 .put("points", points.stream().map(point -> toJson(metric, point)).toList());
     }
 
@@ -84,12 +75,20 @@ final class SweepPlot {
         addCount(remarks, DoubleStream.of(values).filter(Double::isInfinite).count(), "never");
         addCount(remarks, DoubleStream.of(values).filter(Double::isNaN).count(), "not measured");
         addCount(remarks, point.runs().size() - values.length, "not needed");
+        if (metric.equals(MetricId.PEAK_MEMORY) || metric.equals(MetricId.PEAK_MEMORY_SHARE))
+            addCount(
+                    remarks,
+                    point.rows().stream()
+                            .filter(row -> MemoryMetrics.hasKills(row.readings()))
+                            .count(),
+                    "killed");
         point.verdict()
                 .incompleteOperation()
                 .ifPresent(operation ->
                         addCount(remarks, operation.count(), operation.state().status().label()));
         return new JsonObject()
                 .put("values", DoubleStream.of(values).filter(Double::isFinite).boxed().toList())
+                .put("limits", new Question(point.scenario()).limitsOn(metric))
                 .put("remarks", remarks);
     }
 

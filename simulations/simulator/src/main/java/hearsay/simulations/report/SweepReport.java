@@ -7,7 +7,9 @@ import hearsay.simulations.check.MetricId;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.Table;
 import hearsay.simulations.limit.Limit;
+import hearsay.simulations.page.AnswerData;
 import hearsay.simulations.page.PageData;
+import hearsay.simulations.page.Question;
 import hearsay.simulations.page.RunData;
 import hearsay.simulations.runner.Results;
 import hearsay.simulations.runner.Variant;
@@ -98,9 +100,10 @@ public record SweepReport(
     public String json() {
         return PageData.header("sweep", title(), results.first().scenario().description(), command)
                 .putAll(toJson())
+                .put(AnswerData.MEMBER, AnswerData.of(answer()))
                 .put(
                         "plots",
-                        metrics().stream()
+                        plottedMetrics().stream()
                                 .map(metric -> SweepPlot.toJson(metric, points()))
                                 .toList())
                 .put("axis", SweepPlot.axisOf(points()))
@@ -138,8 +141,20 @@ public record SweepReport(
         var main =
                 Stream.concat(
                         Stream.concat(Stream.of(MetricId.RECOVERY_TIME), MAIN_METRICS.stream()),
-                        limitsMemory ? Stream.of(MetricId.PEAK_MEMORY_SHARE) : Stream.empty());
+                        limitsMemory
+                                ? Stream.of(MetricId.PEAK_MEMORY_SHARE, MetricId.PEAK_MEMORY)
+                                : Stream.empty());
         return Stream.concat(limited, main.filter(this::isWorthShowing)).distinct().toList();
+    }
+
+    /// Puts first what the question is about, and then what a setting may cost.
+    private List<MetricId> plottedMetrics() {
+        List<MetricId> shown = metrics();
+        List<MetricId> ordered = new ArrayList<>();
+        points().forEach(point -> ordered.addAll(new Question(point.scenario()).metrics()));
+        ordered.addAll(List.of(MetricId.LOST_WRITES, MetricId.OUTAGE));
+        ordered.addAll(shown);
+        return ordered.stream().filter(shown::contains).distinct().toList();
     }
 
     private boolean isWorthShowing(MetricId metric) {

@@ -444,7 +444,7 @@ public final class SimCommand implements Callable<Integer> {
                         options.commandLineBuilder(scenarioName).replayCommand(seedValue));
         CommandLineBuilder command = options.commandLineBuilder(scenarioName);
         var page = new RunData(result, command.simCommand(seedValue));
-        second.ifPresent(run -> page.addSecondRun(run.sentences()));
+        second.ifPresent(run -> page.addSecondRun(run.summary()));
         pageOptions.show(page, command, writer());
         return code;
     }

@@ -9,6 +9,7 @@ import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.doubt.Doubt.Level;
+import hearsay.simulations.page.AnswerData;
 import hearsay.simulations.page.PageData;
 import hearsay.simulations.specification.BaselineComparison.Change;
 import hearsay.simulations.specification.RuleResult.Status;
@@ -284,6 +285,7 @@ record RuleTable(List<ServerColumn> servers, List<Row> rows, Verdict verdict, St
                                         (summary() + "\n" + describeServers()).lines(),
                                         warnings().stream())
                                 .toList())
+                .put(AnswerData.MEMBER, AnswerData.of(answer()))
                 .put("result", verdict.toJson())
                 .put("servers", servers.stream().map(ServerColumn::label).toList())
                 .put("sources", sources())

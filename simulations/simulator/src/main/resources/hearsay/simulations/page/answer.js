@@ -2,32 +2,24 @@
 
 import { clock } from "hearsay/axis";
 import { make } from "hearsay/dom";
+import { answerOf, detailsOf } from "hearsay/verdict";
 
 // The figures that a reader asks for first, if they are not zero.
 export const FIRST = ["failover", "outage", "lost acknowledged writes", "refused operations", "operations without answer", "latency median", "latency p99", "MOVED replies", "ASK replies", "TRYAGAIN replies"];
 
-// What the answer says already: an outage needs no second figure.
-const TOLD = ["failover", "outage", "lost acknowledged writes"];
+// The figures that the answer has no sentence for.
+const UNTOLD = ["latency median", "latency p99"];
 
 const VERDICTS = { held: "held", broken: "VIOLATED", unknown: "unknown", "not exercised": "not exercised", "not observable": "not observable" };
 
-// What a reader takes away stands by itself.
-const ADVICE = "What helps: ";
-
-export function showAnswer(run, moment, box, toggleTheme) {
-  const isAdvice = (sentence) => sentence.startsWith(ADVICE);
-  const advice = (run.answer ?? []).filter(isAdvice).map((sentence) => make("p", { className: "advice" }, make("b", {}, ADVICE), sentence.slice(ADVICE.length)));
-  const isAssumption = (sentence) => sentence.startsWith("Assumed");
-  const assumptions = (run.answer ?? []).filter(isAssumption).map((sentence) => make("p", { className: "hint" }, sentence));
-  const sentences = (run.answer ?? []).filter((sentence) => !isAdvice(sentence) && !isAssumption(sentence)).map((sentence, i) => make(i ? "span" : "strong", {}, `${sentence} `));
+// Logs, live clusters and comparisons have no verdict, only sentences.
+export function showAnswer(run, moment, box, toggleTheme, table) {
+  const sentences = (run.answer ?? []).map((sentence, i) => make(i ? "span" : "strong", {}, `${sentence} `));
   const which = run.which ?? (run.seed ? `seed ${run.seed}` : "");
   box.replaceChildren(
-    make("div", { className: "title" }, make("h1", {}, run.title), run.result && run.result.outcome !== "passed" ? make("span", { className: "chip bad outcome" }, make("b", {}, run.result.outcome)) : "", make("span", { className: "hint" }, which), run.among ? make("a", { href: "#" }, run.among.says) : "", make("button", { type: "button", className: "theme", title: "Dark or light theme", onclick: toggleTheme }, "◐")),
+    make("div", { className: "title" }, make("h1", {}, run.title), !run.overall && run.result && run.result.outcome !== "passed" ? make("span", { className: "chip bad outcome" }, make("b", {}, run.result.outcome)) : "", make("span", { className: "hint" }, which), run.among ? make("a", { href: "#" }, run.among.says) : "", make("button", { type: "button", className: "theme", title: "Dark or light theme", onclick: toggleTheme }, "◐")),
     make("p", { className: "about" }, run.about ?? ""),
-    make("p", { className: run.logStart ? "sentences cited" : "sentences" }, ...sentences),
-    ...advice,
-    ...assumptions,
-    run.secondRun ? make("p", { className: "advice" }, make("b", {}, `${run.secondRun[0]} `), run.secondRun.slice(1).join(" ")) : "",
+    run.overall ? answerOf(run, table) : make("p", { className: run.logStart ? "sentences cited" : "sentences" }, ...sentences),
     figures(run, moment),
   );
 }
@@ -35,25 +27,31 @@ export function showAnswer(run, moment, box, toggleTheme) {
 function figures(run, moment) {
   const all = run.figures ?? [];
   const known = new Map(all.map((figure) => [figure.name, figure]));
-  const chips = FIRST.filter((name) => !TOLD.includes(name)).map((name) => known.get(name)).filter((figure) => figure?.number).map((figure) => make("span", { className: "chip" }, make("b", {}, amount(figure)), ` ${figure.name}`));
+  const chips = UNTOLD.map((name) => known.get(name)).filter((figure) => figure?.number).map((figure) => make("span", { className: "chip" }, make("b", {}, amount(figure)), ` ${figure.name}`));
   const broken = (run.laws ?? []).filter((law) => ["broken", "unknown"].includes(law.verdict));
   const laws = broken.length
     ? broken.map((law) => make("button", { type: "button", className: "chip bad", title: law.text ?? "", onclick: () => law.t !== undefined && moment.goTo(law.t) }, make("b", {}, VERDICTS[law.verdict]), ` ${law.name}`))
-    : run.breaches?.length
-      ? [make("span", { className: "chip bad" }, make("b", {}, String(run.breaches.length)), " × a promise was violated")]
-      : run.result?.outcome === "inconclusive"
-      ? [make("span", { className: "chip bad" }, make("b", {}, "inconclusive"))]
-      : run.result
-      ? [make("span", { className: run.result.outcome === "passed" ? "chip" : "chip bad" }, run.result.counts)]
+    : run.result
+      ? [make("span", { className: "chip" }, run.result.counts)]
       : [];
   if (all.length === 0) return "";
   return make("div", { className: "figures" }, ...laws, ...chips, details(run, moment));
 }
 
-export function amount({ number, unit }) {
-  if (unit === "ms" && number >= 1000) return `${(number / 1000).toFixed(1)} s`;
-  const rounded = Number.isInteger(number) ? number.toLocaleString("en") : String(+number.toPrecision(3));
+// The same format as Unit.format in Java. A figure that is a range brings its own text.
+export function amount({ number, unit, text }) {
+  if (text) return text;
+  if (number === Infinity) return "never";
+  if (unit === "ms") return number >= 999.5 ? `${(Math.round(number / 100) / 10).toFixed(1)} s` : `${number.toFixed(number >= 9.95 || Number.isInteger(number) ? 0 : 1)} ms`;
+  if (unit === "MB") return size(number * 1024 * 1024, ["B", "KB", "MB", "GB", "TB"]);
+  if (unit === "%" && number > 90 && number <= 100) return `${+(100 - (100 - number).toPrecision(2)).toFixed(10)} %`;
+  const rounded = number >= 100 ? Math.round(number).toLocaleString("en") : String(+number.toPrecision(number < 10 ? 2 : 3));
   return unit ? `${rounded} ${unit}` : rounded;
+}
+
+function size(value, [unit, ...larger]) {
+  if (value >= 1023.5 && larger.length) return size(value / 1024, larger);
+  return `${value.toFixed(unit !== "B" && value < 9.95 ? 1 : 0)} ${unit}`;
 }
 
 export function details(run, moment) {
@@ -77,6 +75,7 @@ export function showFoot(run, box) {
   const copy = make("button", { type: "button", onclick: () => navigator.clipboard?.writeText(run.command).then(() => (copy.textContent = "Copied")) }, "Copy");
   const keys = ["many", "curves", "rules", "sweep"].includes(run.kind) ? "" : "Keys: space plays, ← → go from event to event, + − zoom, 0 shows all, Esc leaves a node's view.";
   box.replaceChildren(
+    run.overall ? detailsOf(run.overall) : "",
     make("p", {}, "To reproduce: ", command, " ", copy, run.hash ? ` (hash ${run.hash})` : ""),
     make("p", { className: "hint" }, `${run.made ?? ""}. ${keys}`),
   );

@@ -99,13 +99,25 @@ export class Charts {
   }
 }
 
-// The charts of the shards' load, of the clients, and of the nodes' memory.
+// Above the lanes: the fullest node against its memory limit, and the load on the worst shard.
+export function chartsOfQuestion(run) {
+  const { times, load, memory } = chartsOfServers(run);
+  return { times, charts: [...memory.slice(0, limitedCount(run)), ...load.slice(0, 1)] };
+}
+
+// The other charts of the shards' load, of the clients, and of the nodes' memory.
 function chartsOfRun(run) {
   const ofClients = chartsOfClients(run);
   if (!run.memory && !run.loads) return ofClients;
-  const { every, from, done } = run.clients;
-  const times = done.map((_, i) => from + i * every);
-  return { times, charts: [...chartsOfLoad(run.loads ?? [], every), ...ofClients.charts, ...(run.memory ?? []).map((node) => chartOfMemory(node, times))] };
+  const { times, load, memory } = chartsOfServers(run);
+  return { times, charts: [...load.slice(1), ...ofClients.charts, ...memory.slice(limitedCount(run))] };
+}
+
+const limitedCount = (run) => (run.memory?.[0].limit ? 1 : 0);
+
+function chartsOfServers({ clients, loads, memory }) {
+  const times = loads || memory ? clients.done.map((_, i) => clients.from + i * clients.every) : [];
+  return { times, load: loads ? chartsOfLoad(loads, clients.every) : [], memory: (memory ?? []).map((node) => chartOfMemory(node, times)) };
 }
 
 // Of a simulated run: how much all clients did, and how long it took them.

@@ -35,7 +35,8 @@ export class Many {
     this.#data = data;
     this.#server = data.token ? new Server(data) : null;
     const varied = data.figures.filter((figure) => !isSame(figure));
-    const first = ASKED.map((name) => varied.find((figure) => figure.name === name)).filter(Boolean);
+    const named = (names, figures) => names.flatMap((name) => figures.filter((figure) => figure.name === name));
+    const first = [...new Set([...named(data.asked ?? [], data.figures), ...named(ASKED, varied)])];
     const rest = varied.filter((figure) => !first.includes(figure));
     box.replaceChildren(
       ...this.#answers(),
@@ -61,7 +62,7 @@ export class Many {
   // Of several worlds, what each says.
   #answers() {
     if (this.#data.worlds.length < 2) return [];
-    const rows = this.#data.worlds.map((world, i) => make("tr", {}, make("th", { scope: "row" }, swatch(i), world.words), make("td", {}, world.answer.join(" "))));
+    const rows = this.#data.worlds.map((world, i) => make("tr", {}, make("th", { scope: "row" }, swatch(i), world.words), make("td", {}, ...world.answer.map((sentence) => make("div", {}, sentence)))));
     return [make("table", { className: "answers" }, ...rows)];
   }
 
@@ -139,4 +140,4 @@ export class Many {
 
 const all = (figure) => figure.numbers.flat().filter((number) => number !== null);
 const numberOf = (figure) => all(figure)[0];
-const isSame = (figure) => all(figure).every((number) => number === numberOf(figure));
+const isSame = (figure) => !figure.never.some(Boolean) && all(figure).every((number) => number === numberOf(figure));

@@ -14,7 +14,7 @@ const KB_PER_GB = 1024 * 1024;
  * @param {number[]} times
  */
 export function chartOfMemory({ node, peak, limit, causes }, times) {
-  const unit = peak >= 100 * KB_PER_GB ? KB_PER_GB : KB_PER_MB;
+  const unit = Math.max(peak, limit ?? 0) >= KB_PER_GB ? KB_PER_GB : KB_PER_MB;
   const lines = [];
   let totals = times.map(() => 0);
   for (const [index, { label, values }] of causes.entries()) {

@@ -3,7 +3,7 @@
 import { showAnswer, showFoot } from "hearsay/answer";
 import { forgetWidths, toX, widthOf } from "hearsay/axis";
 import { Beliefs } from "hearsay/beliefs";
-import { Charts } from "hearsay/charts";
+import { Charts, chartsOfQuestion } from "hearsay/charts";
 import { Cluster } from "hearsay/cluster";
 import { Curves } from "hearsay/curves";
 import { Events } from "hearsay/events";
@@ -56,7 +56,7 @@ function readData() {
 function picturesOf(run, moment, data) {
   if (data.original) return showPair(run, new Run(data.original), moment);
   const charts = new Charts(run, moment, box("charts"), data.kind === "live" ? chartsOfMasters : undefined);
-  return [new Lanes(run, moment, box("lanes")), new Workers(run, moment, box("workers")), new Shards(run, moment, box("shards")), charts];
+  return [new Charts(run, moment, box("question"), chartsOfQuestion), new Lanes(run, moment, box("lanes")), new Workers(run, moment, box("workers")), new Shards(run, moment, box("shards")), charts];
 }
 
 function show(data) {
@@ -130,7 +130,7 @@ function showPlots(plots, data) {
   const toggleTheme = beginTheme(() => plots.draw());
   document.querySelector("main").hidden = true;
   box("seeds").hidden = false;
-  showAnswer(data, null, box("answer"), toggleTheme);
+  showAnswer(data, null, box("answer"), toggleTheme, plots.table?.());
   showFoot(data, box("foot"));
   plots.draw();
   let width = box("seeds").clientWidth;
@@ -149,7 +149,7 @@ if (data) {
     const run = findRun(data);
     addEventListener("hashchange", () => findRun(data)?.among.address !== run?.among.address && location.reload());
     if (run) show(run);
-    else if (data.kind === "sweep") showPlots(new Sweep(data, box("seeds")), { ...data, answer: [data.decision.headline] });
+    else if (data.kind === "sweep") showPlots(new Sweep(data, box("seeds")), data);
     else showMany(data);
   } else if (data.kind === "curves") showPlots(new Curves(data, box("seeds")), data);
   else if (data.kind === "rules") showPlots(new Rules(data, box("seeds")), data);

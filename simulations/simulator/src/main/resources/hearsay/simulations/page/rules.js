@@ -8,6 +8,11 @@ import { showSteps } from "hearsay/steps";
 /** @typedef {{ source: string, harm: string, text: string, tests: string[], reason: string }} Entry */
 /** @typedef {{ heading: string, entries: Entry[] }} Source */
 
+const REASON_LINES = 3;
+
+/** @param {Cell} cell */
+const isAlarm = (cell) => cell.outcome !== "passed";
+
 export class Rules {
   /**
    * @param {{ servers: string[], rules: Rule[], sources: Source[] }} data
@@ -16,6 +21,16 @@ export class Rules {
   constructor(data, box) {
     this.data = data;
     this.box = box;
+  }
+
+  /** Returns the answer's table: the tests that decide against the servers, with their reasons. */
+  table() {
+    const { servers, rules } = this.data;
+    const rows = rules.filter(({ results }) => results.some(isAlarm)).map(({ name, rule, results }) => {
+      const reasons = new Set(results.filter(isAlarm).map((cell) => (cell.comparison?.reason || cell.detail).split("\n").slice(0, REASON_LINES).join("\n")));
+      return make("tr", {}, make("td", {}, rule, make("div", { className: "hint" }, name), make("pre", {}, [...reasons].join("\n"))), ...linkCells(name, rules, servers.length));
+    });
+    return rows.length ? make("table", { className: "decision failures" }, make("tr", {}, ...["test", ...servers].map((text) => make("th", { scope: "col" }, text))), ...rows) : "";
   }
 
   draw() {
@@ -70,7 +85,7 @@ function linkCells(name, rules, serverCount) {
  * @param {() => void} onclick
  */
 function resultButton(cell, onclick) {
-  return make("button", { type: "button", className: `${cell.status} ${cell.outcome === "passed" ? "" : "alarm"}`, title: cell.detail, onclick }, cell.label.toLowerCase());
+  return make("button", { type: "button", className: `${cell.status} ${isAlarm(cell) ? "alarm" : ""}`, title: cell.detail, onclick }, cell.label.toLowerCase());
 }
 
 /**

@@ -24,7 +24,7 @@ export class Spread {
     this.#figure = figure;
     this.#worlds = worlds;
     this.#listener = listener;
-    this.#points = figure.numbers.map(curve);
+    this.#points = figure.numbers.map((numbers, world) => curve(numbers, figure.never[world]));
   }
 
   get box() {
@@ -38,6 +38,8 @@ export class Spread {
   draw() {
     this.#plot?.destroy();
     this.#box.replaceChildren(make("h2", {}, this.#figure.name), this.#table());
+    for (const { text } of this.#figure.limits) this.#box.firstChild.append(make("span", { className: "limit" }, `limit: ${text}`));
+    if (this.#points.flat().length === 0) return;
     const width = this.#box.clientWidth - 28;
     this.#plot = this.#makePlot(width);
     this.#plot.over.append(this.#pin);
@@ -48,6 +50,7 @@ export class Spread {
 
   // A number at the axis, as exact as its neighbours need.
   #mark(value, step, high) {
+    if (this.#figure.unit === "MB" && high >= 1024) return `${+(value / 1024).toFixed(step < 10 ? 3 : step < 100 ? 2 : 1)} GB`;
     const inSeconds = this.#figure.unit === "ms" && high >= 1000;
     const decimals = (String(+(inSeconds ? step / 1000 : step).toPrecision(6)).split(".")[1] ?? "").length;
     const text = (inSeconds ? value / 1000 : value).toLocaleString("en", { minimumFractionDigits: decimals, maximumFractionDigits: decimals });
@@ -67,7 +70,7 @@ export class Spread {
     const { apart } = this.#figure;
     const head = ["", "median", "90 % below", "highest", ...(apart ? ["distance"] : [])];
     const rows = this.#worlds.flatMap((world, i) => {
-      const points = this.#points[i];
+      const points = [...this.#points[i], ...Array(this.#figure.never[i]).fill({ x: Infinity })];
       if (points.length === 0) return [];
       // The same definition as statistics.Sample, so that the page agrees with the text.
       const at = (percent) => {
@@ -83,7 +86,8 @@ export class Spread {
 
   #makePlot(width) {
     const known = this.#figure.known;
-    const all = this.#points.flat();
+    const limits = this.#figure.limits.map(({ bound }) => ({ x: bound }));
+    const all = [...this.#points.flat(), ...limits];
     const low = Math.min(...all.map((point) => point.x), ...known.map((each) => each.from));
     const high = Math.max(...all.map((point) => point.x), ...known.map((each) => each.to));
     const room = (high - low || Math.abs(high) || 1) * 0.04;
@@ -108,7 +112,7 @@ export class Spread {
           ...tables.map((_, i) => ({ stroke: lineOf(i).colour, dash: lineOf(i).dash, width: 2, spanGaps: true, paths: uPlot.paths.stepped({ align: 1 }), points: { show: false } })),
           ...opens.map((_, i) => ({ stroke: lineOf(i).colour, width: 0, paths: () => null, points: { show: true, size: 9, width: 2, stroke: lineOf(i).colour, fill: colours.panel } })),
         ],
-        hooks: { drawClear: [(plot) => known.forEach((each) => band(plot, each))] },
+        hooks: { drawClear: [(plot) => known.forEach((each) => band(plot, each))], draw: [(plot) => limits.forEach(({ x }) => drawLimit(plot, x))] },
       },
       drawn.length > 1 ? uPlot.join(drawn) : drawn[0],
       this.#box,
@@ -191,9 +195,9 @@ export function swatch(world) {
 }
 
 // The runs by what they came to, each with the share of runs that do not exceed it.
-function curve(numbers) {
+function curve(numbers, neverCount) {
   const points = numbers.map((x, at) => ({ x, at })).filter(({ x }) => x !== null).sort((a, b) => a.x - b.x || a.at - b.at);
-  points.forEach((point, i) => (point.y = (100 * (i + 1)) / points.length));
+  points.forEach((point, i) => (point.y = (100 * (i + 1)) / (points.length + neverCount)));
   return points;
 }
 
@@ -201,6 +205,12 @@ function curve(numbers) {
 function steps(points) {
   const last = points.filter((point, i) => point.x !== points[i + 1]?.x);
   return [last.map((point) => point.x), last.map((point) => point.y)];
+}
+
+function drawLimit(plot, bound) {
+  const { top, height } = plot.bbox;
+  plot.ctx.fillStyle = colours.bad;
+  for (let y = top; y < top + height; y += 10 * devicePixelRatio) plot.ctx.fillRect(plot.valToPos(bound, "x", true) - devicePixelRatio, y, 2 * devicePixelRatio, 6 * devicePixelRatio);
 }
 
 function band(plot, { from, to }) {

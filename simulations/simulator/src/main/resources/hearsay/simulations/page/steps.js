@@ -30,9 +30,10 @@ export function showSteps({ nodes, results, trace }, box) {
   diagram.style.setProperty("--nodes", String(Math.max(1, nodes.length)));
   const hint = "Click a message or an event to see its fields. Dashed messages were held. Routine heartbeats are left out.";
   box.hidden = false;
-  box.replaceChildren(make("h2", {}, "Steps"), make("p", { className: "hint" }, hint), diagram);
-  const failed = diagram.querySelector(".failed, .undecided");
-  if (failed instanceof HTMLElement) diagram.scrollTop = failed.offsetTop + failed.offsetHeight - diagram.clientHeight;
+  const failed = results.find(({ status }) => status === "failed" || status === "undecided");
+  const jump = () => diagram.querySelector(".failed, .undecided")?.scrollIntoView({ block: "end" });
+  const link = failed ? make("button", { type: "button", onclick: jump }, `Go to line ${failed.line}, which did not pass`) : "";
+  box.replaceChildren(make("h2", {}, "Steps"), make("p", { className: "hint" }, link, " ", hint), diagram);
 }
 
 /**

@@ -2,14 +2,15 @@
 
 import { make } from "hearsay/dom";
 import { colourOf, plot } from "hearsay/sweepplot";
+import { rowOf } from "hearsay/verdict";
 
 /** @typedef {import("hearsay/sweepplot").Axis} Axis */
 /** @typedef {import("hearsay/sweepplot").Plot} Plot */
 /** @typedef {{ value: number | null, cells: string[], worstRun: string }} Estimate */
 /** @typedef {{ command: string }} Run */
-/** @typedef {{ heading: string, estimates: Estimate[] }} Metric */
-/** @typedef {{ label: string, cells: { text: string, outcome: string }[], worst: string, worstRun: string }} Row */
-/** @typedef {{ headings: string[], rows: Row[], notes: Record<string, string[]> }} Decision */
+/** @typedef {{ name: string, heading: string, estimates: Estimate[] }} Metric */
+/** @typedef {{ rows: { worst: string, worstRun: string }[] }} Decision */
+/** @typedef {import("hearsay/verdict").Answer} Answer */
 
 const HEADINGS = ["", "value", "95 % interval", "worst seed", "paired difference"];
 
@@ -25,7 +26,7 @@ export function openedRun({ runs }) {
 
 export class Sweep {
   /**
-   * @param {{ decision: Decision, axis: Axis, plots: Plot[], metrics: Metric[], runs: Run[] }} data
+   * @param {{ overall: Answer, decision: Decision, axis: Axis, plots: Plot[], metrics: Metric[], runs: Run[] }} data
    * @param {HTMLElement} box
    */
   constructor(data, box) {
@@ -35,28 +36,21 @@ export class Sweep {
   }
 
   draw() {
-    const { decision, axis, plots } = this.data;
-    const notes = Object.entries(decision.notes).map(([heading, lines]) => make("div", {}, make("b", {}, heading), make("ul", {}, ...lines.map((line) => make("li", {}, line)))));
-    this.box.replaceChildren(
-      make("table", { className: "decision" }, headingRow(decision.headings), ...decision.rows.map((row) => this.decisionRow(row))),
-      make("div", { className: "decision-notes" }, ...notes),
-      legend(axis),
-      make("div", { className: "sweep-plots" }, ...plots.map((each, i) => this.section(each, i))),
-      this.hint,
-    );
+    const { axis, plots } = this.data;
+    this.box.replaceChildren(legend(axis), make("div", { className: "sweep-plots" }, ...plots.map((each) => this.section(each))), this.hint);
   }
 
-  /** @param {Row} row */
-  decisionRow({ label, cells, worst, worstRun }) {
-    return make("tr", {}, make("th", { scope: "row" }, label), ...cells.map(({ text, outcome }) => make("td", { className: outcome }, text)), make("td", {}, this.button(worst, worstRun)));
+  /** Returns the answer's table, in which each setting leads to its worst run. */
+  table() {
+    const [headings = [], ...settings] = this.data.overall.table;
+    const rows = settings.map(rowOf);
+    this.data.decision.rows.forEach(({ worst, worstRun }, i) => rows[i]?.append(make("td", {}, this.button(worst, worstRun))));
+    return make("table", { className: "decision" }, headingRow([...headings.map(({ text }) => text), "worst run"]), ...rows);
   }
 
-  /**
-   * @param {Plot} data
-   * @param {number} index
-   */
-  section(data, index) {
-    const { heading, estimates } = this.data.metrics[index] ?? { heading: "", estimates: [] };
+  /** @param {Plot} data */
+  section(data) {
+    const { heading, estimates } = this.data.metrics.find(({ name }) => name === data.name) ?? { heading: "", estimates: [] };
     const rows = estimates.map(({ cells: [label, value, interval, seed = "", change], worstRun }) =>
       make("tr", {}, make("th", { scope: "row" }, label), ...[value, interval, this.button(seed, worstRun), change].map((cell) => make("td", {}, cell))),
     );

@@ -4,9 +4,12 @@ import { svg } from "hearsay/dom";
 import { lineOf } from "hearsay/theme";
 
 /** @typedef {{ name: string, ticks: string[], positions: number[], series: string[] }} Axis */
-/** @typedef {{ name: string, unit: string, limits: { text: string, bound: number }[], points: { values: number[], remarks: string[] }[] }} Plot */
+/** @typedef {{ name: string, unit: string, points: { values: number[], limits: { text: string, bound: number }[], remarks: string[] }[] }} Plot */
 
-const [WIDTH, HEIGHT, LEFT, BOTTOM, MARGIN, LINE_HEIGHT] = [520, 220, 56, 186, 64, 12];
+const [WIDTH, HEIGHT, LEFT, BOTTOM, MARGIN, LINE_HEIGHT] = [400, 210, 52, 176, 56, 12];
+
+/** @type {Record<string, { symbol: string, size: number } | undefined>} */
+const LARGER_UNITS = { ms: { symbol: "s", size: 1000 }, MB: { symbol: "GB", size: 1024 } };
 
 /**
  * @param {Axis} axis
@@ -44,11 +47,25 @@ export function plot(data, axis, estimates, choose) {
     }
     picture.append(svg("path", { d: path, stroke: colour, fill: "none" }));
   });
-  for (const { text, bound } of data.limits) {
-    const y = toY(bound);
-    picture.append(svg("line", { class: "limit", x1: LEFT, x2: WIDTH, y1: y, y2: y }), svg("text", { class: "limit", x: (LEFT + WIDTH) / 2, y: y - 5, "text-anchor": "middle" }, `limit: ${text}`));
-  }
+  drawLimits(picture, data, toX, toY);
   return picture;
+}
+
+/**
+ * Draws a limit across the plot if all points have it, and otherwise only at its own points.
+ * @param {Element} picture
+ * @param {Plot} data
+ * @param {(point: number) => number} toX
+ * @param {(value: number) => number} toY
+ */
+function drawLimits(picture, { points }, toX, toY) {
+  const bounds = new Map(points.flatMap(({ limits }) => limits.map(({ text, bound }) => [text, bound])));
+  for (const [text, bound] of bounds) {
+    const xs = points.flatMap(({ limits }, i) => (limits.some((limit) => limit.text === text) ? [toX(i)] : []));
+    const [x1, x2] = xs.length === points.length ? [LEFT, WIDTH] : [Math.min(...xs) - MARGIN / 2, Math.max(...xs) + MARGIN / 2];
+    const y = toY(bound);
+    picture.append(svg("line", { class: "limit", x1, x2, y1: y, y2: y }), svg("text", { class: "limit", x: (x1 + x2) / 2, y: y - 6, "text-anchor": "middle" }, `limit: ${text}`));
+  }
 }
 
 /**
@@ -98,19 +115,21 @@ function drawRemarks(picture, { points }, axis, toX) {
  * @param {Plot} data
  * @param {number} top
  */
-function drawScale(picture, { name, unit, points, limits }, top) {
-  const values = [...points.flatMap((point) => point.values), ...limits.map(({ bound }) => bound)];
+function drawScale(picture, { name, unit, points }, top) {
+  const raw = points.flatMap((point) => [...point.values, ...point.limits.map(({ bound }) => bound)]);
+  const larger = LARGER_UNITS[unit];
+  const { symbol, size } = larger && raw.some((value) => value >= larger.size) ? larger : { symbol: unit, size: 1 };
+  const values = raw.map((value) => value / size);
   const isAvailability = name === "availability";
   const low = isAvailability ? values.reduce((a, b) => Math.min(a, b), 99.99) : 0;
   const high = isAvailability ? 100 : values.reduce((a, b) => Math.max(a, b), 0) || 1;
   const power = 10 ** Math.floor(Math.log10((high - low) / 5));
   const step = Math.max(unit ? 0 : 1, power * ([1, 2, 5].find((factor) => factor * power * 5 >= high - low) ?? 10));
   const [first, last] = [Math.floor(low / step), Math.ceil(high / step - 1e-9)];
-  const toY = (/** @type {number} */ value) => BOTTOM - ((value / step - first) / (last - first)) * (BOTTOM - top);
-  const isInSeconds = unit === "ms" && high >= 1000;
+  const toY = (/** @type {number} */ value) => BOTTOM - ((value / size / step - first) / (last - first)) * (BOTTOM - top);
   for (let tick = first; tick <= last; tick++) {
-    const y = toY(tick * step);
-    const label = `${((tick * step) / (isInSeconds ? 1000 : 1)).toLocaleString("en")} ${isInSeconds ? "s" : unit}`;
+    const y = toY(tick * step * size);
+    const label = `${(tick * step).toLocaleString("en")} ${symbol}`;
     picture.append(svg("line", { class: "grid", x1: LEFT, x2: WIDTH, y1: y, y2: y }), svg("text", { x: LEFT - 6, y: y + 4, "text-anchor": "end" }, label));
   }
   return toY;

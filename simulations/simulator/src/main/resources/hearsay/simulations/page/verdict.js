@@ -1,0 +1,65 @@
+// An answer in the terminal's order: the verdict, the limits, what happened, what the clients saw, what helps, and the warnings.
+
+import { make } from "hearsay/dom";
+
+/** @typedef {{ text: string, tone: string }} Cell */
+/** @typedef {{ tone: string, label: string, reason: string, table: Cell[][], happened: string[], clients: string[], advice: string[], warnings: string[], details: string[] }} Answer */
+/** @typedef {{ name: string, verdict: string, says: string, text?: string }} Invariant */
+
+/**
+ * @param {{ overall: Answer, laws?: Invariant[], secondRun?: string[] }} data
+ * @param {Node | string} table replaces the table of limits on a page that has a richer one
+ */
+export function answerOf({ overall, laws = [], secondRun = [] }, table = limitsOf(overall)) {
+  const warnings = make("div", { className: "warnings" }, ...paragraphs(overall.warnings));
+  const violations = laws.filter((law) => law.verdict === "broken" && law.name !== "steps").map((law) => `Violation of ${law.name}: ${(law.text ?? law.says).split("\n")[0]}`);
+  const findings = make("div", { className: "findings" }, ...section("What happened", [...violations, ...overall.happened]), ...section("What the clients saw", overall.clients));
+  const advice = make("div", { className: "advice" }, ...paragraphs([...overall.advice, ...secondRun.slice(0, 1)]));
+  warnings.append(...paragraphs(secondRun.slice(1).map((warning) => `In the second run: ${warning}`)));
+  return make("div", { className: "overall" }, headline(overall, warnings), table, findings, advice, warnings);
+}
+
+/**
+ * Returns the sentences that the terminal prints only with --all.
+ * @param {Answer} answer
+ */
+export function detailsOf({ details }) {
+  return make("div", { className: "findings assumptions" }, ...section("Details and assumptions", details));
+}
+
+/** @param {Cell[]} cells */
+export function rowOf(cells) {
+  return make("tr", {}, ...cells.map(({ text, tone }, i) => (i ? make("td", { className: tone }, text) : make("th", { scope: "row" }, text))));
+}
+
+/**
+ * A long table can push the warnings off the screen, so the headline counts them.
+ * @param {Answer} answer
+ * @param {HTMLElement} warnings
+ */
+function headline({ tone, label, reason }, warnings) {
+  const count = warnings.childElementCount;
+  const link = count ? make("button", { type: "button", onclick: () => warnings.scrollIntoView({ block: "nearest" }) }, count === 1 ? "1 warning" : `${count} warnings`) : "";
+  return make("div", { className: `headline ${tone}` }, make("p", {}, make("strong", {}, `${label}:`), ` ${reason}`), link);
+}
+
+/**
+ * @param {Answer} answer
+ * @returns {Node | string}
+ */
+function limitsOf({ table }) {
+  return table.length ? make("table", { className: "decision" }, ...table.map(rowOf)) : "";
+}
+
+/**
+ * @param {string} heading
+ * @param {string[]} sentences
+ */
+function section(heading, sentences) {
+  return sentences.length ? [make("section", {}, make("h3", {}, heading), ...paragraphs(sentences))] : [];
+}
+
+/** @param {string[]} sentences */
+function paragraphs(sentences) {
+  return sentences.map((sentence) => make("p", {}, sentence));
+}
