@@ -186,20 +186,14 @@ public final class OutcomeReport {
         else if (!outcomes.isEmpty()) addSentence(outcomes.getFirst().description());
     }
 
-    /// An upgrade that was rolled back has a sentence of its own.
+    /// An operation that was not completed has a warning instead.
     private void reportOperations() {
-        boolean wasRolledBack =
-                runs.stream()
-                        .anyMatch(run -> run.upgrade().filter(UpgradeOutcome::aborted).isPresent());
         for (OperationResult operation :
-                Verdict.ofAll(runs.stream().map(RunSummary::verdict).toList()).operations()) {
-            boolean isReported =
-                    wasRolledBack && operation.state().status() == OperationState.Status.STOPPED;
-            if (!isReported && !operation.state().equals(OperationState.COMPLETED))
+                Verdict.ofAll(runs.stream().map(RunSummary::verdict).toList()).operations())
+            if (operation.isCompleted() && !operation.state().equals(OperationState.COMPLETED))
                 addSentence(
                         runCountPrefix(Math.min(operation.count(), runs.size()))
                                 + operation.describe());
-        }
     }
 
     private void reportOutages() {
@@ -275,14 +269,17 @@ public final class OutcomeReport {
                         ? ""
                         : " after "
                                 + describe(timed, run -> run.failoverMillis().orElseThrow() * 1e6);
+        boolean hasMissed = timed.stream().anyMatch(run -> run.missedFailover().isPresent());
         String phases =
-                runs.size() == 1
+                runs.size() == 1 && !hasMissed
                         ? runs.getFirst().timeline().map(OutcomeReport::breakdown).orElse("")
                         : "";
         addSentence(
                 "%sa replica takes over%s%s."
                         .formatted(
-                                runCountPrefix(replaced.size()), first, most == 1 ? phases : ""));
+                                hasMissed ? "otherwise, " : runCountPrefix(replaced.size()),
+                                first,
+                                most == 1 ? phases : ""));
         if (most == 1) return;
         String longest =
                 RunRow.worst(MetricId.LONGEST_FAILOVER, replaced)

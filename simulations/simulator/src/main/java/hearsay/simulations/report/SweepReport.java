@@ -100,6 +100,7 @@ public record SweepReport(
     public String json() {
         return PageData.header("sweep", title(), results.first().scenario().description(), command)
                 .putAll(toJson())
+                .put("which", "seeds " + results.first().variant().seeds())
                 .put(AnswerData.MEMBER, AnswerData.of(answer()))
                 .put(
                         "plots",

@@ -285,6 +285,7 @@ record RuleTable(List<ServerColumn> servers, List<Row> rows, Verdict verdict, St
                                         (summary() + "\n" + describeServers()).lines(),
                                         warnings().stream())
                                 .toList())
+                .put("which", describeServers() + " " + summary())
                 .put(AnswerData.MEMBER, AnswerData.of(answer()))
                 .put("result", verdict.toJson())
                 .put("servers", servers.stream().map(ServerColumn::label).toList())

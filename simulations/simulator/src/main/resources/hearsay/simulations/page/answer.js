@@ -7,9 +7,6 @@ import { answerOf, detailsOf } from "hearsay/verdict";
 // The figures that a reader asks for first, if they are not zero.
 export const FIRST = ["failover", "outage", "lost acknowledged writes", "refused operations", "operations without answer", "latency median", "latency p99", "MOVED replies", "ASK replies", "TRYAGAIN replies"];
 
-// The figures that the answer has no sentence for.
-const UNTOLD = ["latency median", "latency p99"];
-
 const VERDICTS = { held: "held", broken: "VIOLATED", unknown: "unknown", "not exercised": "not exercised", "not observable": "not observable" };
 
 // Logs, live clusters and comparisons have no verdict, only sentences.
@@ -26,8 +23,6 @@ export function showAnswer(run, moment, box, toggleTheme, table) {
 
 function figures(run, moment) {
   const all = run.figures ?? [];
-  const known = new Map(all.map((figure) => [figure.name, figure]));
-  const chips = UNTOLD.map((name) => known.get(name)).filter((figure) => figure?.number).map((figure) => make("span", { className: "chip" }, make("b", {}, amount(figure)), ` ${figure.name}`));
   const broken = (run.laws ?? []).filter((law) => ["broken", "unknown"].includes(law.verdict));
   const laws = broken.length
     ? broken.map((law) => make("button", { type: "button", className: "chip bad", title: law.text ?? "", onclick: () => law.t !== undefined && moment.goTo(law.t) }, make("b", {}, VERDICTS[law.verdict]), ` ${law.name}`))
@@ -35,7 +30,7 @@ function figures(run, moment) {
       ? [make("span", { className: "chip" }, run.result.counts)]
       : [];
   if (all.length === 0) return "";
-  return make("div", { className: "figures" }, ...laws, ...chips, details(run, moment));
+  return make("div", { className: "figures" }, ...laws, details(run, moment));
 }
 
 // The same format as Unit.format in Java. A figure that is a range brings its own text.

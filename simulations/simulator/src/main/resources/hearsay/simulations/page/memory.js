@@ -22,7 +22,7 @@ export function chartOfMemory({ node, peak, limit, causes }, times) {
     const own = values.map((value) => value / unit);
     totals = totals.map((total, i) => total + own[i]);
     // The highest total is painted first, and each lower one covers part of it.
-    lines.unshift([label, lineOf(index).colour, totals, true, own]);
+    lines.unshift([label, lineOf(index).colour, totals, true, own.map((value) => +value.toFixed(2))]);
   }
   if (limit) lines.push(["limit", colours.bad, times.map(() => limit / unit)]);
   const title = `memory of ${node} in ${unit === KB_PER_GB ? "GB" : "MB"}`;

@@ -92,7 +92,8 @@ export class Spread {
     const high = Math.max(...all.map((point) => point.x), ...known.map((each) => each.to));
     const room = (high - low || Math.abs(high) || 1) * 0.04;
     const axis = { stroke: colours.muted, font: "11px system-ui, sans-serif", grid: { stroke: colours.line, width: 1 }, ticks: { show: false } };
-    const tables = this.#points.map((points) => steps(points));
+    // A curve rises from 0 %, so that runs with equal values have one too.
+    const tables = this.#points.map((points) => steps(points.length ? [{ x: points[0].x - room / 100, y: 0 }, ...points] : []));
     const opens = this.#points.map((points, world) => steps(points.filter((point) => this.#listener.canOpen(world, point.at))));
     const drawn = [...tables, ...opens].map((table) => (table[0].length ? table : [[low], [null]]));
     return new uPlot(

@@ -40,7 +40,7 @@ class CausesTest {
     @Test
     void election_in_another_shard_explains_no_missed_failover() {
         assertThat(answer("masters = 5", "{ at = 1s, crash = \"7000, 7005, 7001\" }"))
-                .contains("the replicas of 7000 were down too.");
+                .contains("the replicas of 7000 were down too.", "Otherwise, a replica takes over");
     }
 
     @Test

@@ -79,7 +79,7 @@ class SavedPageIT {
     void opens_with_summary_at_first_fault() {
         browser.open(uriWith(""));
         assertThat(browser.text("#answer h1")).isEqualTo("kill-master");
-        assertThat(browser.text("#answer .sentences"))
+        assertThat(browser.text("#answer .findings"))
                 .contains("refuses writes for", "until a majority detected the failure");
         assertThat(browser.text("#answer .advice"))
                 .startsWith("What helps: a cluster-node-timeout below 2.0 s");
@@ -244,7 +244,7 @@ class SavedPageIT {
         new SavedPage(lockFile)
                 .write(new RunData(ScenarioRun.runRecorded(scenario, 1), "./hearsay sim lock"));
         browser.open(lockFile.toUri());
-        assertThat(browser.text("#answer .sentences")).startsWith("Two workers held the lock");
+        assertThat(browser.text("#answer .findings p")).startsWith("Two workers held the lock");
         assertThat(
                         browser.executeScript(
                                 "return document.querySelector('#workers').clientHeight > 100"))

@@ -3,6 +3,7 @@ package hearsay.simulations.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Unit;
 import hearsay.simulations.helpers.Browser;
 import hearsay.simulations.page.ManyRunsData;
 import hearsay.simulations.page.SavedPage;
@@ -18,6 +19,7 @@ import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.statistics.Distribution;
 import hearsay.tiers.ComputeOnly;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.net.URI;
@@ -30,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -93,7 +96,7 @@ class SeedsPageIT {
     @Test
     void shows_summary_and_reference_values() {
         browser.open(pageFile.toUri());
-        assertThat(browser.text("#answer .sentences")).contains("refuses writes for", "at worst");
+        assertThat(browser.text("#answer .findings")).contains("refuses writes for", "at worst");
         assertThat(browser.texts(".spread h2")).startsWith("failover", "time to first write");
         assertThat(browser.text(".spread .known")).startsWith("2.5 s to 5.0 s: what the times in");
     }
@@ -115,6 +118,88 @@ class SeedsPageIT {
         browser.awaitText("#cluster .now", "7000 killed");
         browser.clickText("all settings");
         browser.awaitText(".sweep h2", "outage");
+    }
+
+    @Test
+    void warning_follows_the_findings_as_text_and_without_a_scroll_bar(@TempDir Path directory)
+            throws IOException {
+        String text =
+                """
+                world { masters = 1 }, limits = ["worst outage < 1s"]
+                faults = [{ at = 1s, send = 7001, command = "FLUSHALL <b>now</b>" }]
+                """;
+        for (String mode :
+                List.of("--seed=1", "--seeds=2", "--sweep=maxclients=500,600 --seeds=1")) {
+            openPageOf(directory, text, mode);
+
+            assertThat(browser.text(".overall"))
+                    .containsSubsequence(
+                            "WARNING:",
+                            "worst outage < 1s",
+                            "met",
+                            "Warning (no-effect)",
+                            "<b>now</b>");
+            assertThat(
+                            browser.executeScript(
+                                    "return [...document.querySelectorAll('#answer *')].every(each => getComputedStyle(each).overflowY === 'visible')"))
+                    .isEqualTo("true");
+        }
+    }
+
+    @Test
+    void memory_is_plotted_first_with_its_limit(@TempDir Path directory) throws IOException {
+        String text =
+                "world { masters = 1, memory = 4gb, data.size = 2gb }, limits = [\"worst outage < 1s\"]";
+
+        openPageOf(directory, text, "--sweep=world.memory=3gb,4gb --seeds=1");
+        assertThat(browser.text(".decision")).contains("2.0 GB of 3.0 GB");
+        assertThat(browser.text(".sweep"))
+                .startsWith("peak memory")
+                .contains("limit: 3.0 GB", "limit: 4.0 GB");
+        openPageOf(directory, text, "--seeds=2");
+        assertThat(browser.text(".spread h2")).contains("peak memory", "limit: 4.0 GB");
+        openPageOf(directory, text, "--seed=1");
+        assertThat(browser.text("#question")).contains("in GB", "limit");
+    }
+
+    @Test
+    void outage_without_an_end_is_not_plotted_below_its_limit(@TempDir Path directory)
+            throws IOException {
+        openPageOf(
+                directory,
+                "world { masters = 1 }, faults = [{ at = 1s, crash = 7000 }], limits = [\"worst outage < 1m\"]",
+                "--seeds=2");
+
+        assertThat(browser.texts(".spread td")).startsWith("never", "never", "never");
+    }
+
+    @Test
+    void numbers_have_the_format_of_the_terminal() {
+        browser.open(pageFile.toUri());
+        List<Double> values = List.of(0.0, 0.26, 3.0, 12.34, 99.97, 999.7, 4350.0, 26115.6);
+        for (Unit unit : Unit.values())
+            assertThat(
+                            browser.executeScript(
+                                    "return import('hearsay/answer').then(({ amount }) => %s.map(number => amount({ number, unit: '%s' })).join('|'))"
+                                            .formatted(values, unit.symbol())))
+                    .isEqualTo(String.join("|", values.stream().map(unit::format).toList()));
+    }
+
+    private void openPageOf(Path directory, String text, String options) throws IOException {
+        Path file =
+                Files.writeString(
+                        directory.resolve("test.conf"),
+                        "about = test, lasts = 4s, settles = 3s, workloads = [{ kind = sets, rate = 20 }]\n"
+                                + text);
+        Path page = Files.createTempFile(directory, "page", ".html");
+        new CommandLine(new SimCommand())
+                .setOut(new PrintWriter(Writer.nullWriter()))
+                .execute(
+                        Stream.concat(
+                                        Stream.of(file.toString(), "--report=" + page),
+                                        Stream.of(options.split(" ")))
+                                .toArray(String[]::new));
+        browser.open(page.toUri());
     }
 
     @Test
