@@ -103,8 +103,9 @@ record TextAgreement(Answer answer, Findings findings) {
     private void checkFailovers() {
         require(
                 "failover in text and JSON",
-                text().contains("A replica takes over") == (count("failovers") > 0));
-        checkTime("failover", "A replica takes over after " + TIME, false);
+                Pattern.compile("[Aa] replica takes over").matcher(text()).find()
+                        == (count("failovers") > 0));
+        checkTime("failover", "[Aa] replica takes over after " + TIME, false);
         if (count("failovers") > 1)
             findings.requireEqual(
                     "failovers in text and JSON",

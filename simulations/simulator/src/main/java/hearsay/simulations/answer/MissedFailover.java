@@ -34,12 +34,17 @@ record MissedFailover(String reason, String remedy) {
                         .filter(lost -> shards.failovers().isEmpty())
                         .filter(lost ->
                                 outages.stream()
-                                        .anyMatch(outage ->
-                                                !outage.isOngoing()
-                                                        && outage.causes().contains(lost.cause())));
+                                        .anyMatch(outage -> explains(lost, outage, shards)));
         return shards.findMissedFailover()
                 .or(() -> brief)
                 .map(lost -> new Analyzer(result, lost).conclude());
+    }
+
+    /// An outage that goes on long after the master's return has another cause.
+    private static boolean explains(Vacancy lost, Outage outage, ShardHistory shards) {
+        return outage.causes().contains(lost.cause())
+                && (!outage.isOngoing()
+                        || outage.nanos() <= shards.nanosOf(lost) + shards.failoverNanos());
     }
 
     /// Collects what the nodes and Sentinels did about one vacancy.

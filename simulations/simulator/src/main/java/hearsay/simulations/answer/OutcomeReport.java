@@ -202,13 +202,19 @@ public final class OutcomeReport {
             List<Outage> outages = recovered.stream().map(run -> run.outages().getFirst()).toList();
             boolean isOneShard = outages.stream().map(Outage::slot).distinct().count() == 1;
             boolean hasOneCause = outages.stream().map(Outage::causes).distinct().count() == 1;
+            boolean mayBeLonger =
+                    rows.stream()
+                            .map(row -> row.reading(MetricId.OUTAGE))
+                            .anyMatch(outage ->
+                                    !outage.isNever() && Double.isInfinite(outage.high()));
             addSentence(
-                    "%s%s refuses writes for %s%s."
+                    "%s%s refuses writes for %s%s%s."
                             .formatted(
                                     runCountPrefix(recovered.size()),
                                     isOneShard
                                             ? "the shard of slot " + outages.getFirst().slot()
                                             : "one shard",
+                                    mayBeLonger ? "at least " : "",
                                     describe(recovered, run -> run.outages().getFirst().nanos()),
                                     hasOneCause ? outages.getFirst().describeCause() : ""));
         }
@@ -352,7 +358,7 @@ public final class OutcomeReport {
         List<RunSummary> lossyRuns =
                 measuredRuns.stream().filter(run -> lost.applyAsDouble(run) > 0).toList();
         if (lossyRuns.isEmpty()) {
-            if (rows.stream().allMatch(row -> row.reading(MetricId.LOST_WRITES).high() == 0))
+            if (rows.stream().allMatch(OutcomeReport::hasLostNothing))
                 addSentence("Nothing that was acknowledged was lost.");
             return;
         }
@@ -373,6 +379,11 @@ public final class OutcomeReport {
                             + worst.seed()
                             + ".");
         reportLossCauses(lossyRuns, worst);
+    }
+
+    private static boolean hasLostNothing(RunRow run) {
+        boolean wasEmptied = run.valueOf(MetricId.EMPTIED_SHARDS) > 0;
+        return !wasEmptied && run.reading(MetricId.LOST_WRITES).high() == 0;
     }
 
     private void reportLossCauses(List<RunSummary> lossyRuns, RunSummary worst) {

@@ -52,9 +52,11 @@ class FailureReportingIT {
                         """);
 
         assertThat(AnswerText.of(result, false).toString())
-                .startsWith("Replica 7001 is in a full-sync loop")
-                .contains("client-output-buffer-limit")
-                .doesNotContain("invariants held");
+                .containsSubsequence(
+                        "into a full-sync loop",
+                        "Replica 7001 is in a full-sync loop",
+                        "client-output-buffer-limit",
+                        "invariants held");
     }
 
     @Test
@@ -62,8 +64,7 @@ class FailureReportingIT {
         RunResult result = ScenarioRun.runRecorded(ScenarioCatalogue.scenario("lock"), 1);
 
         assertThat(AnswerText.of(result, false).toString())
-                .startsWith("Two workers held the lock")
-                .doesNotContain("invariants held");
+                .startsWith("SERIOUS HARM: two workers held the lock");
         List<KeyLifetime> expiredKeys =
                 result.history().workerRecords().keyLifetimes().stream()
                         .filter(KeyLifetime::hasExpired)

@@ -242,7 +242,7 @@ class MemoryLimitTest {
 
         assertThat(Verdict.of(result).outcome()).isEqualTo(Outcome.UNDECIDED);
         assertThat(ScenarioFixture.answer(result))
-                .contains("no full sync finished", "above 18 MB", "soft limit");
+                .contains("no full sync finished", "above 18 MB", "hard and soft");
     }
 
     @Test
