@@ -119,7 +119,7 @@ class ReleasedScenariosIT {
                         "about = test, world { node-timeout = 1s, %s }, steps = [%s]"
                                 .formatted(world, steps));
 
-        var result = CliResult.run("sim", file);
+        var result = CliResult.run("sim", file, "--all");
 
         assertThat(result.exitCode()).as(result.output()).isEqualTo(exitCode);
         assertThat(result.output()).contains(text);

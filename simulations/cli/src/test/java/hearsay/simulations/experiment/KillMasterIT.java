@@ -60,8 +60,8 @@ class KillMasterIT {
         assertThat(output)
                 .contains(
                         PORT + "     crash ",
-                        "crash to first accepted write (ms)",
-                        "restart to in sync (ms)")
+                        "crash to first accepted write  ",
+                        "restart to in sync  ")
                 .endsWith("exit 0");
         assertThat(Files.readString(file))
                 .contains(

@@ -52,14 +52,20 @@ class NetworkFaultExperimentIT {
 
         int exitCode =
                 commandLine.execute(
-                        "experiment", file.toString(), "--on", "network", "--port", "" + PORT);
+                        "experiment",
+                        file.toString(),
+                        "--on",
+                        "network",
+                        "--all",
+                        "--port",
+                        "" + PORT);
 
         assertThat(output.toString())
                 .contains(
                         "cut off: " + PORT + " | " + (PORT + 1), "packets take 40ms, " + (PORT + 2))
                 .containsPattern(
                         "[0-9]+ invariants held; [0-9]+ were not exercised; 3 were not observable; failover")
-                .containsPattern("latency median \\(ms\\) +([4-9][0-9]|[0-9]{3,})");
+                .containsPattern("latency median +(([4-9][0-9]|[0-9]{3}) ms|[0-9.]+ s)");
         assertThat(exitCode).isZero();
     }
 }

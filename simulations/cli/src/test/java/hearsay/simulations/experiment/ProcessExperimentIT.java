@@ -50,6 +50,7 @@ class ProcessExperimentIT {
                         Integer.toString(PORT),
                         "--timeout",
                         "180",
+                        "--all",
                         "--out",
                         outputDir.toString());
 

@@ -1,5 +1,6 @@
 package hearsay.simulations.generated;
 
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,7 +38,7 @@ record TextAgreement(Answer answer, Findings findings) {
                 "headline and exit code",
                 answer.exitCode(),
                 EXIT_CODES.getOrDefault(headline.group(1), -1));
-        checkHarm(headline.group(1), headline.group());
+        checkHarm(headline.group(1), headline.group().toLowerCase(Locale.ROOT));
         for (JSONObject doubt : Answer.objects(answer.result(), "doubts"))
             if (doubt.getString("level").equals("warning"))
                 require(
@@ -92,7 +93,9 @@ record TextAgreement(Answer answer, Findings findings) {
         boolean isEndless = answer.result().getBoolean("endsInOutage");
         if (text().contains("does not recover: it still refuses"))
             require("text invents an endless outage", isEndless);
-        checkTime("outage", "the longest outage is " + TIME + "[,.]", false);
+        checkTime("outage", "[Tt]he longest outage is (?:at least )?" + TIME + "[,.]", false);
+        if (text().contains("NO LIMIT SET: ") && count("outage") >= 500)
+            require("headline omits the outage", text().contains("longest outage is "));
         if (!isEndless)
             checkTime(
                     "outage",

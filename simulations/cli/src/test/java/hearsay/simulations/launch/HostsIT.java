@@ -63,9 +63,9 @@ class HostsIT {
         assertThat(outputWithoutTiming("together")).isEqualTo(outputWithoutTiming("alone"));
     }
 
-    /// Returns a command's output without the first line, which contains the elapsed time.
+    /// Returns a command's output without the elapsed time.
     private String outputWithoutTiming(String name) throws IOException {
         String text = Files.readString(directory.resolve(name + ".txt"));
-        return text.substring(text.indexOf('\n'));
+        return text.replaceFirst(" runs in .* per second", "");
     }
 }

@@ -86,7 +86,7 @@ faults = [
 
         run(
                 0,
-                "sim --sweep rules=redis,my.Fast --seeds 16..27",
+                "sim --sweep rules=redis,my.Fast --seeds 16..27 --all",
                 file,
                 "--limit",
                 "worst failover < 8s");

@@ -183,7 +183,7 @@ final class TestGroup implements AutoCloseable {
                         files,
                         results -> {});
         return out.toString()
-                .substring(out.toString().indexOf('\n'))
+                .replaceFirst(" runs in .* per second", "")
                 .replaceFirst("written to .*", "");
     }
 

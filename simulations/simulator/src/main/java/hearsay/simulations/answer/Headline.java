@@ -31,7 +31,11 @@ public record Headline(Tone tone, String label, String reason) {
             reason = passed.get() + (harms.isEmpty() ? "" : ", but " + harm) + ".";
         else if (harms.isEmpty()) reason = describeService(verdict, rows) + ".";
         else reason = harm + ". No limit is set, and no invariant forbids this.";
-        return ofPass(passed.isPresent(), harms, verdict, reason);
+        return ofPass(
+                passed.isPresent(),
+                harms,
+                verdict,
+                Character.toUpperCase(reason.charAt(0)) + reason.substring(1));
     }
 
     /// Labels an answer whose exit code is 0. Only one without harm and warnings is plainly
@@ -95,7 +99,7 @@ public record Headline(Tone tone, String label, String reason) {
         if (limit.isPresent()) return limit.get().explain();
         List<Doubt> undecided = verdict.doubts(Doubt.Level.UNDECIDED);
         if (!undecided.isEmpty()) return firstLineOf(undecided.getFirst().text());
-        return "the strict level does not accept the warning below (%s)."
+        return "The strict level does not accept the warning below (%s)."
                 .formatted(namesOf(verdict.rejected()));
     }
 

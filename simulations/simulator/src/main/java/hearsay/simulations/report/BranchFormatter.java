@@ -1,7 +1,6 @@
 package hearsay.simulations.report;
 
 import hearsay.simulations.answer.Answer;
-import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.branch.Branch;
 import hearsay.simulations.text.Durations;
 import java.util.List;
@@ -16,7 +15,7 @@ public final class BranchFormatter {
         String at = Durations.formatExactSeconds(branch.at());
         Answer original = Answer.of(branch.original());
         var text = new AnswerText(Answer.of(branch.changed()), showAll);
-        if (showAll || Verdict.of(branch.changed()).failures().isEmpty())
+        if (showAll)
             text.table(
                     RunMetricTable.compare(
                             "original", branch.original(), "what if", branch.changed(), showAll));
@@ -28,9 +27,8 @@ public final class BranchFormatter {
                                                 ? String.join("\n", original.sentences())
                                                 : original.headline().text())
                                         .indent(2)))
-                .footer(Verdict.of(branch.changed()).counts() + ".")
                 .footer(
-                        "Both runs are identical until %s: hash %s"
+                        "Both runs are identical until %s: hash %s."
                                 .formatted(at, branch.hashBeforeText()));
     }
 }

@@ -76,10 +76,10 @@ record RuleAnswer(RuleTable table, boolean showsAll) {
     }
 
     private String describePass(boolean isComparison) {
-        if (isComparison) return "no test does worse than on the baseline.";
+        if (isComparison) return "No test does worse than on the baseline.";
         List<String> known = testsWith(cell -> cell.result().status().isKnownFailure());
         if (!known.isEmpty())
-            return "no test failed unexpectedly, but "
+            return "No test failed unexpectedly, but "
                     + describe(known, "showed a known bug or difference");
         int passed = testsWith(cell -> cell.result().status() != Status.NOT_APPLICABLE).size();
         return "%s of %s tests passed%s."

@@ -33,7 +33,7 @@ class AnswerTextTest {
         String loss = "\\d+ acknowledged writes were lost\\.";
         assertThat(run("").toString()).containsPattern("^SERIOUS HARM: " + loss);
         assertThat(run(LOOSE_LIMIT).toString())
-                .containsPattern("^PASSED WITH HARM: all limits are met, but " + loss);
+                .containsPattern("^PASSED WITH HARM: All limits are met, but " + loss);
         assertThat(run("limits = [\"worst outage < 100ms\"]").toString())
                 .containsPattern(
                         "^LIMIT EXCEEDED: worst outage < 100ms .* 1.1 s. Serious harm: " + loss);

@@ -52,7 +52,8 @@ class SandboxedWorkersIT {
                         workloads = [{ kind = class, name = example.shop.LettuceCounter, sandbox = yes, clients = 2 }]
                         faults = [{ at = 3s, crash = any master, for = 1s }]
                         """);
-        assertThat(reportOf(ScenarioRun.of(scenario, 1))).contains("Violated: kept-promises");
+        assertThat(reportOf(ScenarioRun.of(scenario, 1)))
+                .contains("INVARIANT VIOLATED: kept-promises");
     }
 
     @Test
