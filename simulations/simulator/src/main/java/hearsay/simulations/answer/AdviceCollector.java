@@ -81,6 +81,7 @@ final class AdviceCollector {
     /// While one shard awaits its failover, all others refuse clients unless
     /// `cluster-require-full-coverage` is off. In a partition, they may also lack a majority.
     void onOutages(List<Outage> outages) {
+        if (failovers.isEmpty() || !mechanisms.isEmpty()) return;
         boolean requiresFullCoverage =
                 world.directives()
                         .getOrDefault("cluster-require-full-coverage", "yes")
@@ -93,7 +94,7 @@ final class AdviceCollector {
                 failovers.stream()
                         .allMatch(each ->
                                 each.cause() == LossCause.DOWN || each.cause() == LossCause.PAUSED);
-        if (requiresFullCoverage && hasBystander && wereStopped && !failovers.isEmpty())
+        if (requiresFullCoverage && hasBystander && wereStopped)
             suggestions.add("cluster-require-full-coverage no for the other shards");
     }
 

@@ -90,7 +90,7 @@ public record Outage(int slot, long nanos, boolean isOngoing, List<LossCause> ca
             case DOWN, PAUSED, CUT_OFF, IMPAIRED, UNREACHABLE, UNKNOWN -> "is " + cause.label();
             case ORDERED -> "is handing over";
             case WRITES_PAUSED -> "holds them back";
-            case CLUSTER_DOWN -> "answers CLUSTERDOWN";
+            case CLUSTER_DOWN -> "has cluster_state:fail";
             case NOREPLICAS, OOM, MISCONF, READONLY, LOADING, BUSY -> "answers " + cause.name();
         };
     }

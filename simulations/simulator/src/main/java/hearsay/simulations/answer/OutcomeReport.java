@@ -83,18 +83,26 @@ public final class OutcomeReport {
         reportOperations();
         reportMissedFailovers();
         reportFailovers();
+
         memory().peak().ifPresent(peak -> addSentence(peak.describe()));
     }
 
     private void reportClients() {
         memory().sentences(all.size() > 1 ? "up to " : "").forEach(this::addSentence);
         reportOutages();
+        if (!hasAlarms()) reportOtherShards();
         reportRequests();
         reportConnections();
         reportLosses();
     }
 
+    /// Beside an alarm, which names its own cause, lesser findings are details.
+    private boolean hasAlarms() {
+        return runs.stream().anyMatch(run -> !run.alarms().isEmpty());
+    }
+
     private void reportDetails() {
+        if (hasAlarms()) reportOtherShards();
         runs.stream()
                 .filter(run -> run.lost().orElse(0) > 0 && run.emptyRestarts().isEmpty())
                 .findFirst()
@@ -196,29 +204,32 @@ public final class OutcomeReport {
                                 + operation.describe());
     }
 
+    /// An outage that never ends is reported as an alarm instead.
     private void reportOutages() {
         List<RunSummary> recovered = withOutage(0, false);
-        if (!recovered.isEmpty()) {
-            List<Outage> outages = recovered.stream().map(run -> run.outages().getFirst()).toList();
-            boolean isOneShard = outages.stream().map(Outage::slot).distinct().count() == 1;
-            boolean hasOneCause = outages.stream().map(Outage::causes).distinct().count() == 1;
-            boolean mayBeLonger =
-                    rows.stream()
-                            .map(row -> row.reading(MetricId.OUTAGE))
-                            .anyMatch(outage ->
-                                    !outage.isNever() && Double.isInfinite(outage.high()));
-            addSentence(
-                    "%s%s refuses writes for %s%s%s."
-                            .formatted(
-                                    runCountPrefix(recovered.size()),
-                                    isOneShard
-                                            ? "the shard of slot " + outages.getFirst().slot()
-                                            : "one shard",
-                                    mayBeLonger ? "at least " : "",
-                                    describe(recovered, run -> run.outages().getFirst().nanos()),
-                                    hasOneCause ? outages.getFirst().describeCause() : ""));
-        }
-        // The first outage that never ends is reported as an alarm.
+        if (recovered.isEmpty()) return;
+        List<Outage> outages = recovered.stream().map(run -> run.outages().getFirst()).toList();
+        boolean isOneShard = outages.stream().map(Outage::slot).distinct().count() == 1;
+        boolean hasOneCause = outages.stream().map(Outage::causes).distinct().count() == 1;
+        boolean mayBeLonger =
+                rows.stream()
+                        .map(row -> row.reading(MetricId.OUTAGE))
+                        .anyMatch(outage -> !outage.isNever() && Double.isInfinite(outage.high()));
+        addSentence(
+                "%s%s refuses writes for %s%s%s."
+                        .formatted(
+                                runCountPrefix(recovered.size()),
+                                isOneShard
+                                        ? "the shard of slot " + outages.getFirst().slot()
+                                        : "one shard",
+                                mayBeLonger ? "at least " : "",
+                                describe(recovered, run -> run.outages().getFirst().nanos()),
+                                hasOneCause && !hasAlarms()
+                                        ? outages.getFirst().describeCause()
+                                        : ""));
+    }
+
+    private void reportOtherShards() {
         List<RunSummary> othersDown = withOutage(1, true);
         List<RunSummary> othersRecovered = withOutage(1, false);
         if (!othersDown.isEmpty())
@@ -260,47 +271,53 @@ public final class OutcomeReport {
     }
 
     private void reportFailovers() {
-        List<RunRow> replaced =
-                rows.stream().filter(row -> row.valueOf(MetricId.FAILOVERS) > 0).toList();
-        if (replaced.isEmpty()) return;
+        int count = withFailover().size();
+        if (count == 0) return;
         List<RunSummary> timed =
                 runs.stream().filter(run -> run.failoverMillis().isPresent()).toList();
-        double most =
-                replaced.stream()
-                        .mapToDouble(row -> row.valueOf(MetricId.FAILOVERS))
-                        .max()
-                        .orElseThrow();
-        String first =
-                timed.isEmpty()
-                        ? ""
-                        : " after "
-                                + describe(timed, run -> run.failoverMillis().orElseThrow() * 1e6);
         boolean hasMissed = timed.stream().anyMatch(run -> run.missedFailover().isPresent());
-        String phases =
-                runs.size() == 1 && !hasMissed
-                        ? runs.getFirst().timeline().map(OutcomeReport::breakdown).orElse("")
-                        : "";
+        String sentence =
+                (hasMissed ? "otherwise, " : runCountPrefix(count)) + "a replica takes over";
+        if (!timed.isEmpty())
+            sentence +=
+                    " after " + describe(timed, run -> run.failoverMillis().orElseThrow() * 1e6);
         addSentence(
-                "%sa replica takes over%s%s."
-                        .formatted(
-                                hasMissed ? "otherwise, " : runCountPrefix(replaced.size()),
-                                first,
-                                most == 1 ? phases : ""));
-        if (most == 1) return;
+                sentence
+                        + (mostFailovers() == 1 && !hasMissed ? describePhases() : "")
+                        + "."
+                        + describeLaterFailovers());
+    }
+
+    private String describeLaterFailovers() {
+        if (mostFailovers() < 2) return "";
         String longest =
-                RunRow.worst(MetricId.LONGEST_FAILOVER, replaced)
+                RunRow.worst(MetricId.LONGEST_FAILOVER, withFailover())
                         .filter(reading -> reading.isExact() && !reading.isNever())
-                        .map(reading ->
-                                ", and the longest takes "
-                                        + MetricId.LONGEST_FAILOVER.format(reading)
-                                        + phases)
+                        .map(MetricId.LONGEST_FAILOVER::format)
+                        .map(time -> ", and the longest takes " + time + describePhases())
                         .orElse("");
-        addSentence(
-                "%s %s failovers%s."
-                        .formatted(
-                                runs.size() == 1 ? "The run has" : "A run has up to",
-                                Unit.COUNT.format(most),
-                                longest));
+        return " %s %s failovers%s."
+                .formatted(
+                        runs.size() == 1 ? "The run has" : "A run has up to",
+                        Unit.COUNT.format(mostFailovers()),
+                        longest);
+    }
+
+    private List<RunRow> withFailover() {
+        return rows.stream().filter(row -> row.valueOf(MetricId.FAILOVERS) > 0).toList();
+    }
+
+    private double mostFailovers() {
+        return withFailover().stream()
+                .mapToDouble(row -> row.valueOf(MetricId.FAILOVERS))
+                .max()
+                .orElse(0);
+    }
+
+    private String describePhases() {
+        return runs.size() == 1
+                ? runs.getFirst().timeline().map(OutcomeReport::breakdown).orElse("")
+                : "";
     }
 
     private void reportMissedFailovers() {

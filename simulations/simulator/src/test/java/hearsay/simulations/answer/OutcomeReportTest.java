@@ -249,6 +249,8 @@ class OutcomeReportTest {
     private static RunRow rowOf(RunSummary run) {
         var metrics =
                 List.of(
+                        MetricId.OUTAGE.of(
+                                run.outages().stream().mapToLong(Outage::nanos).sum() / 1e6),
                         MetricId.FAILOVERS.of(run.failoverMillis().stream().count()),
                         MetricId.LOST_WRITES.of(run.lost().orElse(0)));
         return new RunRow(

@@ -30,7 +30,8 @@ class FailureReportingIT {
                         """);
 
         assertThat(AnswerText.of(result, false).toString())
-                .startsWith("The shard of slot 0 does not recover")
+                .containsSubsequence(
+                        "an outage does not end", "The shard of slot 0 does not recover")
                 .contains(
                         "7000 restarted without its nodes.conf", "keys could not be read back, so")
                 .doesNotContain("Nothing that was acknowledged was lost");
