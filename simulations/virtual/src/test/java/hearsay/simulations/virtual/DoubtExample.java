@@ -1,0 +1,161 @@
+package hearsay.simulations.virtual;
+
+import hearsay.rules.ProtocolRules;
+import hearsay.simulations.doubt.Doubt.Kind;
+import hearsay.tiers.ExternalTools;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/// A small scenario whose answer has a doubt of one kind.
+///
+/// @param server the value of `--server`
+/// @param isSwept whether only a sweep has the doubt
+record DoubtExample(String text, int seeds, Optional<String> server, boolean isSwept) {
+    /// The file `nodes.txt`. Its master has the port that the copy gives to the second node.
+    private static final String NODES =
+            """
+            0000000000000000000000000000000000000001 10.0.0.1:7001@17001 myself,master - 0 0 1 connected 0-16000
+            0000000000000000000000000000000000000002 10.0.0.2:7005@17005 slave 0000000000000000000000000000000000000001 0 0 1 connected
+            """;
+
+    private static final String CLIENT = "workloads = [{ kind = sets, clients = 1, rate = 20 }], ";
+    private static final String PAIR = "world { standalone = yes, replicas = 1 }, ";
+    private static final String SHARD = "world { masters = 1, replicas = 1, node-timeout = 1s }, ";
+    private static final String COPY = "world.like = nodes.txt, ";
+    private static final String RULES = "world.rules = \"%s\"".formatted(TwoRules.class.getName());
+
+    static class TwoRules implements ProtocolRules {
+        @Override
+        public int gossipCount(int nodes, int standard) {
+            return standard;
+        }
+
+        @Override
+        public long sentinelPingPeriodMillis(long standard) {
+            return standard;
+        }
+    }
+
+    /// Has no `default`, so that a kind without an example does not compile.
+    static DoubtExample of(Kind kind) {
+        return switch (kind) {
+            case NO_RESULT ->
+                    of(
+                            PAIR
+                                    + "world.capacity { commands = 10, queue-limit = 5 }, workloads = [{ kind = sets, rate = 100, arrivals = independent }]");
+            case MISSING_FAULT -> of(SHARD + "faults = [{ at = 1s, failover = 7000 }]");
+            case MISSING_LOAD -> of(PAIR + CLIENT + "world.redis-conf.min-replicas-to-write = 2");
+            case REJECTED_COMMAND ->
+                    of(
+                            PAIR
+                                    + "steps = [{ send = 7000, client = a, command = BLPOP, pending = yes }, { wait = 1s }, { send = 7000, command = PING, reply = PONG }]");
+            case UNEXERCISED_INVARIANT -> of(SHARD + "invariants.votes-suffice = on");
+            case UNUSED_RULES -> of("world { masters = 1, replicas = 0 }, " + RULES);
+            case UNDECIDED_LIMIT -> of(PAIR + CLIENT + "limits = [\"p90 outage < 1s\"]");
+            case UNDECIDED_CHECK ->
+                    of(
+                            SHARD
+                                    + "steps = [{ crash = 7001 }, { never = elected, node = 7001, for = 1s }]");
+            case NO_EFFECT ->
+                    of(PAIR + CLIENT + "faults = [{ at = 1s, full-disk = 7000, for = 500ms }]");
+            case UNOBSERVED_FAULT ->
+                    of(
+                            PAIR
+                                    + "workloads = [{ kind = sets, until = 1s }], faults = [{ at = 500ms, pause = 7001, for = 10ms }, { at = 1500ms, pause = 7000, for = 10ms }]");
+            case INCOMPLETE_OPERATION ->
+                    of(SHARD + "faults = [{ at = 1900ms, rolling-restart = all }]");
+            case INCONCLUSIVE_RUN ->
+                    new DoubtExample(
+                            PAIR
+                                    + "conclusive = any, lasts = 6s, faults = [{ between = [0s, 4s], pause = 7001, for = 10ms }]",
+                            4,
+                            Optional.empty(),
+                            false);
+            case ALLOWED_FAILURE ->
+                    of(PAIR + CLIENT + "strict = all, faults = [{ at = 500ms, crash = 7000 }]");
+            case WEAK_LIMIT -> of(PAIR + CLIENT + "limits = [\"min outage < 1s\"]");
+            case GUESSED_TIMEOUT, INCOMPLETE_COPY, COPIED_INPUT -> of(COPY);
+            case AMBIGUOUS_PORT -> of(COPY + "faults = [{ at = 1s, pause = 7001, for = 10ms }]");
+            case EARLY_END ->
+                    of(
+                            PAIR
+                                    + CLIENT
+                                    + "ends-when-healthy = 1s, faults = [{ at = 1s, restart = 7001 }], limits = [\"worst availability > 50%\"]");
+            case LATER_FAILOVER ->
+                    of(
+                            "world.node-timeout = 500ms, lasts = 9s, limits = [\"worst failover < 3s\"], steps = [{ crash = 7000 }, { expect = elected }, { crash = 7004 }, { crash = 7001 }, { wait = 4s }]");
+            case HIDDEN_LOSS ->
+                    onRealServer(
+                            PAIR
+                                    + "workloads = [{ kind = registers, keys = 1, rate = 20 }], faults = [{ at = 1s, crash = 7000, for = 100ms }]");
+            case UNCHECKED_INVARIANT ->
+                    of(
+                            PAIR
+                                    + "world.redis-conf.maxmemory-policy = allkeys-lru, workloads = [{ kind = counters, rate = 20, keys = 1 }], faults = [{ at = 1s, send = 7000, command = CONFIG SET maxmemory 1 }, { at = 1200ms, send = 7000, command = CONFIG SET maxmemory 0 }]");
+            case WEAK_STEP ->
+                    of(
+                            PAIR
+                                    + "steps = [{ pause = 7000, for = 1s }, { send = 7000, command = PING, reply = PONG, within = 100ms }]");
+            case UNTESTED_RULE, CUSTOM_RULES -> of(SHARD + RULES);
+            case IDENTICAL_RUNS -> swept(PAIR + CLIENT);
+            case REPLACED_SETTING ->
+                    swept(
+                            PAIR
+                                    + "faults = [{ at = 1s, send = 7000, command = CONFIG SET maxclients 99 }]");
+            case REDUCED_LOAD ->
+                    of(
+                            PAIR
+                                    + "world.capacity = 1000, workloads = [{ kind = sets, rate = 20, arrivals = independent }, { kind = counters, rate = 20 }]");
+            case UNLIMITED_NODE, UNUSED_DURATION ->
+                    of(
+                            PAIR
+                                    + "world.capacity.durations.dbsize = 1s, workloads = [{ kind = sets, rate = 20, arrivals = independent }]");
+            case BUSY_NODE ->
+                    of(
+                            SHARD
+                                    + "world.capacity.durations.dbsize = 500ms, faults = [{ at = 1s, send = 7000, command = DBSIZE }]");
+            case MISSED_PEAK, MEMORY_MODEL -> of(PAIR + "world { data = 100mb, memory = 1gb }");
+            case IGNORED_DIRECTIVE -> of(PAIR + "world.redis-conf.tcp-keepalive = 5");
+            case ADDED_PASSWORD -> of(PAIR + "world.redis-conf.requirepass = secret");
+            case MODEL_DIFFERENCE ->
+                    of(
+                            PAIR
+                                    + CLIENT
+                                    + "world { data = 100mb, redis-conf.maxmemory-policy = allkeys-lru }, faults = [{ at = 1s, send = 7000, command = CONFIG SET maxmemory 50mb }]");
+            case MISSING_INCLUDE -> of(PAIR + "include file(\"absent.conf\")");
+            case EARLIER_RELEASE -> of(PAIR + "world.notes = [\"The copy ignores open slots.\"]");
+            case REAL_SERVERS -> onRealServer(PAIR);
+            case SIMPLIFICATION -> of(PAIR);
+            case FEW_SEEDS, DEVELOPMENT_BUILD ->
+                    throw new IllegalArgumentException(
+                            kind + " belongs to one command, and has a test of its own");
+        };
+    }
+
+    private static DoubtExample of(String text) {
+        return new DoubtExample(text, 1, Optional.empty(), false);
+    }
+
+    private static DoubtExample swept(String text) {
+        return new DoubtExample(text, 1, Optional.empty(), true);
+    }
+
+    private static DoubtExample onRealServer(String text) {
+        return new DoubtExample(
+                text, 1, Optional.of(ExternalTools.require("redis-server").toString()), false);
+    }
+
+    /// Writes the scenario, with a step that makes it a protocol test unless it has its own.
+    Path writeTo(Path directory) throws IOException {
+        Files.writeString(directory.resolve("nodes.txt"), NODES);
+        return Files.writeString(
+                directory.resolve("example.conf"),
+                """
+                about = example, lasts = 3s, world.redis-conf.repl-diskless-sync-delay = 0
+                steps = [{ send = all, command = PING, reply = PONG }, { wait = 2s }]
+                """
+                        + text);
+    }
+}
