@@ -23,6 +23,8 @@ record DoubtExample(String text, int seeds, Optional<String> server, boolean isS
     private static final String CLIENT = "workloads = [{ kind = sets, clients = 1, rate = 20 }], ";
     private static final String PAIR = "world { standalone = yes, replicas = 1 }, ";
     private static final String SHARD = "world { masters = 1, replicas = 1, node-timeout = 1s }, ";
+    private static final String EVICTION =
+            "world.redis-conf.maxmemory-policy = allkeys-lru, workloads = [{ kind = counters, rate = 20, keys = 1 }], faults = [{ at = 1s, send = 7000, command = CONFIG SET maxmemory 1 }, { at = 1200ms, send = 7000, command = CONFIG SET maxmemory 0 }]";
     private static final String COPY = "world.like = nodes.txt, ";
     private static final String RULES = "world.rules = \"%s\"".formatted(TwoRules.class.getName());
 
@@ -75,7 +77,12 @@ record DoubtExample(String text, int seeds, Optional<String> server, boolean isS
                             false);
             case ALLOWED_FAILURE ->
                     of(PAIR + CLIENT + "strict = all, faults = [{ at = 500ms, crash = 7000 }]");
-            case WEAK_LIMIT -> of(PAIR + CLIENT + "limits = [\"min outage < 1s\"]");
+            case WEAK_LIMIT ->
+                    new DoubtExample(
+                            PAIR + CLIENT + "limits = [\"p25 outage < 1s\"]",
+                            4,
+                            Optional.empty(),
+                            false);
             case GUESSED_TIMEOUT, INCOMPLETE_COPY, COPIED_INPUT -> of(COPY);
             case AMBIGUOUS_PORT -> of(COPY + "faults = [{ at = 1s, pause = 7001, for = 10ms }]");
             case EARLY_END ->
@@ -86,14 +93,8 @@ record DoubtExample(String text, int seeds, Optional<String> server, boolean isS
             case LATER_FAILOVER ->
                     of(
                             "world.node-timeout = 500ms, lasts = 9s, limits = [\"worst failover < 3s\"], steps = [{ crash = 7000 }, { expect = elected }, { crash = 7004 }, { crash = 7001 }, { wait = 4s }]");
-            case HIDDEN_LOSS ->
-                    onRealServer(
-                            PAIR
-                                    + "workloads = [{ kind = registers, keys = 1, rate = 20 }], faults = [{ at = 1s, crash = 7000, for = 100ms }]");
-            case UNCHECKED_INVARIANT ->
-                    of(
-                            PAIR
-                                    + "world.redis-conf.maxmemory-policy = allkeys-lru, workloads = [{ kind = counters, rate = 20, keys = 1 }], faults = [{ at = 1s, send = 7000, command = CONFIG SET maxmemory 1 }, { at = 1200ms, send = 7000, command = CONFIG SET maxmemory 0 }]");
+            case HIDDEN_LOSS -> onRealServer(PAIR + EVICTION);
+            case UNCHECKED_INVARIANT -> of(PAIR + EVICTION);
             case WEAK_STEP ->
                     of(
                             PAIR
@@ -147,15 +148,16 @@ record DoubtExample(String text, int seeds, Optional<String> server, boolean isS
                 text, 1, Optional.of(ExternalTools.require("redis-server").toString()), false);
     }
 
-    /// Writes the scenario, with a step that makes it a protocol test unless it has its own.
+    /// Writes the scenario. Its default steps make it a protocol test too.
     Path writeTo(Path directory) throws IOException {
         Files.writeString(directory.resolve("nodes.txt"), NODES);
-        return Files.writeString(
-                directory.resolve("example.conf"),
+        Files.writeString(
+                directory.resolve("defaults.conf"),
                 """
                 about = example, lasts = 3s, world.redis-conf.repl-diskless-sync-delay = 0
                 steps = [{ send = all, command = PING, reply = PONG }, { wait = 2s }]
-                """
-                        + text);
+                """);
+        return Files.writeString(
+                directory.resolve("example.conf"), "include \"defaults.conf\"\n" + text);
     }
 }

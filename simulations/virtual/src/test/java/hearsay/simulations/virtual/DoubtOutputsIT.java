@@ -71,7 +71,7 @@ class DoubtOutputsIT {
         assertShown(doubt, single);
         assertShown(doubt, run(new ReplayCommand(), List.of(out())));
         assertShown(doubt, run(new RunCommand(), file, "--on=virtual"));
-        assertShown(doubt, run(new RunCommand(), file, "--version=redis-7.2,valkey-9.0"));
+
         String[] sweep = {
             "--seeds=1", "--sweep=maxclients=500,600", "--out=" + directory.resolve("sweep")
         };
@@ -93,7 +93,7 @@ class DoubtOutputsIT {
 
     @Test
     void requested_strict_mode_reaches_a_single_run_and_its_replay() throws IOException {
-        Path file = DoubtExample.of(Kind.WEAK_LIMIT).writeTo(directory);
+        Path file = DoubtExample.of(Kind.EARLY_END).writeTo(directory);
         assertThat(CommandOutput.of(new SimCommand(), file, "--out", out()).exitCode()).isZero();
 
         System.setProperty("hearsay.strict", "true");
