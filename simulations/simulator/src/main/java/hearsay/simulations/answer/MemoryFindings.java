@@ -82,7 +82,7 @@ public record MemoryFindings(long evictedKeys, long evictedOrLost, Optional<Peak
             sentences.add(
                     prefix
                             + count(evictedOrLost, "acknowledged write")
-                            + " either evicted or lost, and the check cannot tell which. To find losses, raise maxmemory.");
+                            + " either evicted or lost, and the check cannot tell which.");
         return sentences;
     }
 

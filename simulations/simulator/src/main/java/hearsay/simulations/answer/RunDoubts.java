@@ -6,6 +6,7 @@ import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Unit;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
+import hearsay.simulations.recovery.RecoverySummary;
 import hearsay.simulations.scenario.RunResult;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -31,8 +32,17 @@ final class RunDoubts {
         run.unobservedFault().map(RunDoubts::unobservedFault).ifPresent(doubts::add);
         List<Doubt> hiddenLosses = findHiddenLosses(run);
         doubts.addAll(hiddenLosses);
+        if (run.load().filter(load -> hasNarrowMargin(load.summary())).isPresent())
+            doubts.add(
+                    Kind.NARROW_MARGIN.of(
+                            "The service stays down at half its capacity. Choose a setting with more margin."));
         doubts.addAll(findUncheckedInvariants(run, !hiddenLosses.isEmpty()));
         return doubts;
+    }
+
+    private static boolean hasNarrowMargin(RecoverySummary recovery) {
+        return recovery.worst().serves()
+                && recovery.reruns().filter(reruns -> reruns.atHalf().staysDown()).isPresent();
     }
 
     private static List<Doubt> findHiddenLosses(RunResult run) {

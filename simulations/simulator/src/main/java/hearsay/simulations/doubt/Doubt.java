@@ -58,6 +58,7 @@ public record Doubt(Kind kind, String subject, String text) {
         WEAK_STEP(Level.WARNING),
         UNTESTED_RULE(Level.WARNING),
         IDENTICAL_RUNS(Level.WARNING),
+        NARROW_MARGIN(Level.WARNING),
         REDUCED_LOAD(Level.WARNING),
         UNLIMITED_NODE(Level.WARNING),
         UNUSED_DURATION(Level.WARNING),

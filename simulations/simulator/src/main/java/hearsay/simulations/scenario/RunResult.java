@@ -141,9 +141,14 @@ public record RunResult(
     }
 
     private static Optional<Doubt> findBusyNode(World world, ShardHistory shards) {
-        if (!world.hadLongRound()) return Optional.empty();
+        long timeoutNanos = world.plan().detectionTimeout().toNanos();
+        boolean wasBlocked =
+                world.cameCloseToFailover() || world.longestRoundNanos() > timeoutNanos;
         boolean wasReplaced =
-                shards.failovers().stream().anyMatch(each -> each.cause() == LossCause.UNKNOWN);
+                wasBlocked
+                        && shards.failovers().stream()
+                                .anyMatch(each -> each.cause() == LossCause.UNKNOWN);
+        if (!wasReplaced && !world.cameCloseToFailover()) return Optional.empty();
         String finding =
                 wasReplaced
                         ? "A running master was replaced. Commands blocked an event loop for %s, and a node counts as failed after %s."
@@ -153,8 +158,7 @@ public record RunResult(
                         wasReplaced ? "failover" : "heartbeats",
                         finding.formatted(
                                         Durations.formatNanos(world.longestRoundNanos()),
-                                        Durations.formatNanos(
-                                                world.plan().detectionTimeout().toNanos()))
+                                        Durations.formatNanos(timeoutNanos))
                                 + " Raise the timeout, or shorten the commands."));
     }
 

@@ -29,7 +29,7 @@ final class PlanDoubts {
             doubts.add(
                     Kind.SIMPLIFICATION.about(
                             "capacity",
-                            "Without world.capacity, commands take no time, so there is no overload."));
+                            "Without world.capacity, the clients' commands take no time, so there is no overload."));
         doubts.addAll(Login.doubts(plan));
         doubts.addAll(ModelledDirectives.doubts(plan));
         return doubts;

@@ -574,8 +574,8 @@ public final class World implements AutoCloseable {
         return Doubts.ordered(doubts);
     }
 
-    /// Returns whether a round of some event loop took long enough to risk a failover.
-    public boolean hadLongRound() {
+    /// Returns whether the longest round of an event loop may or may not cause a failover.
+    public boolean cameCloseToFailover() {
         return !plan.platform().isStandalone() && costLedger.cameCloseTo(plan.detectionTimeout());
     }
 

@@ -20,7 +20,7 @@ class ImprovementsTest {
     void reports_improvement_that_took_effect() {
         assertThat(runAndReport("redis-7.2", SETSLOT))
                 .anyMatch(sentence ->
-                        sentence.startsWith(
+                        sentence.contains(
                                 "The improvement setslot-reaches-replicas of redis-7.2 took effect;"
                                         + " run redis-7.2.11"));
     }

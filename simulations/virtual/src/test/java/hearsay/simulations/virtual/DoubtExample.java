@@ -92,7 +92,7 @@ record DoubtExample(String text, int seeds, Optional<String> server, boolean isS
                                     + "ends-when-healthy = 1s, faults = [{ at = 1s, restart = 7001 }], limits = [\"worst availability > 50%\"]");
             case LATER_FAILOVER ->
                     of(
-                            "world.node-timeout = 500ms, lasts = 9s, limits = [\"worst failover < 3s\"], steps = [{ crash = 7000 }, { expect = elected }, { crash = 7004 }, { crash = 7001 }, { wait = 4s }]");
+                            "world.node-timeout = 500ms, lasts = 12s, limits = [\"worst failover < 3s\"], steps = [{ crash = 7000 }, { expect = elected }, { pause = 7004, for = 3s }, { crash = 7001 }, { expect = elected, within = 8s }]");
             case HIDDEN_LOSS -> onRealServer(PAIR + EVICTION);
             case UNCHECKED_INVARIANT -> of(PAIR + EVICTION);
             case WEAK_STEP ->
@@ -105,6 +105,10 @@ record DoubtExample(String text, int seeds, Optional<String> server, boolean isS
                     swept(
                             PAIR
                                     + "faults = [{ at = 1s, send = 7000, command = CONFIG SET maxclients 99 }]");
+            case NARROW_MARGIN ->
+                    of(
+                            PAIR
+                                    + "lasts = 18s, world.capacity = 50, workloads = [{ kind = sets, reads = 0, clients = 1, rate = 30, arrivals = independent }], steps = [{ send = 7000, command = PING, reply = PONG }, { wait = 16s }]");
             case REDUCED_LOAD ->
                     of(
                             PAIR
