@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
 import hearsay.simulations.fault.Quantities;
 import java.math.BigDecimal;
@@ -85,6 +86,14 @@ public final class ScenarioSection {
     public <T> T read(String key, T defaultValue, Function<String, T> parse) {
         ConfigValue value = value(key);
         return value == null ? defaultValue : parseValue(key, value, defaultValue, parse);
+    }
+
+    /// Like [#read], but also accepts a list, whose elements it joins with spaces.
+    public <T> T readWords(String key, T defaultValue, Function<String, T> parse) {
+        if (!(value(key) instanceof ConfigList list)) return read(key, defaultValue, parse);
+        if (list.isEmpty()) return defaultValue;
+        ConfigValue words = ConfigValueFactory.fromAnyRef(String.join(" ", lines(key)));
+        return parseValue(key, words.withOrigin(list.origin()), defaultValue, parse);
     }
 
     public <T> T required(String key, T defaultValue, Function<String, T> parse) {
@@ -319,7 +328,7 @@ public final class ScenarioSection {
         };
     }
 
-    private static int integer(String text) {
+    public static int integer(String text) {
         try {
             return new BigDecimal(text.strip()).intValueExact();
         } catch (NumberFormatException e) {

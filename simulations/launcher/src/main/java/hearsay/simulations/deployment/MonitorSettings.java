@@ -6,7 +6,7 @@ import java.time.Duration;
 ///
 /// @param name the name that the Sentinels use for the master
 public record MonitorSettings(
-        String name, int quorum, Duration downAfter, Duration failoverTimeout) {
+        String name, int quorum, Duration downAfter, Duration failoverTimeout, int parallelSyncs) {
 
     /// Returns the number of Sentinels that a failover needs: the quorum, and a majority of all
     /// known Sentinels, dead ones included.
@@ -15,6 +15,6 @@ public record MonitorSettings(
     }
 
     public MonitorSettings withQuorum(int newQuorum) {
-        return new MonitorSettings(name, newQuorum, downAfter, failoverTimeout);
+        return new MonitorSettings(name, newQuorum, downAfter, failoverTimeout, parallelSyncs);
     }
 }

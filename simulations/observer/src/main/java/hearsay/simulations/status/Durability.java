@@ -40,7 +40,7 @@ public record Durability(
         long flushIntervalNanos = flush.toNanos();
         if (!isYes(directives.getOrDefault("appendonly", "no"))) {
             var savePoints = directives.getOrDefault("save", "");
-            return savePoints.isBlank()
+            return savePoints.matches("[\\s\"']*")
                     ? NONE
                     : new Durability(
                             PersistenceMode.SNAPSHOTS, flushIntervalNanos, false, hasReplicas);

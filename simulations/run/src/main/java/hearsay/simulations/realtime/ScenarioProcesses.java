@@ -62,8 +62,10 @@ final class ScenarioProcesses implements ScenarioTestbed, AutoCloseable {
         if (!runtime().has(Capability.LATENCY_AND_LOSS)) return;
         var everywhere = new Target(true, ports(), List.of());
         var network = network().orElseThrow();
-        worldConditions.add(network.impair(everywhere, new LinkCondition.Delay(plan.latency())));
-        worldConditions.add(network.impair(everywhere, new LinkCondition.Loss(plan.loss())));
+        worldConditions.add(
+                network.impair(everywhere, new LinkCondition.Delay(plan.hardware().latency())));
+        worldConditions.add(
+                network.impair(everywhere, new LinkCondition.Loss(plan.hardware().loss())));
     }
 
     /// Handles an entry of the event log or of a process's log, which may trigger faults.

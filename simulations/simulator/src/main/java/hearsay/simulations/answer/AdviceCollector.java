@@ -99,7 +99,7 @@ final class AdviceCollector {
     }
 
     void onMissedFailover(MissedFailover failover) {
-        canBeReplaced = failover.remedy().isEmpty() && !world.platform().isStandalone();
+        canBeReplaced = failover.remedy().isEmpty() && !world.isStandalone();
         if (!failover.remedy().isEmpty() && !has(Mechanism.Kind.STALE_ADDRESSES))
             suggestions.add(failover.remedy());
     }

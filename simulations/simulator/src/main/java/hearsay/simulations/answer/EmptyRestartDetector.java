@@ -7,6 +7,7 @@ import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.serverlog.ServerEvent;
 import hearsay.simulations.shard.ShardHistory;
+import hearsay.simulations.status.Durability;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -60,9 +61,10 @@ final class EmptyRestartDetector {
     }
 
     private static boolean hasPersistence(RunResult result, String node) {
-        var directives = result.scenario().world().directivesOf(Integer.parseInt(node));
-        return directives.getOrDefault("appendonly", "no").equals("yes")
-                || !directives.getOrDefault("save", "").isBlank();
+        return !result.scenario()
+                .world()
+                .durabilityOf(Integer.parseInt(node))
+                .equals(Durability.NONE);
     }
 
     /// Returns the masters that restarted before they were replaced.

@@ -136,7 +136,7 @@ record MissedFailover(String reason, String remedy) {
                 return new MissedFailover(
                         "No failover is possible, because %s has no replica."
                                 .formatted(master.name),
-                        world.platform().isStandalone()
+                        world.isStandalone()
                                 ? "a replica and Sentinels"
                                 : "a replica for each master");
             return findMissingMajority()
@@ -188,8 +188,7 @@ record MissedFailover(String reason, String remedy) {
         }
 
         private Optional<String> findObstacle() {
-            if (world.platform().isStandalone())
-                return Optional.of("nothing replaces a standalone master");
+            if (world.isStandalone()) return Optional.of("nothing replaces a standalone master");
             if (world.managed().isPresent()) return Optional.empty();
             if (!isDetected) return Optional.of(describeUndetected());
             if (!hasCandidate)

@@ -31,7 +31,7 @@ public record ReferenceValue(
 
     /// Returns the reference values for a scenario; empty if none are published.
     public static List<ReferenceValue> of(Scenario scenario) {
-        if (scenario.world().managed().isPresent() || scenario.world().platform().isStandalone())
+        if (scenario.world().managed().isPresent() || scenario.world().isStandalone())
             return List.of();
         if (scenario.name().equals("sentinel-split-brain")) return List.of(jepsen());
         if (allFaultsMatch(scenario, ReferenceValue::makesUnresponsive))

@@ -149,7 +149,7 @@ public final class Invariants {
     /// Returns whether an invariant applies to a world of any kind.
     public static boolean appliesTo(String name, WorldPlan world) {
         if (lookup(name).scope == Scope.SENTINEL) return !world.sentinelPlan().isNone();
-        if (world.platform().isStandalone() && name.equals(SentinelsAgreeOnMaster.INVARIANT.name()))
+        if (world.isStandalone() && name.equals(SentinelsAgreeOnMaster.INVARIANT.name()))
             return false;
         return appliesTo(name, !world.isCluster());
     }

@@ -75,14 +75,16 @@ public record SweepFindings(Results results) {
         List<String> facts = new ArrayList<>();
         if (variant.isInVirtualTime())
             facts.addAll(
-                    List.of(world.describeServers(), "a network latency of " + world.latency()));
+                    List.of(
+                            world.describeServers(),
+                            "a network latency of " + world.hardware().latency()));
         facts.add(
                 count(world.masters(), "master")
                         + " and "
                         + count(world.replicaCount(), "replica"));
         if (!world.sentinelPlan().isNone())
             facts.add(count(world.sentinelPlan().sentinels(), "Sentinel"));
-        if (!world.platform().isStandalone())
+        if (!world.isStandalone())
             facts.add(
                     (world.isCluster() ? "a node timeout of " : "a down-after time of ")
                             + Quantities.of(world.detectionTimeout()));

@@ -41,7 +41,7 @@ final class ClientHosts {
         var clientHosts = new ClientHosts(world);
         var service = world.managedService();
         if (service != null) return clientHosts.behind(service);
-        if (world.plan().platform().isStandalone()) return clientHosts.atFirstMaster();
+        if (world.plan().isStandalone()) return clientHosts.atFirstMaster();
         return new ClientEnvironment(
                 clientHosts.endpoints(world.hosts()),
                 world.sentinels().isEmpty()

@@ -1,6 +1,5 @@
 package hearsay.simulations.scenario;
 
-import hearsay.node.config.Directives;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.fault.Quantities;
@@ -8,17 +7,12 @@ import hearsay.simulations.syntax.ScenarioSection;
 import hearsay.simulations.world.Location;
 import hearsay.simulations.world.ObservedNode;
 import hearsay.simulations.world.Original;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// Parses the keys `like` and `places` of a scenario's world, which copy the topology of a real
@@ -44,7 +38,7 @@ final class ClusterModelReader {
                 world.read(
                         "places",
                         Optional.<Path>empty(),
-                        name -> Optional.of(resolveSibling(scenario, name)));
+                        name -> Optional.of(resolve(world, "places", scenario, name)));
         if (!world.has("like")) {
             if (locationsFile.isPresent())
                 world.errors()
@@ -61,7 +55,7 @@ final class ClusterModelReader {
                         name ->
                                 validate(
                                         clusterReader.read(
-                                                resolveSibling(scenario, name),
+                                                resolve(world, "like", scenario, name),
                                                 locationsFile,
                                                 firstPort,
                                                 ScenarioTargets.of(world.peekAtRoot(), scenario))));
@@ -77,8 +71,28 @@ final class ClusterModelReader {
         return model;
     }
 
-    private static Path resolveSibling(String scenario, String name) {
-        return Path.of(scenario).resolveSibling(name);
+    /// A path on the command line is relative to the working directory. Releases up to 8fc7ff73a
+    /// looked only beside the scenario, so a file there still comes first.
+    private static Path resolve(ScenarioSection world, String key, String scenario, String name) {
+        Path sibling = Path.of(scenario).resolveSibling(name);
+        return WorldSettings.isSetting(world.originOf(key)) && !Files.exists(sibling)
+                ? Path.of(name)
+                : sibling;
+    }
+
+    /// Returns a warning if a path on the command line could mean two files.
+    private static Optional<Doubt> findAmbiguousPath(
+            ScenarioSection world, String key, String scenario) {
+        if (!world.hasSingleValue(key) || !WorldSettings.isSetting(world.originOf(key)))
+            return Optional.empty();
+        String name = world.text(key, "");
+        Path chosen = resolve(world, key, scenario, name).toAbsolutePath().normalize();
+        Path other = Path.of(name).toAbsolutePath().normalize();
+        if (chosen.equals(other) || !Files.exists(other)) return Optional.empty();
+        return Optional.of(
+                Kind.INCOMPLETE_COPY.of(
+                        "The copy is made from the %s beside the scenario. For the one in the working directory, give its absolute path."
+                                .formatted(name)));
     }
 
     private static ClusterReader.Model validate(ClusterReader.Model model) {
@@ -112,24 +126,12 @@ final class ClusterModelReader {
                 .toList();
     }
 
-    /// Returns the copied directives without those that the scenario sets itself, under any of
-    /// their names.
-    static SortedMap<String, String> override(Map<String, String> copied, Set<String> stated) {
-        SortedMap<String, String> rest = new TreeMap<>(copied);
-        for (String name : stated) {
-            var directive = Directives.find(name);
-            rest.remove(directive == null ? name : directive.name());
-        }
-        return rest;
-    }
-
-    /// Adds the notes of a saved scenario, and notes on the settings that are not the deployment's
-    /// own.
+    /// Adds the notes of a saved scenario, and those on what the input leaves open.
     static Original originalOf(
             ClusterReader.Model model,
             ScenarioSection world,
             Duration nodeTimeout,
-            Map<String, String> stated,
+            String scenario,
             List<Doubt> dataNotes) {
         List<Doubt> notes =
                 new ArrayList<>(world.lines("notes").stream().map(NoteSyntax::parse).toList());
@@ -143,26 +145,8 @@ final class ClusterModelReader {
                     Kind.GUESSED_TIMEOUT.of(
                             "The input does not show cluster-node-timeout, so the copy has %s. Redis' default is 15s. Set node-timeout."
                                     .formatted(Quantities.of(nodeTimeout))));
-        SortedSet<String> replaced = new TreeSet<>(model.directives().keySet());
-        model.nodes().forEach(node -> replaced.addAll(node.overrides().directives().keySet()));
-        replaced.retainAll(stated.keySet());
-        if (model.nodeTimeout().isPresent() && world.has("node-timeout"))
-            replaced.add("cluster-node-timeout");
-        if (model.version().isPresent() && world.has("version")) replaced.add("version");
-        if (model.group().isPresent())
-            replaced.addAll(
-                    world.section("sentinels")
-                            .presentKeys(
-                                    List.of(
-                                            "quorum",
-                                            "down-after",
-                                            "failover-timeout",
-                                            "priorities")));
-        if (!replaced.isEmpty())
-            notes.add(
-                    Kind.REPLACED_SETTING.of(
-                            "The scenario replaces your %s. To test your own, give it with --set."
-                                    .formatted(String.join(", ", replaced))));
-        return new Original(model.original().targets(), model.original().refusals(), notes);
+        for (String key : List.of("like", "places"))
+            findAmbiguousPath(world, key, scenario).ifPresent(notes::add);
+        return model.original().withNotes(notes);
     }
 }

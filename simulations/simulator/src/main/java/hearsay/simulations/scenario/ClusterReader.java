@@ -26,6 +26,8 @@ public interface ClusterReader {
     ///   directives
     /// @param version the server version to emulate; empty if unknown
     /// @param directives those that all servers share
+    /// @param shown for each server, the settings that the input shows, whether they are copied or
+    ///   not. They are in the form of CONFIG GET, without addresses, paths and passwords
     /// @param group present if it has Sentinels
     /// @param data present if the input has INFO with `used_memory`; throws
     ///   [IllegalArgumentException] if that cannot be used
@@ -34,6 +36,7 @@ public interface ClusterReader {
             Optional<ServerVersion> version,
             Optional<Duration> nodeTimeout,
             SortedMap<String, String> directives,
+            List<SortedMap<String, String>> shown,
             Optional<SentinelGroup> group,
             Original original,
             Optional<Supplier<ReportedData>> data) {
@@ -44,9 +47,21 @@ public interface ClusterReader {
                         Optional.empty(),
                         Optional.empty(),
                         new TreeMap<>(),
+                        List.of(),
                         Optional.empty(),
                         Original.NONE,
                         Optional.empty());
+
+        /// Returns the value of the first server that shows a setting.
+        Optional<String> shownValue(String name) {
+            return shown.stream()
+                    .flatMap(server -> Optional.ofNullable(server.get(name)).stream())
+                    .findFirst();
+        }
+
+        boolean shows(String name) {
+            return directives.containsKey(name) || shownValue(name).isPresent();
+        }
 
         boolean isOnlyData() {
             return nodes.isEmpty() && data.isPresent();
@@ -61,6 +76,7 @@ public interface ClusterReader {
             List<Integer> priorities,
             Duration downAfter,
             Duration failoverTimeout,
+            int parallelSyncs,
             List<String> options,
             List<Location> places) {}
 

@@ -13,6 +13,7 @@ import hearsay.simulations.syntax.ScenarioSection;
 import hearsay.simulations.syntax.SpellingSuggester;
 import hearsay.simulations.world.NodeOverrides;
 import hearsay.simulations.world.SentinelPlan;
+import hearsay.simulations.world.WorldPlan;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +63,7 @@ final class DirectiveReader {
     /// Reads a `redis-conf` section. A list stands for one line for each of its elements.
     ///
     /// @param version the version of the nodes, whose own directives and values are accepted too
-    /// @return the values by directive, as in [WorldPlan#directives]
+    /// @return the values by directive, as they are written. [DirectiveParts] completes them
     static SortedMap<String, String> readRedisConf(
             ScenarioSection section, Optional<ServerVersion> version) {
         // A saved scenario has its version among the directives.
@@ -72,8 +73,13 @@ final class DirectiveReader {
         SortedMap<String, String> directives = new TreeMap<>();
         for (String key : section.keys()) {
             String name = key.toLowerCase(Locale.ROOT);
-            List<String> values = section.lines(key);
-            if (!values.isEmpty()) directives.put(name, String.join("\n", values));
+            List<String> written = section.lines(key);
+            if (!written.isEmpty()) directives.put(name, String.join("\n", written));
+            List<String> values =
+                    written.stream()
+                            .map(line -> DirectiveParts.merge(name, "", line))
+                            .flatMap(lines -> WorldPlan.valuesOf(lines).stream())
+                            .toList();
             if (RESERVED_DIRECTIVES.contains(name))
                 section.errors()
                         .add(

@@ -165,7 +165,7 @@ final class FaultReader {
                                     throw new IllegalArgumentException(
                                             "the nodes of this world never send " + type.keyword());
                                 });
-                    if (parsed instanceof Fault.ManualFailover && world.platform().isStandalone())
+                    if (parsed instanceof Fault.ManualFailover && world.isStandalone())
                         throw new IllegalArgumentException(
                                 "nothing replaces a standalone master; send it the command FAILOVER instead");
                     if (parsed instanceof Fault.Order order && order.takes().isPresent())

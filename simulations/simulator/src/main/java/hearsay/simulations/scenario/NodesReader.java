@@ -16,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.random.RandomGeneratorFactory;
@@ -59,7 +58,7 @@ final class NodesReader {
 
     /// @param copy a real deployment; slots that no node serves go to its first master
     /// @param stated the directives that the scenario sets for all nodes
-    private NodesReader(ClusterReader.Model copy, Set<String> stated, int firstPort) {
+    private NodesReader(ClusterReader.Model copy, Map<String, String> stated, int firstPort) {
         List<ObservedNode> model = copy.nodes();
         original = copy.original();
         ObservedNode firstMaster =
@@ -77,7 +76,7 @@ final class NodesReader {
                     new NodeOverrides(
                             node.overrides().machine(),
                             node.overrides().zone(),
-                            ClusterModelReader.override(node.overrides().directives(), stated));
+                            SettingResolver.remainder(node.overrides().directives(), stated));
             builder.master = Optional.ofNullable(node.master()).map(ports::get);
             builder.slots =
                     Optional.of(
@@ -93,12 +92,13 @@ final class NodesReader {
     /// @return the nodes in port order
     static List<ObservedNode> readFromModel(
             ClusterReader.Model model,
-            Set<String> stated,
+            Map<String, String> stated,
             ScenarioSection world,
             ScenarioSection nodes,
             int firstPort,
-            Optional<ServerVersion> version) {
-        return read(world, nodes, version, () -> new NodesReader(model, stated, firstPort));
+            Optional<ServerVersion> version,
+            Map<String, String> shared) {
+        return read(world, nodes, version, shared, () -> new NodesReader(model, stated, firstPort));
     }
 
     /// @return the nodes in port order; empty if the section is empty
@@ -107,12 +107,14 @@ final class NodesReader {
             int masters,
             int replicas,
             int firstPort,
-            Optional<ServerVersion> version) {
+            Optional<ServerVersion> version,
+            Map<String, String> shared) {
         if (nodes.keys().isEmpty()) return List.of();
         return read(
                 nodes,
                 nodes,
                 version,
+                shared,
                 () -> new NodesReader(new ClusterPlan(masters, replicas, firstPort, true)));
     }
 
@@ -136,17 +138,23 @@ final class NodesReader {
             ScenarioSection parent,
             ScenarioSection nodes,
             Optional<ServerVersion> version,
+            Map<String, String> shared,
             Supplier<NodesReader> defaults) {
         return parent.build(
                         () -> {
                             var reader = defaults.get();
-                            for (String key : nodes.keys()) reader.node(nodes, key, version);
+                            for (String key : nodes.keys())
+                                reader.node(nodes, key, version, shared);
                             return reader.buildNodes();
                         })
                 .orElse(List.of());
     }
 
-    private void node(ScenarioSection nodes, String key, Optional<ServerVersion> version) {
+    private void node(
+            ScenarioSection nodes,
+            String key,
+            Optional<ServerVersion> version,
+            Map<String, String> shared) {
         int next = firstPort + builders.size();
         String number = original.resolve(key);
         int port = number.matches("[0-9]{1,5}") ? Integer.parseInt(number) : 0;
@@ -180,12 +188,18 @@ final class NodesReader {
                     .add(
                             node.originOf("server"),
                             "version cannot be combined with server; remove one of them");
-        own.putAll(ClusterModelReader.override(builder.overrides.directives(), own.keySet()));
+        // A node's lines follow those of all nodes, so it needs only their parts that it leaves
+        // open.
+        var weaker = new TreeMap<>(builder.overrides.directives());
+        String sharedLimit = shared.get(DirectiveParts.BUFFER_LIMIT);
+        if (sharedLimit != null
+                && DirectiveParts.isPartial(own.getOrDefault(DirectiveParts.BUFFER_LIMIT, "")))
+            weaker.putIfAbsent(DirectiveParts.BUFFER_LIMIT, sharedLimit);
         builder.overrides =
                 new NodeOverrides(
                         node.text("machine", builder.overrides.machine()),
                         node.text("zone", builder.overrides.zone()),
-                        own,
+                        SettingResolver.merge(weaker, own),
                         server,
                         DataReader.readLimit(node),
                         CapacitySyntax.read(node));

@@ -24,7 +24,6 @@ final class PlatformFormatter {
     /// Returns the lines within `world {}`, without its indentation.
     static List<String> lines(Platform platform) {
         List<String> lines = new ArrayList<>();
-        if (platform.isStandalone()) lines.add("standalone = yes");
         platform.rules()
                 .ifPresent(
                         rules -> lines.add("rules = " + ConfigUtil.quoteString(rules.toString())));

@@ -24,11 +24,14 @@ import hearsay.simulations.syntax.ScenarioSection;
 import hearsay.simulations.workload.ConnectionOptions;
 import hearsay.simulations.workload.Program;
 import hearsay.simulations.workload.Workload;
+import hearsay.simulations.world.Origin;
 import hearsay.simulations.world.WorldPlan;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -78,6 +81,9 @@ public final class ScenarioFile {
     private final ReadOptions options;
     private final ScenarioErrors errors = new ScenarioErrors();
 
+    /// The inputs that have been read, because a pipe can be read only once.
+    private final Map<List<?>, ClusterReader.Model> copies = new HashMap<>(); // never iterated
+
     /// Whether this reads the scenario of a second run, which has no fix of its own.
     private boolean isFixed;
 
@@ -122,6 +128,8 @@ public final class ScenarioFile {
         Config parsed = parse(text, hocon::parse);
         ScenarioFormat.requireKnown(parsed, errors);
         Config parameters = readParameters(parsed.root().get("parameters"), settings);
+        Origin origin = originOfValues(text);
+        if (origin == Origin.STUDY) parameters = adoptCopy(parsed, parameters, settings);
         var root =
                 new ScenarioSection(
                         KeywordAliases.resolve(
@@ -136,7 +144,8 @@ public final class ScenarioFile {
         root.has("claim"); // Read by the claims command.
         String description = root.required("about", "", String::strip);
 
-        WorldPlan world = WorldReader.read(root.section("world"), worldFile, this::readCluster);
+        WorldPlan world =
+                WorldReader.read(root.section("world"), worldFile, origin, this::readCluster);
         var each = new EachTarget(world, root.text(Schedule.EACH, "").strip());
         List<Step> steps = StepReader.read(root, world, each);
         Duration stepsTime =
@@ -209,11 +218,29 @@ public final class ScenarioFile {
         return complete.withFix(new Fix(fixDescription, fixSettings, fixed));
     }
 
+    private Origin originOfValues(String text) {
+        String name = file.replaceFirst("\\.conf$", "");
+        if (!BuiltInSources.find(name).equals(Optional.of(text))) return Origin.USER;
+        return name.startsWith("choose-") ? Origin.STUDY : Origin.BUILT_IN;
+    }
+
+    /// Errors in the copied input are left to [WorldReader], which reads it too.
+    private Config adoptCopy(Config study, Config parameters, SortedMap<String, String> settings) {
+        Config resolved = WorldSettings.apply(resolve(study, parameters), settings, parameters);
+        var world = new ScenarioSection(resolved.root(), new ScenarioErrors()).section("world");
+        if (!world.has("like")) return parameters;
+        int firstPort = world.integer("first-port", WorldPlan.DEFAULT.firstPort());
+        var copy = ClusterModelReader.read(world, worldFile, this::readCluster, firstPort);
+        return StudyParameters.adopt(parameters, copy, values -> resolve(study, values));
+    }
+
     private ClusterReader.Model readCluster(
             Path nodes, Optional<Path> places, int firstPort, ScenarioTargets targets) {
         options.fileCheck().accept(nodes);
         places.ifPresent(options.fileCheck());
-        return ClusterReader.load().read(nodes, places, firstPort, targets);
+        return copies.computeIfAbsent(
+                List.of(nodes, places, firstPort, targets),
+                unused -> ClusterReader.load().read(nodes, places, firstPort, targets));
     }
 
     private static Duration defaultSettleTime(WorldPlan world) {

@@ -27,10 +27,16 @@ public final class ScenarioFormatter {
     private ScenarioFormatter() {}
 
     public static String of(Scenario scenario) {
-        return ScenarioFormat.KEY + " = " + ScenarioFormat.CURRENT + "\n" + contentOf(scenario);
+        return ScenarioFormat.KEY
+                + " = "
+                + ScenarioFormat.CURRENT
+                + "\n"
+                + contentOf(scenario)
+                + OriginSyntax.format(scenario.world().config());
     }
 
-    /// Returns the text without its format number, by which stored results identify their scenario.
+    /// Returns the text by which stored results identify their scenario. It lacks the format number
+    /// and the origins, which do not change a run.
     public static String contentOf(Scenario scenario) {
         var text = new ScenarioFormatter();
         text.appendLine("about = " + quote(scenario.description()));
@@ -89,7 +95,7 @@ public final class ScenarioFormatter {
         if (world.firstPort() != defaults.firstPort())
             appendLine("  first-port = " + world.firstPort());
         world.heartbeats().ifPresent(mode -> appendLine("  heartbeats = " + mode));
-        if (world.nat()) appendLine("  nat = yes");
+        if (world.hardware().nat()) appendLine("  nat = yes");
         appendLayout(world.layout());
         if (!world.directives().isEmpty()) {
             appendLine("  redis-conf {");
@@ -105,30 +111,31 @@ public final class ScenarioFormatter {
         appendLine(
                 "  network { latency = %s%s, loss = %s, duplication = %s, reordering = %s, bandwidth = %s }"
                         .formatted(
-                                quote(world.latency().toString()),
+                                quote(world.hardware().latency().toString()),
                                 world.layout()
                                         .betweenZones()
                                         .map(latency ->
                                                 ", between-zones = " + quote(latency.toString()))
                                         .orElse(""),
-                                world.loss(),
-                                world.duplication(),
-                                world.reordering(),
-                                world.bandwidth()));
+                                world.hardware().loss(),
+                                world.hardware().duplication(),
+                                world.hardware().reordering(),
+                                world.hardware().bandwidth()));
         appendLine(
                 "  disk { sync = %s, flush = %s%s }"
                         .formatted(
-                                quote(world.sync().toString()),
-                                Quantities.of(world.flush()),
-                                world.fileSystem() == defaults.fileSystem()
+                                quote(world.hardware().sync().toString()),
+                                Quantities.of(world.hardware().flush()),
+                                world.hardware().fileSystem() == defaults.hardware().fileSystem()
                                         ? ""
                                         : ", file-system = "
-                                                + ScenarioSection.keyword(world.fileSystem())));
+                                                + ScenarioSection.keyword(
+                                                        world.hardware().fileSystem())));
         appendLine(
                 "  clocks { offset = "
-                        + Quantities.of(world.clockOffset())
+                        + Quantities.of(world.hardware().clockOffset())
                         + ", drift = "
-                        + world.clockDrift()
+                        + world.hardware().clockDrift()
                         + " }");
         if (!world.sentinelPlan().isNone()) appendLine(formatSentinels(world.sentinelPlan()));
         List<Location> places = world.layout().sentinels();
@@ -139,6 +146,7 @@ public final class ScenarioFormatter {
                                     formatLines(places.stream().map(Location::machine).toList()),
                                     formatLines(places.stream().map(Location::zone).toList())));
         world.managed().ifPresent(managed -> appendLine(formatManaged(managed)));
+        if (world.isStandalone()) appendLine("  standalone = yes");
         PlatformFormatter.lines(world.platform()).forEach(line -> appendLine("  " + line));
         appendLine("}");
     }

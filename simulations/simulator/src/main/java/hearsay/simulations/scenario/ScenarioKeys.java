@@ -44,6 +44,6 @@ public final class ScenarioKeys {
     }
 
     private static Config toConfig(Scenario scenario) {
-        return ConfigFactory.parseString(ScenarioFormatter.of(scenario));
+        return ConfigFactory.parseString(ScenarioFormatter.contentOf(scenario));
     }
 }

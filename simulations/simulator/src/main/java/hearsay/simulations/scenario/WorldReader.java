@@ -6,18 +6,24 @@ import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.scenario.ClusterReader.SentinelGroup;
 import hearsay.simulations.syntax.ScenarioSection;
 import hearsay.simulations.syntax.VersionParser;
+import hearsay.simulations.world.Hardware;
 import hearsay.simulations.world.HeartbeatMode;
 import hearsay.simulations.world.Layout;
 import hearsay.simulations.world.Location;
 import hearsay.simulations.world.ManagedPlan;
+import hearsay.simulations.world.NodeOverrides;
 import hearsay.simulations.world.ObservedNode;
+import hearsay.simulations.world.Origin;
 import hearsay.simulations.world.RulesPlan;
 import hearsay.simulations.world.SentinelPlan;
+import hearsay.simulations.world.WorldConfig;
 import hearsay.simulations.world.WorldPlan;
+import hearsay.simulations.world.WorldTopology;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -43,20 +49,28 @@ import java.util.stream.Stream;
 ///   data = 20gb, dns {}, kubernetes {}    see PlatformReader
 ///   sentinels {
 ///     count = 0, quorum = 1, down-after = 2s, failover-timeout = 3m, parallel-syncs = 1
-///     priorities = "100 100", clients-know = 1, machines = [], zones = []
+///     priorities = [100, 100], clients-know = 1, machines = [], zones = []
 ///     sentinel-conf = []               see DirectiveReader
 ///   }
 /// }
 /// ```
 final class WorldReader {
 
-    private static final String VERSION_DIRECTIVE = "hearsay-version";
+    private static final String MANAGED_CONFLICT =
+            "managed cannot be combined with sentinels, nodes, like or nat; remove one of them";
+    private static final String STANDALONE_CONFLICT =
+            "standalone cannot be combined with sentinels, managed, kubernetes, nodes, like or nat; remove one of them";
 
     private WorldReader() {}
 
     /// @param scenario the scenario's file name
     /// @param clusterReader reads the real cluster that `like` refers to
-    static WorldPlan read(ScenarioSection world, String scenario, ClusterReader clusterReader) {
+    /// @param fileOrigin that of the values in the scenario's file
+    static WorldPlan read(
+            ScenarioSection world,
+            String scenario,
+            Origin fileOrigin,
+            ClusterReader clusterReader) {
         var defaults = WorldPlan.DEFAULT;
         boolean isStandalone = world.flag("standalone", false);
         int statedMasters =
@@ -64,110 +78,65 @@ final class WorldReader {
                         "masters", isStandalone || world.has("managed") ? 1 : defaults.masters());
         int statedReplicas = world.integer("replicas", defaults.replicas());
         int firstPort = world.integer("first-port", defaults.firstPort());
-        boolean nat = world.flag("nat", defaults.nat());
         int machines = world.integer("machines", defaults.layout().machines());
         var model = ClusterModelReader.read(world, scenario, clusterReader, firstPort);
-        var nodeTimeout =
-                world.duration("node-timeout", model.nodeTimeout().orElse(defaults.nodeTimeout()));
+        var settings = new SettingResolver(world, fileOrigin, model);
+        Duration nodeTimeout = settings.nodeTimeout(world);
         List<ObservedNode> modelNodes = model.nodes();
         Optional<SentinelGroup> group = model.group();
         int masters = group.isPresent() ? 1 : statedMasters;
         int replicas = group.map(real -> real.priorities().size()).orElse(statedReplicas);
         var zones = world.read("zones", ClusterModelReader.zones(model), WorldReader::parseZones);
-        var version = world.read("version", model.version(), VersionParser::parse);
+        var version =
+                settings.choose(
+                                NodeOverrides.VERSION_DIRECTIVE,
+                                world,
+                                "version",
+                                VersionParser::parse,
+                                model.version().map(Optional::of))
+                        .orElse(Optional.empty());
         ScenarioSection nodes = world.section("nodes");
         ScenarioSection redisConf = world.section("redis-conf");
-        var statedDirectives = DirectiveReader.readRedisConf(redisConf, version);
+        var statedDirectives = settings.statedDirectives(redisConf, version);
+        var directives = settings.directives(statedDirectives, version);
         var observedNodes =
                 modelNodes.isEmpty()
-                        ? NodesReader.read(nodes, masters, replicas, firstPort, version)
+                        ? NodesReader.read(nodes, masters, replicas, firstPort, version, directives)
                         : NodesReader.readFromModel(
-                                model, statedDirectives.keySet(), world, nodes, firstPort, version);
-        var directives = ClusterModelReader.override(model.directives(), statedDirectives.keySet());
-        directives.putAll(statedDirectives);
-        version.ifPresent(serverVersion -> directives.put(VERSION_DIRECTIVE, serverVersion.id()));
+                                model,
+                                statedDirectives,
+                                world,
+                                nodes,
+                                firstPort,
+                                version,
+                                directives);
 
         var heartbeats =
                 world.read("heartbeats", defaults.heartbeats(), WorldReader::parseHeartbeats);
 
         ScenarioSection network = world.section("network");
-        var latency = network.read("latency", defaults.latency(), Latency::parse);
         var betweenZones =
-                network.has("between-zones")
-                        ? Optional.of(network.read("between-zones", latency, Latency::parse))
-                        : Optional.<Latency>empty();
-        double loss = network.fraction("loss", defaults.loss());
-        double duplication = network.fraction("duplication", defaults.duplication());
-        double reordering = network.fraction("reordering", defaults.reordering());
-        long bandwidth = network.read("bandwidth", defaults.bandwidth(), Quantities::parseBytes);
-        network.close();
+                network.read(
+                        "between-zones",
+                        Optional.<Latency>empty(),
+                        text -> Optional.of(Latency.parse(text)));
+        Hardware hardware = readHardware(world, network);
 
-        ScenarioSection disk = world.section("disk");
-        var sync = disk.read("sync", defaults.sync(), Latency::parse);
-        var flush = disk.duration("flush", defaults.flush());
-        var fileSystem = disk.enumValue("file-system", defaults.fileSystem());
-        disk.close();
-
-        ScenarioSection clocks = world.section("clocks");
-        var offset = clocks.duration("offset", defaults.clockOffset());
-        double drift = clocks.number("drift", defaults.clockDrift());
-        clocks.close();
-
+        Duration downAfter = settings.defaultDownAfter(nodeTimeout);
         ScenarioSection sentinels = world.section("sentinels");
-        var sentinelDefaults = defaults.sentinelPlan();
         int sentinelCount =
-                group.map(SentinelGroup::sentinels)
-                        .orElse(sentinels.integer("count", sentinelDefaults.sentinels()));
-        int quorum =
-                sentinels.integer(
-                        "quorum",
-                        group.map(SentinelGroup::quorum)
-                                .orElse(
-                                        sentinelCount == 0
-                                                ? sentinelDefaults.quorum()
-                                                : sentinelCount / 2 + 1));
-        var downAfter =
-                sentinels.duration(
-                        "down-after", group.map(SentinelGroup::downAfter).orElse(nodeTimeout));
-        var failoverTimeout =
-                sentinels.duration(
-                        "failover-timeout",
-                        group.map(SentinelGroup::failoverTimeout)
-                                .orElse(sentinelDefaults.failoverTimeout()));
-        int parallelSyncs = sentinels.integer("parallel-syncs", sentinelDefaults.parallelSyncs());
-        var priorities =
-                sentinels.read(
-                        "priorities",
-                        group.map(SentinelGroup::priorities).orElse(sentinelDefaults.priorities()),
-                        WorldReader::parsePriorities);
-        int sentinelsPerClient = sentinels.integer("clients-know", Math.max(1, sentinelCount));
-        var sentinelOptions =
-                Stream.concat(
-                                group.stream().flatMap(real -> real.options().stream()),
-                                DirectiveReader.readSentinelConf(sentinels).stream())
-                        .toList();
-        var sentinelPlaces =
-                sentinels
-                        .build(() ->
-                                readPlaces(
-                                        sentinels,
-                                        sentinelCount,
-                                        group.map(SentinelGroup::places).orElse(List.of())))
-                        .orElse(List.of());
-        sentinels.close();
+                group.map(SentinelGroup::sentinels).orElse(sentinels.integer("count", 0));
         var sentinelPlan =
                 world.build(() ->
-                                new SentinelPlan(
-                                        sentinelCount,
-                                        quorum,
-                                        downAfter,
-                                        failoverTimeout,
-                                        parallelSyncs,
-                                        priorities,
-                                        sentinelsPerClient,
-                                        sentinelOptions))
+                                readSentinels(sentinels, sentinelCount, downAfter, group, settings))
                         .orElse(SentinelPlan.NONE);
-        var managed = readManaged(world, nodeTimeout);
+        var copiedPlaces = group.map(SentinelGroup::places).orElse(List.of());
+        var sentinelPlaces =
+                sentinels
+                        .build(() -> readPlaces(sentinels, sentinelCount, copiedPlaces))
+                        .orElse(List.of());
+        sentinels.close();
+        var managed = readManaged(world, downAfter);
         var layout =
                 world.build(() -> new Layout(machines, zones, betweenZones, sentinelPlaces))
                         .orElse(Layout.NONE);
@@ -186,48 +155,161 @@ final class WorldReader {
                                 .anyMatch(node -> node.overrides().memory().isPresent());
         var data =
                 CopiedData.read(
-                        world, scenario, redisConf, model, limitsMemory, directives.keySet());
+                        world,
+                        scenario,
+                        redisConf,
+                        model,
+                        limitsMemory,
+                        settings.settledAmong(directives.keySet()));
         directives.putAll(data.directives());
+        settings.markCopied(data.directives().keySet());
         var platform =
                 PlatformReader.read(world, data.plan(), sentinelCount == 0 && !world.has("managed"))
-                        .withStandalone(isStandalone)
                         .withRules(world.read(RulesPlan.KEY, defaults.rules(), RulesPlan::parse))
                         .copying(
                                 ClusterModelReader.originalOf(
-                                        model, world, nodeTimeout, statedDirectives, data.notes()));
+                                        model, world, nodeTimeout, scenario, data.notes()));
         world.close();
 
+        int masterCount =
+                observedNodes.isEmpty() ? masters : ObservedNode.masterCount(observedNodes);
+        var config = new WorldConfig(directives, new TreeMap<>(), new TreeMap<>());
         Optional<WorldPlan> plan =
-                world.build(() ->
-                        validatePlacement(
-                                new WorldPlan(
-                                        observedNodes.isEmpty()
-                                                ? masters
-                                                : ObservedNode.masterCount(observedNodes),
-                                        observedNodes.isEmpty() || sentinelCount > 0
-                                                ? replicas
-                                                : ObservedNode.replicasPerMaster(observedNodes),
-                                        nodeTimeout,
-                                        firstPort,
-                                        directives,
-                                        nat,
-                                        latency,
-                                        loss,
-                                        duplication,
-                                        reordering,
-                                        bandwidth,
-                                        sync,
-                                        flush,
-                                        fileSystem,
-                                        offset,
-                                        drift,
-                                        sentinelPlan,
-                                        observedNodes,
-                                        layout,
-                                        heartbeats,
-                                        managed,
-                                        platform)));
-        return plan.orElse(defaults);
+                world.build(() -> {
+                    int replicaCount =
+                            observedNodes.isEmpty() || sentinelCount > 0
+                                    ? replicas
+                                    : ObservedNode.replicasPerMaster(observedNodes);
+                    var members =
+                            topologyOf(
+                                    masterCount, replicaCount, sentinelPlan, managed, isStandalone);
+                    return validate(
+                            new WorldPlan(
+                                    members,
+                                    nodeTimeout,
+                                    firstPort,
+                                    config,
+                                    hardware,
+                                    observedNodes,
+                                    layout,
+                                    heartbeats,
+                                    platform));
+                });
+        return plan.map(settings::annotate).orElse(defaults);
+    }
+
+    private static WorldTopology topologyOf(
+            int masters,
+            int replicas,
+            SentinelPlan sentinels,
+            Optional<ManagedPlan> managed,
+            boolean isStandalone) {
+        if (managed.isPresent()) {
+            require(masters == 1, "a managed primary has one master, but masters is " + masters);
+            require(sentinels.isNone(), MANAGED_CONFLICT);
+            require(!isStandalone, STANDALONE_CONFLICT);
+            return new WorldTopology.Managed(replicas, managed.get());
+        }
+        if (isStandalone) {
+            require(masters == 1, "a standalone world has one master, but masters is " + masters);
+            require(sentinels.isNone(), STANDALONE_CONFLICT);
+            return new WorldTopology.Standalone(replicas);
+        }
+        require(
+                masters <= 1 || sentinels.priorities().isEmpty(),
+                "priorities are for the replicas of one master");
+        return sentinels.isNone()
+                ? new WorldTopology.Cluster(masters, replicas)
+                : new WorldTopology.Monitored(masters, replicas, sentinels);
+    }
+
+    private static Hardware readHardware(ScenarioSection world, ScenarioSection network) {
+        var defaults = Hardware.DEFAULT;
+        boolean nat = world.flag("nat", defaults.nat());
+        var latency = network.read("latency", defaults.latency(), Latency::parse);
+        double loss = network.fraction("loss", defaults.loss());
+        double duplication = network.fraction("duplication", defaults.duplication());
+        double reordering = network.fraction("reordering", defaults.reordering());
+        long bandwidth = network.read("bandwidth", defaults.bandwidth(), Quantities::parseBytes);
+        network.close();
+
+        ScenarioSection disk = world.section("disk");
+        var sync = disk.read("sync", defaults.sync(), Latency::parse);
+        var flush = disk.duration("flush", defaults.flush());
+        var fileSystem = disk.enumValue("file-system", defaults.fileSystem());
+        disk.close();
+
+        ScenarioSection clocks = world.section("clocks");
+        var offset = clocks.duration("offset", defaults.clockOffset());
+        double drift = clocks.number("drift", defaults.clockDrift());
+        clocks.close();
+        return world.build(() ->
+                        new Hardware(
+                                nat,
+                                latency,
+                                loss,
+                                duplication,
+                                reordering,
+                                bandwidth,
+                                sync,
+                                flush,
+                                fileSystem,
+                                offset,
+                                drift))
+                .orElse(defaults);
+    }
+
+    private static SentinelPlan readSentinels(
+            ScenarioSection section,
+            int count,
+            Duration defaultDownAfter,
+            Optional<SentinelGroup> copy,
+            SettingResolver settings) {
+        var stock = SentinelPlan.NONE;
+        Optional<Integer> quorum =
+                settings.choose(
+                        WorldConfig.QUORUM,
+                        section,
+                        "quorum",
+                        ScenarioSection::integer,
+                        copy.map(SentinelGroup::quorum));
+        Optional<Duration> downAfter =
+                settings.choose(
+                        WorldConfig.DOWN_AFTER,
+                        section,
+                        "down-after",
+                        Quantities::parseDuration,
+                        copy.map(SentinelGroup::downAfter));
+        Optional<Duration> failoverTimeout =
+                settings.choose(
+                        WorldConfig.FAILOVER_TIMEOUT,
+                        section,
+                        "failover-timeout",
+                        Quantities::parseDuration,
+                        copy.map(SentinelGroup::failoverTimeout));
+        Optional<Integer> parallelSyncs =
+                settings.choose(
+                        WorldConfig.PARALLEL_SYNCS,
+                        section,
+                        "parallel-syncs",
+                        ScenarioSection::integer,
+                        copy.map(SentinelGroup::parallelSyncs));
+        List<Integer> priorities =
+                section.readWords(
+                        "priorities",
+                        copy.map(SentinelGroup::priorities).orElse(List.of()),
+                        WorldReader::parsePriorities);
+        List<String> options = new ArrayList<>(copy.map(SentinelGroup::options).orElse(List.of()));
+        options.addAll(DirectiveReader.readSentinelConf(section));
+        return new SentinelPlan(
+                count,
+                quorum.orElse(count / 2 + 1),
+                downAfter.orElse(defaultDownAfter),
+                failoverTimeout.orElse(stock.failoverTimeout()),
+                parallelSyncs.orElse(stock.parallelSyncs()),
+                priorities,
+                section.integer("clients-know", Math.max(1, count)),
+                options);
     }
 
     /// Reads the machine and the zone of each Sentinel, which replace those of a copied group.
@@ -248,18 +330,30 @@ final class WorldReader {
                 .toList();
     }
 
-    private static Optional<ManagedPlan> readManaged(ScenarioSection world, Duration nodeTimeout) {
+    private static Optional<ManagedPlan> readManaged(
+            ScenarioSection world, Duration defaultDownAfter) {
         if (!world.has("managed")) return Optional.empty();
         ScenarioSection section = world.section("managed");
-        var downAfter = section.duration("down-after", nodeTimeout);
+        var downAfter = section.duration("down-after", defaultDownAfter);
         var oldConnections = section.enumValue("old-connections", OldConnections.CLOSE);
         boolean usesDns = PlatformReader.isSecond(section, "endpoint", "relay", "dns");
         section.close();
         return section.build(() -> new ManagedPlan(downAfter, oldConnections, usesDns));
     }
 
-    /// @throws IllegalArgumentException if the nodes cannot be placed as specified
-    private static WorldPlan validatePlacement(WorldPlan plan) {
+    private static void require(boolean condition, String error) {
+        if (!condition) throw new IllegalArgumentException(error);
+    }
+
+    /// @throws IllegalArgumentException if the parts of the world do not fit together
+    private static WorldPlan validate(WorldPlan plan) {
+        boolean isPlain = plan.observedNodes().isEmpty() && !plan.hardware().nat();
+        boolean hasPods = plan.platform().kubernetes().isPresent();
+        require(plan.managed().isEmpty() || isPlain, MANAGED_CONFLICT);
+        require(
+                !hasPods || (plan.managed().isEmpty() && !plan.hardware().nat()),
+                "kubernetes cannot be combined with managed or nat; remove one of them");
+        require(!plan.isStandalone() || (isPlain && !hasPods), STANDALONE_CONFLICT);
         plan.locations();
         PlatformReader.check(plan);
         return plan;
@@ -289,7 +383,7 @@ final class WorldReader {
 
     private static List<Integer> parsePriorities(String text) {
         List<Integer> priorities = new ArrayList<>();
-        for (String token : text.strip().split("\\s+")) {
+        for (String token : text.replaceAll("[\\[\\],]", " ").strip().split("\\s+")) {
             if (!token.matches("[0-9]{1,9}"))
                 throw new IllegalArgumentException(
                         "'" + token + "' is not a priority; expected numbers separated by spaces");

@@ -36,7 +36,7 @@ public final class WorldSettings {
 
     /// Returns whether a value comes from `--set` or `--sweep`, directly or through a parameter.
     static boolean isSetting(ConfigOrigin origin) {
-        return origin.description().startsWith("--set ");
+        return origin.description().matches("(merge of (.*,)?)?--set .*");
     }
 
     static Config apply(Config scenario, Map<String, String> settings, Config parameters) {

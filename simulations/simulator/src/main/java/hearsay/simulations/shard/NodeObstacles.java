@@ -51,7 +51,7 @@ final class NodeObstacles {
                                 faults.endNanosOf(attempt)));
             }
         // Nothing tells the clients of a standalone master about its successor.
-        if (world.platform().isStandalone() && port != world.firstPort())
+        if (world.isStandalone() && port != world.firstPort())
             found.add(new Obstacle(LossCause.UNREACHABLE, 0, ShardHistory.OPEN));
         if (hosts.isEmpty()) return found;
         for (var refusal : hosts.get(port - world.firstPort()).refusals().all())

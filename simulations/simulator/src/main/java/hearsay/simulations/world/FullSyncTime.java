@@ -13,9 +13,9 @@ public final class FullSyncTime {
         DataPlan data = world.platform().data().orElse(DataPlan.EMPTY);
         DataRates rates = data.rates();
         long link =
-                world.bandwidth() == 0
+                world.hardware().bandwidth() == 0
                         ? rates.transfer()
-                        : Math.min(rates.transfer(), world.bandwidth());
+                        : Math.min(rates.transfer(), world.hardware().bandwidth());
         Duration sending =
                 "no".equalsIgnoreCase(world.directives().get("repl-diskless-sync"))
                         ? data.snapshotTime().plus(DataPlan.time(data.size(), link))

@@ -26,11 +26,11 @@ final class InfrastructureSetup {
 
     void configureNetwork(Network network) {
         network.conditions(
-                PathConditions.of(plan.latency())
-                        .withLoss(plan.loss())
-                        .withDuplication(plan.duplication())
-                        .withReordering(plan.reordering(), REORDERING_DELAY));
-        network.setMachineBandwidth(plan.bandwidth());
+                PathConditions.of(plan.hardware().latency())
+                        .withLoss(plan.hardware().loss())
+                        .withDuplication(plan.hardware().duplication())
+                        .withReordering(plan.hardware().reordering(), REORDERING_DELAY));
+        network.setMachineBandwidth(plan.hardware().bandwidth());
     }
 
     /// Sets the latencies that follow from placement: low within a machine, and the configured one
@@ -66,14 +66,14 @@ final class InfrastructureSetup {
     }
 
     DiskSpeed diskSpeed() {
-        var sync = new LatencySampler(plan.sync());
+        var sync = new LatencySampler(plan.hardware().sync());
         return new DiskSpeed(sync::sample, DiskSpeed.SSD.nanosPerByte());
     }
 
     /// Returns the external address of the node that listens on the given address.
     Address announcedAddress(Address internal) {
         if (isOnLoopback()) return internal.withIp(LoopbackPlan.IP);
-        if (!plan.nat()) return internal;
+        if (!plan.hardware().nat()) return internal;
         return internal.withIp("100" + internal.ip().substring(INTERNAL_PREFIX_LENGTH));
     }
 
@@ -88,7 +88,7 @@ final class InfrastructureSetup {
     }
 
     private boolean hasNat() {
-        return plan.nat() || isOnLoopback();
+        return plan.hardware().nat() || isOnLoopback();
     }
 
     private boolean announcesHostnames() {

@@ -3,19 +3,13 @@ package hearsay.simulations.world;
 /// Sets a world up like a group of the test kit. Every process still has a machine of its own, but
 /// is reached and announced at its port of 127.0.0.1.
 ///
-/// @param isCluster false for a single server without Sentinels or a managed service, too
 /// @param masterName the name under which any Sentinels monitor the master
 /// @param redisConf the last lines of each node's configuration
 /// @param sentinelConf the last lines of each Sentinel's configuration
 /// @param user the user as which a managed service authenticates; empty for the default user
 /// @param password its password; empty for none
 public record LoopbackPlan(
-        boolean isCluster,
-        String masterName,
-        String redisConf,
-        String sentinelConf,
-        String user,
-        String password) {
+        String masterName, String redisConf, String sentinelConf, String user, String password) {
 
     public static final String IP = "127.0.0.1";
 }

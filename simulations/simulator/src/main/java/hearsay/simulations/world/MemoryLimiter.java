@@ -95,7 +95,7 @@ final class MemoryLimiter {
         }
         if (gauge == null || startCount != host.startCount()) {
             var data = plan.platform().data().orElse(DataPlan.EMPTY);
-            gauge = new MemoryGauge(node, data, plan.bandwidth());
+            gauge = new MemoryGauge(node, data, plan.hardware().bandwidth());
             startCount = host.startCount();
         }
         MemoryUse use = gauge.read(eventQueue.nanos());

@@ -2,6 +2,7 @@ package hearsay.simulations.world;
 
 import hearsay.simulations.doubt.Doubt;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -12,8 +13,12 @@ import java.util.regex.Pattern;
 /// @param targets for each of the user's names, such as a port or an address, the ports in the copy
 /// @param refusals for each name that selects no single node, the reason
 /// @param notes doubts about what the copy has added, renamed or left out
+/// @param masterName the name under which the user's Sentinels monitor their master
 public record Original(
-        SortedMap<String, String> targets, SortedMap<String, String> refusals, List<Doubt> notes) {
+        SortedMap<String, String> targets,
+        SortedMap<String, String> refusals,
+        List<Doubt> notes,
+        Optional<String> masterName) {
 
     public static final Original NONE = ofNotes(List.of());
 
@@ -26,7 +31,11 @@ public record Original(
     private static final Pattern ADDRESS = Pattern.compile("host-of:(\\S+) +(\\d+)\\b");
 
     public static Original ofNotes(List<Doubt> notes) {
-        return new Original(new TreeMap<>(), new TreeMap<>(), List.copyOf(notes));
+        return new Original(new TreeMap<>(), new TreeMap<>(), List.copyOf(notes), Optional.empty());
+    }
+
+    public Original withNotes(List<Doubt> newNotes) {
+        return new Original(targets, refusals, newNotes, masterName);
     }
 
     /// Returns the words of a target that [#resolve] may replace.

@@ -11,7 +11,6 @@ import java.util.Optional;
 ///
 /// @param loopback present if the world simulates a group of the test kit
 /// @param servers the real servers that run in place of the model
-/// @param isStandalone true for a master with replicas, which nothing replaces if it fails
 /// @param rules a user's changes to the protocols
 public record Platform(
         Optional<DataPlan> data,
@@ -20,7 +19,6 @@ public record Platform(
         Optional<LoopbackPlan> loopback,
         ServerPlan servers,
         Original original,
-        boolean isStandalone,
         Optional<RulesPlan> rules,
         MemoryPlan memory,
         CapacityPlan capacity) {
@@ -37,7 +35,6 @@ public record Platform(
                 Optional.empty(),
                 ServerPlan.MODEL,
                 Original.NONE,
-                false,
                 Optional.empty(),
                 MemoryPlan.NONE,
                 CapacityPlan.NONE);
@@ -45,41 +42,22 @@ public record Platform(
 
     Platform withServers(ServerPlan newServers) {
         return new Platform(
-                data,
-                kubernetes,
-                dns,
-                loopback,
-                newServers,
-                original,
-                isStandalone,
-                rules,
-                memory,
-                capacity);
+                data, kubernetes, dns, loopback, newServers, original, rules, memory, capacity);
     }
 
     public Platform copying(Original newOriginal) {
         return new Platform(
-                data,
-                kubernetes,
-                dns,
-                loopback,
-                servers,
-                newOriginal,
-                isStandalone,
-                rules,
-                memory,
-                capacity);
+                data, kubernetes, dns, loopback, servers, newOriginal, rules, memory, capacity);
     }
 
-    public Platform withStandalone(boolean newIsStandalone) {
+    Platform onLoopback(LoopbackPlan group) {
         return new Platform(
                 data,
                 kubernetes,
                 dns,
-                loopback,
+                Optional.of(group),
                 servers,
                 original,
-                newIsStandalone,
                 rules,
                 memory,
                 capacity);
@@ -87,44 +65,17 @@ public record Platform(
 
     public Platform withRules(Optional<RulesPlan> newRules) {
         return new Platform(
-                data,
-                kubernetes,
-                dns,
-                loopback,
-                servers,
-                original,
-                isStandalone,
-                newRules,
-                memory,
-                capacity);
+                data, kubernetes, dns, loopback, servers, original, newRules, memory, capacity);
     }
 
     public Platform withMemory(MemoryPlan newMemory) {
         return new Platform(
-                data,
-                kubernetes,
-                dns,
-                loopback,
-                servers,
-                original,
-                isStandalone,
-                rules,
-                newMemory,
-                capacity);
+                data, kubernetes, dns, loopback, servers, original, rules, newMemory, capacity);
     }
 
     public Platform withCapacity(CapacityPlan newCapacity) {
         return new Platform(
-                data,
-                kubernetes,
-                dns,
-                loopback,
-                servers,
-                original,
-                isStandalone,
-                rules,
-                memory,
-                newCapacity);
+                data, kubernetes, dns, loopback, servers, original, rules, memory, newCapacity);
     }
 
     public boolean hasDataOrKubernetes() {

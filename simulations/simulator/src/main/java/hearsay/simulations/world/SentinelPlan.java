@@ -2,6 +2,9 @@ package hearsay.simulations.world;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /// The Sentinels of a non-cluster world, which monitor all its masters.
 ///
@@ -33,7 +36,7 @@ public record SentinelPlan(
 
     private static final int DEFAULT_PRIORITY = 100;
 
-    /// No Sentinels: the world is a cluster.
+    /// No Sentinels. The timing is that of a stock Sentinel.
     public static final SentinelPlan NONE =
             new SentinelPlan(
                     0,
@@ -91,6 +94,20 @@ public record SentinelPlan(
                 priorities,
                 sentinelsPerClient,
                 newOptions);
+    }
+
+    /// Returns the quorum and the timing by their names in sentinel.conf.
+    public SortedMap<String, String> settings() {
+        return new TreeMap<>(
+                Map.of(
+                        WorldConfig.QUORUM,
+                        Integer.toString(quorum),
+                        WorldConfig.DOWN_AFTER,
+                        Long.toString(downAfter.toMillis()),
+                        WorldConfig.FAILOVER_TIMEOUT,
+                        Long.toString(failoverTimeout.toMillis()),
+                        WorldConfig.PARALLEL_SYNCS,
+                        Integer.toString(parallelSyncs)));
     }
 
     public boolean isNone() {

@@ -348,8 +348,8 @@ public final class World implements AutoCloseable {
                         launcher(port, isSentinel, rng));
         host.disk()
                 .withSpeed(infrastructure.diskSpeed())
-                .withFlushDelay(plan.flush())
-                .withFileSystem(plan.fileSystem());
+                .withFlushDelay(plan.hardware().flush())
+                .withFileSystem(plan.hardware().fileSystem());
         infrastructure.configureNat(network, host.address());
         if (dns != null && plan.platform().kubernetes().isPresent())
             dns.register(plan.podName(port), host.ip());
@@ -462,9 +462,9 @@ public final class World implements AutoCloseable {
 
     /// Gives a clock a random offset and drift within the plan's limits.
     private void randomizeClock(VirtualClock clock, RandomGenerator rng) {
-        long offset = plan.clockOffset().toNanos();
+        long offset = plan.hardware().clockOffset().toNanos();
         if (offset > 0) clock.jump(rng.nextLong(-offset, offset + 1));
-        double drift = plan.clockDrift() * 1e-6;
+        double drift = plan.hardware().clockDrift() * 1e-6;
         if (drift > 0) clock.drift(rng.nextDouble(-drift, drift));
     }
 
@@ -576,7 +576,7 @@ public final class World implements AutoCloseable {
 
     /// Returns whether the longest round of an event loop may or may not cause a failover.
     public boolean cameCloseToFailover() {
-        return !plan.platform().isStandalone() && costLedger.cameCloseTo(plan.detectionTimeout());
+        return !plan.isStandalone() && costLedger.cameCloseTo(plan.detectionTimeout());
     }
 
     /// Returns the declared time of the longest round of any node's event loop.
@@ -652,7 +652,7 @@ public final class World implements AutoCloseable {
         text.append("port ").append(host.port()).append('\n');
         text.append("bind ").append(host.address().ip()).append('\n');
         text.append("cluster-port ").append(host.address().busPort()).append('\n');
-        text.append("protected-mode no\nsave \"\"\nrdb-del-sync-files yes\n");
+        text.append("protected-mode no\n").append(formatDirectives(WorldConfig.DEFAULTS));
         if (isCluster()) text.append("cluster-enabled yes\n");
         text.append("cluster-node-timeout ").append(plan.nodeTimeout().toMillis()).append('\n');
         text.append(infrastructure.announceDirectives(host.address()));

@@ -1,20 +1,21 @@
 package hearsay.simulations.world;
 
-import hearsay.gossip.model.Slot;
 import hearsay.gossip.topology.ClusterPlan;
 import hearsay.node.config.ConfigTokenizer;
+import hearsay.node.config.StockConfig;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.binary.ServerProgram;
-import hearsay.simulations.disk.FileSystemModel;
 import hearsay.simulations.doubt.Doubt;
-import hearsay.simulations.fault.ArgumentChecks;
-import hearsay.simulations.fault.Latency;
 import hearsay.simulations.fault.Topology;
 import hearsay.simulations.protocol.ProtocolEvents;
 import hearsay.simulations.status.Durability;
 import hearsay.simulations.status.Observation;
 import hearsay.simulations.status.Observer;
+import hearsay.simulations.world.WorldTopology.Cluster;
+import hearsay.simulations.world.WorldTopology.Managed;
+import hearsay.simulations.world.WorldTopology.Monitored;
+import hearsay.simulations.world.WorldTopology.Standalone;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -35,53 +36,21 @@ import java.util.stream.Stream;
 
 /// The initial state of a world: a formed cluster with all nodes up.
 ///
-/// @param masters the number of masters, each with an equal share of the slots
-/// @param replicas the number of replicas per master
 /// @param nodeTimeout `cluster-node-timeout`
 /// @param firstPort the port of the first master; the other nodes follow, masters first
-/// @param directives redis.conf directives for all nodes, in addition to those that the simulator
-///   sets; a directive that occurs several times has one line for each value
-/// @param nat whether nodes announce an address other than the one they are bound to
-/// @param latency the packet latency between two machines
-/// @param loss the packet loss probability, from 0 to 1; TCP retransmits lost packets
-/// @param duplication the probability that a bus message is duplicated, from 0 to 1
-/// @param reordering the probability that a bus message is reordered, from 0 to 1
-/// @param bandwidth the bandwidth of each machine in bytes per second; 0 for no limit
-/// @param sync the latency of an fsync
-/// @param flush the delay after which the operating system writes data to disk by itself
-/// @param fileSystem determines what survives a power cut
-/// @param clockOffset the maximum initial offset of a node's clock, in either direction
-/// @param clockDrift the maximum drift of a clock in either direction, in parts per million
-/// @param sentinelPlan the Sentinels; if there are any, the world is not a cluster: each master has
-///   its own replicas, and all masters share the Sentinels
 /// @param observedNodes the nodes of a real cluster to copy, on consecutive ports from the first;
-///   if there are any, `masters` and `replicas` are only descriptive
+///   if there are any, the numbers in `members` are only descriptive
 /// @param layout the placement on machines and zones
 /// @param heartbeats empty for the default of the cluster's size; see [#heartbeatMode]
-/// @param managed if present, the world is not a cluster but one master and its replicas behind a
-///   fixed address
 public record WorldPlan(
-        int masters,
-        int replicas,
+        WorldTopology members,
         Duration nodeTimeout,
         int firstPort,
-        SortedMap<String, String> directives,
-        boolean nat,
-        Latency latency,
-        double loss,
-        double duplication,
-        double reordering,
-        long bandwidth,
-        Latency sync,
-        Duration flush,
-        FileSystemModel fileSystem,
-        Duration clockOffset,
-        double clockDrift,
-        SentinelPlan sentinelPlan,
+        WorldConfig config,
+        Hardware hardware,
         List<ObservedNode> observedNodes,
         Layout layout,
         Optional<HeartbeatMode> heartbeats,
-        Optional<ManagedPlan> managed,
         Platform platform) {
 
     private static final int MAX_PORT = 55535;
@@ -92,126 +61,149 @@ public record WorldPlan(
 
     /// The default plan: three masters with a replica each, as `hearsay up` creates them, on a
     /// fault-free local network.
-    public static final WorldPlan DEFAULT = of(3, 1, Duration.ofSeconds(2));
+    public static final WorldPlan DEFAULT =
+            of(3, 1, WorldConfig.DEFAULT_TIMEOUT)
+                    .withConfig(
+                            WorldConfig.EMPTY.withOrigin(WorldConfig.NODE_TIMEOUT, Origin.HEARSAY));
 
     public WorldPlan {
-        if (masters < 1) throw new IllegalArgumentException("a cluster has at least one master");
-        if (masters > Slot.COUNT)
-            throw new IllegalArgumentException(
-                    "there are only " + Slot.COUNT + " slots: too many masters");
-        if (masters > 1 && !sentinelPlan.priorities().isEmpty())
-            throw new IllegalArgumentException("priorities are for the replicas of one master");
-        if (managed.isPresent() && masters != 1)
-            throw new IllegalArgumentException(
-                    "a managed primary has one master, but masters is " + masters);
-        if (managed.isPresent() && (!sentinelPlan.isNone() || !observedNodes.isEmpty() || nat))
-            throw new IllegalArgumentException(
-                    "managed cannot be combined with sentinels, nodes, like or nat; remove one of them");
-        if (platform.kubernetes().isPresent() && (managed.isPresent() || nat))
-            throw new IllegalArgumentException(
-                    "kubernetes cannot be combined with managed or nat; remove one of them");
-        if (platform.isStandalone() && masters != 1)
-            throw new IllegalArgumentException(
-                    "a standalone world has one master, but masters is " + masters);
-        if (platform.isStandalone()
-                && (!sentinelPlan.isNone()
-                        || managed.isPresent()
-                        || platform.kubernetes().isPresent()
-                        || !observedNodes.isEmpty()
-                        || nat))
-            throw new IllegalArgumentException(
-                    "standalone cannot be combined with sentinels, managed, kubernetes, nodes, like or nat; remove one of them");
-        if (replicas < 0) throw new IllegalArgumentException("replicas cannot be negative");
+        long nodeCount = members.masters() * (1L + members.replicas());
         if (nodeTimeout.toMillis() < 1)
             throw new IllegalArgumentException("the node timeout is at least 1ms");
-        if (firstPort < 1 || firstPort + masters * (1L + replicas) - 1 > MAX_PORT)
+        if (firstPort < 1 || firstPort + nodeCount - 1 > MAX_PORT)
             throw new IllegalArgumentException(
                     "ports run from 1 to "
                             + MAX_PORT
                             + ", and that of the bus is 10000 higher: "
-                            + masters * (1L + replicas)
+                            + nodeCount
                             + " nodes from port "
                             + firstPort
                             + " do not fit");
-        directives = Collections.unmodifiableSortedMap(new TreeMap<>(directives));
-        Objects.requireNonNull(latency);
-        ArgumentChecks.requireProbability(loss);
-        ArgumentChecks.requireProbability(duplication);
-        ArgumentChecks.requireProbability(reordering);
-        if (bandwidth < 0) throw new IllegalArgumentException("a bandwidth cannot be negative");
-        Objects.requireNonNull(sync);
-        ArgumentChecks.requirePositive("flush", flush);
-        ArgumentChecks.requireNonNegative("offset", clockOffset);
-        if (!(clockDrift >= 0 && clockDrift < 1_000_000))
-            throw new IllegalArgumentException(
-                    "a clock's drift is below 1000000 parts per million");
+
         observedNodes = List.copyOf(observedNodes);
         Objects.requireNonNull(layout);
     }
 
+    /// Returns a cluster on a fault-free local network.
     public static WorldPlan of(int masters, int replicas, Duration nodeTimeout) {
+        return of(new Cluster(masters, replicas), nodeTimeout);
+    }
+
+    public static WorldPlan of(WorldTopology members, Duration nodeTimeout) {
         return new WorldPlan(
-                masters,
-                replicas,
+                members,
                 nodeTimeout,
                 7000,
-                new TreeMap<>(),
-                false,
-                Latency.LOCAL,
-                0,
-                0,
-                0,
-                0,
-                Latency.uniform(Duration.ofNanos(100_000), Duration.ofMillis(1)),
-                Duration.ofSeconds(30),
-                FileSystemModel.EXT4,
-                Duration.ZERO,
-                0,
-                SentinelPlan.NONE,
+                WorldConfig.EMPTY,
+                Hardware.DEFAULT,
                 List.of(),
                 Layout.NONE,
-                Optional.empty(),
                 Optional.empty(),
                 Platform.NONE);
     }
 
-    /// Returns a plan with one Sentinel-monitored master and its replicas, on a fault-free local
-    /// network.
+    /// Returns one master and its replicas, with Sentinels if the plan has any.
     public static WorldPlan ofSentinels(int replicas, SentinelPlan sentinelPlan) {
-        return of(1, replicas, Duration.ofSeconds(15)).withSentinels(sentinelPlan);
+        return of(
+                sentinelPlan.isNone()
+                        ? new Standalone(replicas)
+                        : new Monitored(1, replicas, sentinelPlan),
+                Duration.ofSeconds(15));
     }
 
     /// Returns the nodes of this plan, without their settings and their environment.
     public Topology topology() {
-        if (managed.isPresent()) return Topology.managed(replicas, managed.get().downAfter());
-        if (isCluster()) return Topology.cluster(masters, replicas, nodeTimeout);
-        int sentinels = sentinelPlan.sentinels();
-        var kind = sentinels == 0 ? Topology.Kind.STANDALONE : Topology.Kind.SENTINEL;
-        return new Topology(kind, masters, replicas, sentinels, sentinelPlan.downAfter());
+        var kind =
+                switch (members) {
+                    case Cluster cluster -> Topology.Kind.CLUSTER;
+                    case Monitored monitored -> Topology.Kind.SENTINEL;
+                    case Managed managed -> Topology.Kind.MANAGED;
+                    case Standalone standalone -> Topology.Kind.STANDALONE;
+                };
+        return new Topology(
+                kind, masters(), replicas(), sentinelPlan().sentinels(), detectionTimeout());
     }
 
-    public WorldPlan withSentinels(SentinelPlan sentinels) {
-        return copyWith(
-                replicas, firstPort, directives, sentinels, observedNodes, layout, heartbeats);
+    public int masters() {
+        return members.masters();
+    }
+
+    /// Returns the number of replicas per master.
+    public int replicas() {
+        return members.replicas();
+    }
+
+    /// Returns the Sentinels, or [SentinelPlan#NONE].
+    public SentinelPlan sentinelPlan() {
+        return members instanceof Monitored monitored ? monitored.sentinels() : SentinelPlan.NONE;
+    }
+
+    public Optional<ManagedPlan> managed() {
+        return members instanceof Managed managed
+                ? Optional.of(managed.service())
+                : Optional.empty();
+    }
+
+    public boolean isStandalone() {
+        return members instanceof Standalone;
+    }
+
+    /// See [WorldConfig#directives].
+    public SortedMap<String, String> directives() {
+        return config.directives();
+    }
+
+    /// Returns the settings of a node and of its Sentinels by their current names, apart from its
+    /// addresses and from the stock values that nothing sets.
+    public SortedMap<String, String> settingsOf(int port) {
+        SortedMap<String, String> settings = new TreeMap<>();
+        settings.putAll(WorldConfig.DEFAULTS);
+        settings.put(WorldConfig.NODE_TIMEOUT, Long.toString(nodeTimeout.toMillis()));
+        if (isCluster()) settings.put("cluster-enabled", "yes");
+        if (members instanceof Monitored monitored)
+            settings.putAll(monitored.sentinels().settings());
+        directivesOf(port)
+                .forEach((name, value) -> settings.put(StockConfig.canonicalName(name), value));
+        return settings;
+    }
+
+    /// Returns the origin of a directive or of a Sentinel's option, for the nodes without a value
+    /// of their own.
+    public Origin originOf(String setting) {
+        String name = StockConfig.canonicalName(setting);
+        Origin recorded = config.origins().get(name);
+        if (recorded != null) return recorded;
+        if (WorldConfig.DEFAULTS.containsKey(name) && !directives().containsKey(name))
+            return Origin.HEARSAY;
+        return settingsOf(firstPort).containsKey(name) ? Origin.USER : Origin.STOCK;
+    }
+
+    /// Returns the defaults of the [#modelVersion].
+    public StockConfig stock() {
+        return new StockConfig(ServerVersion.fromId(modelVersion()).orElse(ServerVersion.DEFAULT));
     }
 
     /// Returns a copy with an additional redis.conf directive.
     public WorldPlan withDirective(String directive, String value) {
-        var newDirectives = new TreeMap<>(directives);
-        newDirectives.put(directive, value);
-        return copyWith(
-                replicas,
+        return withConfig(config.with(directive, value));
+    }
+
+    public WorldPlan withConfig(WorldConfig newConfig) {
+        return new WorldPlan(
+                members,
+                nodeTimeout,
                 firstPort,
-                newDirectives,
-                sentinelPlan,
+                newConfig,
+                hardware,
                 observedNodes,
                 layout,
-                heartbeats);
+                heartbeats,
+                platform);
     }
 
     /// Returns the directives of one node: those of all nodes, overridden by its own.
     public SortedMap<String, String> directivesOf(int port) {
-        var all = new TreeMap<>(directives);
+        var all = new TreeMap<>(directives());
         if (!observedNodes.isEmpty())
             all.putAll(observedNodes.get(port - firstPort).overrides().directives());
         return all;
@@ -219,7 +211,7 @@ public record WorldPlan(
 
     /// Returns the name of the version that modelled nodes have, unless they set their own.
     public String modelVersion() {
-        return directives.getOrDefault("hearsay-version", ServerVersion.DEFAULT.id());
+        return directives().getOrDefault("hearsay-version", ServerVersion.DEFAULT.id());
     }
 
     /// Names what the nodes run, such as `the model of redis-7.2` or `Valkey 9.1.0`.
@@ -266,7 +258,7 @@ public record WorldPlan(
         if (port < firstPort || port > lastPort()) return rules().get().ports().contains(port);
         int index = port - firstPort;
         boolean isMaster =
-                observedNodes.isEmpty() ? index < masters : observedNodes.get(index).isMaster();
+                observedNodes.isEmpty() ? index < masters() : observedNodes.get(index).isMaster();
         return !Collections.disjoint(targets, RulesPlan.namesOfNode(port, isMaster));
     }
 
@@ -353,14 +345,23 @@ public record WorldPlan(
                             node.configEpoch(),
                             node.isRunning(),
                             node.overrides().withCapacityTimes(factor)));
-        return copyWith(replicas, firstPort, directives, sentinelPlan, nodes, layout, heartbeats)
+        return new WorldPlan(
+                        members,
+                        nodeTimeout,
+                        firstPort,
+                        config,
+                        hardware,
+                        nodes,
+                        layout,
+                        heartbeats,
+                        platform)
                 .withCapacity(platform.capacity().times(factor));
     }
 
     /// Returns whether a restart can change an address, because nothing else manages or assumes it.
     public boolean allowsNewAddresses() {
-        return !nat
-                && managed.isEmpty()
+        return !hardware.nat()
+                && managed().isEmpty()
                 && platform.kubernetes().isEmpty()
                 && platform.loopback().isEmpty()
                 && heartbeatMode() == HeartbeatMode.EXACT;
@@ -379,13 +380,16 @@ public record WorldPlan(
 
     /// Returns the time after which a silent master counts as failed.
     public Duration detectionTimeout() {
-        return isCluster()
-                ? nodeTimeout
-                : managed.map(ManagedPlan::downAfter).orElse(sentinelPlan.downAfter());
+        return switch (members) {
+            case Cluster cluster -> nodeTimeout;
+            case Monitored monitored -> monitored.sentinels().downAfter();
+            case Managed managed -> managed.service().downAfter();
+            case Standalone standalone -> nodeTimeout;
+        };
     }
 
     public Durability durabilityOf(int port) {
-        return Durability.of(directivesOf(port), flush, replicaCount() > 0);
+        return Durability.of(directivesOf(port), hardware.flush(), replicaCount() > 0);
     }
 
     /// Splits the value of a directive into one value for each line of redis.conf.
@@ -401,70 +405,48 @@ public record WorldPlan(
 
     /// Returns a copy that starts at another port.
     public WorldPlan withFirstPort(int port) {
-        return copyWith(
-                replicas, port, directives, sentinelPlan, observedNodes, layout, heartbeats);
+        return new WorldPlan(
+                members,
+                nodeTimeout,
+                port,
+                config,
+                hardware,
+                observedNodes,
+                layout,
+                heartbeats,
+                platform);
     }
 
     /// Returns a copy with another layout.
     public WorldPlan withLayout(Layout newLayout) {
-        return copyWith(
-                replicas,
+        return new WorldPlan(
+                members,
+                nodeTimeout,
                 firstPort,
-                directives,
-                sentinelPlan,
+                config,
+                hardware,
                 observedNodes,
                 newLayout,
-                heartbeats);
+                heartbeats,
+                platform);
     }
 
     public WorldPlan withHeartbeats(HeartbeatMode mode) {
-        return copyWith(
-                replicas,
+        return new WorldPlan(
+                members,
+                nodeTimeout,
                 firstPort,
-                directives,
-                sentinelPlan,
+                config,
+                hardware,
                 observedNodes,
                 layout,
-                Optional.of(mode));
+                Optional.of(mode),
+                platform);
     }
 
     /// Returns a copy that simulates a group of the test kit.
-    ///
-    /// @param service the managed service in front of the nodes, if any
-    public WorldPlan onLoopback(LoopbackPlan loopback, Optional<ManagedPlan> service) {
-        return new WorldPlan(
-                masters,
-                replicas,
-                nodeTimeout,
-                firstPort,
-                directives,
-                nat,
-                latency,
-                loss,
-                duplication,
-                reordering,
-                bandwidth,
-                sync,
-                flush,
-                fileSystem,
-                clockOffset,
-                clockDrift,
-                sentinelPlan,
-                observedNodes,
-                layout,
-                Optional.of(HeartbeatMode.EXACT),
-                service,
-                new Platform(
-                        platform.data(),
-                        platform.kubernetes(),
-                        platform.dns(),
-                        Optional.of(loopback),
-                        platform.servers(),
-                        platform.original(),
-                        platform.isStandalone(),
-                        platform.rules(),
-                        platform.memory(),
-                        platform.capacity()));
+    public WorldPlan onLoopback(LoopbackPlan loopback) {
+        return withHeartbeats(HeartbeatMode.EXACT).withPlatform(platform.onLoopback(loopback));
     }
 
     /// Returns a copy in which real servers run.
@@ -479,39 +461,26 @@ public record WorldPlan(
     public WorldPlan withNotes(List<Doubt> moreNotes) {
         Original old = platform.original();
         List<Doubt> notes = Stream.concat(old.notes().stream(), moreNotes.stream()).toList();
-        return withPlatform(platform.copying(new Original(old.targets(), old.refusals(), notes)));
+        return withPlatform(platform.copying(old.withNotes(notes)));
     }
 
     private WorldPlan withPlatform(Platform newPlatform) {
         return new WorldPlan(
-                masters,
-                replicas,
+                members,
                 nodeTimeout,
                 firstPort,
-                directives,
-                nat,
-                latency,
-                loss,
-                duplication,
-                reordering,
-                bandwidth,
-                sync,
-                flush,
-                fileSystem,
-                clockOffset,
-                clockDrift,
-                sentinelPlan,
+                config,
+                hardware,
                 observedNodes,
                 layout,
                 heartbeats,
-                managed,
                 newPlatform);
     }
 
     /// Returns what can be seen of this world in virtual time.
     public Set<Observation> observations() {
         return (servers().hasRealServers() ? Observer.SIMULATED_SERVERS : Observer.MODEL)
-                .observations(masters);
+                .observations(masters());
     }
 
     public ServerPlan servers() {
@@ -531,10 +500,7 @@ public record WorldPlan(
     /// Returns whether the nodes run in cluster mode, rather than standalone, under Sentinels or
     /// behind a managed service.
     public boolean isCluster() {
-        return sentinelPlan.isNone()
-                && managed.isEmpty()
-                && !platform.isStandalone()
-                && platform.loopback().map(LoopbackPlan::isCluster).orElse(true);
+        return members instanceof Cluster;
     }
 
     /// Returns the name under which Sentinels monitor a master.
@@ -555,39 +521,6 @@ public record WorldPlan(
         return heartbeats.orElse(HeartbeatMode.defaultFor(nodeCount()));
     }
 
-    private WorldPlan copyWith(
-            int newReplicas,
-            int port,
-            SortedMap<String, String> conf,
-            SentinelPlan sentinels,
-            List<ObservedNode> nodes,
-            Layout newLayout,
-            Optional<HeartbeatMode> newHeartbeats) {
-        return new WorldPlan(
-                masters,
-                newReplicas,
-                nodeTimeout,
-                port,
-                conf,
-                nat,
-                latency,
-                loss,
-                duplication,
-                reordering,
-                bandwidth,
-                sync,
-                flush,
-                fileSystem,
-                clockOffset,
-                clockDrift,
-                sentinels,
-                nodes,
-                newLayout,
-                newHeartbeats,
-                managed,
-                platform);
-    }
-
     /// Returns the location of each node and Sentinel, by port.
     public SortedMap<Integer, Location> locations() {
         List<Integer> ports = new ArrayList<>();
@@ -596,7 +529,7 @@ public record WorldPlan(
             ports.add(firstPort + i);
             shards.add(shardIndexOf(firstPort + i));
         }
-        for (int i = 0; i < sentinelPlan.sentinels(); i++) {
+        for (int i = 0; i < sentinelPlan().sentinels(); i++) {
             ports.add(SentinelPlan.FIRST_PORT + i);
             shards.add(SENTINEL_SHARD);
         }
@@ -615,7 +548,7 @@ public record WorldPlan(
     public int shardIndexOf(int port) {
         int index = port - firstPort;
         return observedNodes.isEmpty()
-                ? index % masters
+                ? index % masters()
                 : ObservedNode.shardOf(index, observedNodes);
     }
 
@@ -630,12 +563,13 @@ public record WorldPlan(
 
     /// Returns whether anything in the world has a name to resolve.
     public boolean hasNames() {
-        return platform.kubernetes().isPresent() || managed.map(ManagedPlan::usesDns).orElse(false);
+        return platform.kubernetes().isPresent()
+                || managed().map(ManagedPlan::usesDns).orElse(false);
     }
 
     /// Returns the total number of replicas.
     public int replicaCount() {
-        if (observedNodes.isEmpty()) return masters * replicas;
+        if (observedNodes.isEmpty()) return masters() * replicas();
         return (int) observedNodes.stream().filter(node -> !node.isMaster()).count();
     }
 
@@ -646,14 +580,14 @@ public record WorldPlan(
                 if (node.slots().contains(slot)) return node.slots().next(0);
         int first = 0;
         if (observedNodes.isEmpty() || !isCluster())
-            for (var slotRange : ClusterPlan.splitSlots(masters))
+            for (var slotRange : ClusterPlan.splitSlots(masters()))
                 if (slotRange.first() <= slot) first = slotRange.first();
         return first;
     }
 
     /// Returns the total number of nodes.
     public int nodeCount() {
-        return observedNodes.isEmpty() ? masters * (1 + replicas) : observedNodes.size();
+        return observedNodes.isEmpty() ? masters() * (1 + replicas()) : observedNodes.size();
     }
 
     public int lastPort() {
@@ -664,7 +598,7 @@ public record WorldPlan(
     public List<Integer> allPorts() {
         return IntStream.concat(
                         IntStream.rangeClosed(firstPort, lastPort()),
-                        IntStream.range(0, sentinelPlan.sentinels())
+                        IntStream.range(0, sentinelPlan().sentinels())
                                 .map(index -> SentinelPlan.FIRST_PORT + index))
                 .boxed()
                 .toList();

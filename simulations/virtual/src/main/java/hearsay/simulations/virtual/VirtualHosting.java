@@ -21,12 +21,12 @@ import hearsay.simulations.world.ManagedService;
 import hearsay.simulations.world.SentinelPlan;
 import hearsay.simulations.world.World;
 import hearsay.simulations.world.WorldPlan;
+import hearsay.simulations.world.WorldTopology;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +65,7 @@ final class VirtualHosting implements Hosting, AutoCloseable {
         var plan =
                 WorldPlan.of(masters, replicas, Duration.ofMillis(nodeTimeoutMillis))
                         .withFirstPort(firstPort(common))
-                        .onLoopback(loopback(common, true, "none"), Optional.empty());
+                        .onLoopback(loopback(common, true, "none"));
         return bootstrap(new HostedCluster(open(plan)));
     }
 
@@ -86,7 +86,7 @@ final class VirtualHosting implements Hosting, AutoCloseable {
         var plan =
                 WorldPlan.ofSentinels(replicas, watch)
                         .withFirstPort(firstPort(common))
-                        .onLoopback(loopback(common, false, masterName), Optional.empty());
+                        .onLoopback(loopback(common, false, masterName));
         var backend = open(plan);
         // The ports that the Sentinels have in real time, which a test may have configured.
         int port = plan.lastPort();
@@ -100,11 +100,12 @@ final class VirtualHosting implements Hosting, AutoCloseable {
         var choice = OldConnections.parse(oldConnections);
         var downAfter = Duration.ofMillis(downAfterMillis);
         var plan =
-                WorldPlan.of(1, replicas, downAfter)
+                WorldPlan.of(
+                                new WorldTopology.Managed(
+                                        replicas, new ManagedPlan(downAfter, choice, false)),
+                                downAfter)
                         .withFirstPort(firstPort(common) + 2)
-                        .onLoopback(
-                                loopback(common, false, "none"),
-                                Optional.of(new ManagedPlan(downAfter, choice, false)));
+                        .onLoopback(loopback(common, false, "none"));
         var backend = open(plan);
         forward(backend.primaryPort(), ManagedService.RELAY_IP, ManagedService.PRIMARY_PORT);
         forward(backend.readerPort(), ManagedService.RELAY_IP, ManagedService.READER_PORT);
@@ -128,7 +129,6 @@ final class VirtualHosting implements Hosting, AutoCloseable {
         for (var rule : common.users()) lines.add("user " + rule);
         var user = KitUser.of(lines, new SplittableRandom(seed));
         return new LoopbackPlan(
-                isCluster,
                 masterName,
                 CommonDirectives.SERVER
                         + (isCluster ? CommonDirectives.CLUSTER : "")

@@ -74,6 +74,8 @@ final class ConfigAssembler {
                     || !line.directive().isReported()
                     || input.isSingleDeployment()) ofServers.add(line);
         }
+        input.linesByMember.putAll(byMember);
+        input.linesOfServers.addAll(ofServers);
         Configuration common = read(ofServers);
         Configuration sentinel = read(ofSentinels);
         Map<String, Configuration> own = new LinkedHashMap<>();

@@ -2,6 +2,7 @@ package hearsay.simulations.deployment.input;
 
 import hearsay.simulations.deployment.Deployment;
 import hearsay.simulations.deployment.Member;
+import hearsay.simulations.deployment.MonitorSettings;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.world.Original;
@@ -93,7 +94,8 @@ final class CopyPorts {
         describeRenaming().map(Kind.COPIED_INPUT::of).ifPresent(notes::add);
         notes.addAll(Kind.AMBIGUOUS_PORT.ofEach(names.notes()));
         notes.addAll(otherNotes);
-        return new Original(targets, refusals, notes);
+        return new Original(
+                targets, refusals, notes, deployment.monitor().map(MonitorSettings::name));
     }
 
     private Optional<String> describeRenaming() {

@@ -1,6 +1,7 @@
 package hearsay.simulations.deployment.input;
 
 import hearsay.gossip.model.Slot;
+import hearsay.node.version.ServerVersion;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.deployment.Deployment;
 import hearsay.simulations.deployment.IgnoredLine;
@@ -96,11 +97,7 @@ public final class InventoryReader {
 
     /// @param source the input's name in messages
     public static Inventory read(String text, String source, Optional<PlacesFile> places) {
-        ParseAttempt attempt = parse(text, source, false);
-        if (attempt.defectScore() > 0) {
-            ParseAttempt unwrapped = parse(text, source, true);
-            if (unwrapped.defectScore() < attempt.defectScore()) attempt = unwrapped;
-        }
+        ParseAttempt attempt = parse(text, source);
         if (attempt.deployments().isEmpty() && attempt.input().logLineCount > 0)
             throw new InputException(
                     source,
@@ -119,6 +116,18 @@ public final class InventoryReader {
         List<IgnoredLine> ignored = new ArrayList<>(attempt.unparsedLines().ignored());
         ignored.addAll(placement.ignoredLines());
         return new Inventory(placed, placement.unusedPlaces(), notices.toList(), ignored);
+    }
+
+    static ShownSettings readSettings(String text, String source, ServerVersion version) {
+        return new ShownSettings(parse(text, source).input(), version);
+    }
+
+    /// Parses the text as it is, or with its wrapped lines joined if that leaves fewer defects.
+    private static ParseAttempt parse(String text, String source) {
+        ParseAttempt attempt = parse(text, source, false);
+        if (attempt.defectScore() == 0) return attempt;
+        ParseAttempt unwrapped = parse(text, source, true);
+        return unwrapped.defectScore() < attempt.defectScore() ? unwrapped : attempt;
     }
 
     private static ParseAttempt parse(String text, String source, boolean unwrap) {

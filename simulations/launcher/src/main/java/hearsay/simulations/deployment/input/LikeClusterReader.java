@@ -22,7 +22,9 @@ import hearsay.simulations.world.NodeOverrides;
 import hearsay.simulations.world.ObservedNode;
 import hearsay.simulations.world.Original;
 import hearsay.simulations.world.ReportedData;
+import hearsay.simulations.world.WorldConfig;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,10 +52,12 @@ public final class LikeClusterReader implements ClusterReader {
             String text = InventoryReader.readText(file.toString());
             var data = InfoDataReader.find(text, source);
             if (places.isEmpty() && InventoryReader.isOnlyInfo(text, source))
-                return modelOfInfo(text, data);
+                return modelOfInfo(text, source, data);
             Inventory inventory = InventoryReader.read(text, source, places.map(PlacesFile::read));
+            Deployment deployment = InventoryReader.onlyDeployment(inventory, file.toString());
             return modelOf(
-                    InventoryReader.onlyDeployment(inventory, file.toString()),
+                    deployment,
+                    readSettings(text, source, deployment.version()),
                     inventory,
                     firstPort,
                     targets,
@@ -64,21 +68,55 @@ public final class LikeClusterReader implements ClusterReader {
         }
     }
 
-    private static Model modelOfInfo(String text, Optional<Supplier<ReportedData>> data) {
-        String note =
-                "The input lists no nodes, so only its data, its version and the settings that INFO shows are copied. Add the topology and your other settings to the scenario.";
+    private static ShownSettings readSettings(
+            String text, String source, Optional<ReportedVersion> version) {
+        return InventoryReader.readSettings(
+                text, source, version.map(ReportedVersion::nearest).orElse(ServerVersion.DEFAULT));
+    }
+
+    private static Model modelOfInfo(
+            String text, String source, Optional<Supplier<ReportedData>> data) {
+        Optional<ReportedVersion> version = ReportedVersion.parse(text);
+        ShownSettings settings = readSettings(text, source, version);
+        SortedMap<String, String> shown = settings.ofOnlyServer();
+        List<Doubt> notes = new ArrayList<>();
+        notes.add(
+                Kind.INCOMPLETE_COPY.of(
+                        "The input lists no nodes, so only its data, its version and the settings that it shows are copied. Add the topology and your other settings to the scenario."));
+        notes.addAll(notesOn(settings, shown));
+        SortedMap<String, String> directives = settings.toDirectives(shown);
+        // One server's own role in a failover says nothing about the others.
+        for (Setting setting : Setting.values())
+            if (!setting.isUsuallyShared()) directives.remove(setting.directive());
+        addVersion(version, shown);
         return new Model(
                 List.of(),
-                ReportedVersion.parse(text).map(ReportedVersion::nearest),
+                version.map(ReportedVersion::nearest),
+                nodeTimeoutIn(shown),
+                directives,
+                List.of(shown),
                 Optional.empty(),
-                new TreeMap<>(),
-                Optional.empty(),
-                Original.ofNotes(List.of(Kind.INCOMPLETE_COPY.of(note))),
+                Original.ofNotes(notes),
                 data);
+    }
+
+    private static Optional<Duration> nodeTimeoutIn(Map<String, String> shown) {
+        return Optional.ofNullable(shown.get(WorldConfig.NODE_TIMEOUT))
+                .filter(Setting.NODE_TIMEOUT::accepts)
+                .map(millis -> Duration.ofMillis(Long.parseLong(millis)));
+    }
+
+    /// A release without a model of its own counts as a difference from the copy.
+    private static void addVersion(Optional<ReportedVersion> version, Map<String, String> shown) {
+        version.ifPresent(reported ->
+                shown.put(
+                        NodeOverrides.VERSION_DIRECTIVE,
+                        reported.isSimulatedLine() ? reported.nearest().id() : reported.server()));
     }
 
     private static Model modelOf(
             Deployment deployment,
+            ShownSettings settings,
             Inventory inventory,
             int firstPort,
             ScenarioTargets targets,
@@ -94,8 +132,18 @@ public final class LikeClusterReader implements ClusterReader {
         Optional<ServerVersion> version = deployment.version().map(ReportedVersion::nearest);
         var copied =
                 new CopiedDirectives(deployment, servers, version.orElse(ServerVersion.DEFAULT));
-        List<SortedMap<String, String>> directives =
-                servers.stream().map(server -> directivesOf(server, copied, deployment)).toList();
+        List<SortedMap<String, String>> shown = new ArrayList<>();
+        List<SortedMap<String, String>> directives = new ArrayList<>();
+        for (Member server : servers) {
+            shown.add(settings.of(server, deployment.isCluster()));
+            directives.add(directivesOf(server, copied, deployment));
+            directives.getLast().putAll(settings.toDirectives(shown.getLast()));
+        }
+        SortedMap<String, String> first = shown.isEmpty() ? new TreeMap<>() : shown.getFirst();
+        List<Doubt> notes = notesOn(deployment, inventory, isCopied, data.isPresent());
+        notes.addAll(notesOn(settings, first));
+        addVersion(deployment.version(), first);
+        deployment.monitor().ifPresent(monitor -> first.putAll(settingsOf(monitor)));
         SortedMap<String, String> common =
                 new TreeMap<>(directives.isEmpty() ? Map.of() : directives.getFirst());
         directives.forEach(own -> common.entrySet().retainAll(own.entrySet()));
@@ -120,10 +168,13 @@ public final class LikeClusterReader implements ClusterReader {
         return new Model(
                 nodes,
                 version,
-                Optional.of(deployment.detectionTimeout()).filter(unused -> hasTimeout),
+                Optional.of(deployment.detectionTimeout())
+                        .filter(unused -> hasTimeout)
+                        .or(() -> nodeTimeoutIn(first)),
                 common,
+                shown,
                 deployment.monitor().map(monitor -> groupOf(deployment, monitor, ports, copied)),
-                ports.toOriginal(notesOn(deployment, inventory, isCopied)),
+                ports.toOriginal(notes),
                 data);
     }
 
@@ -184,6 +235,7 @@ public final class LikeClusterReader implements ClusterReader {
                 priorities,
                 monitor.downAfter(),
                 monitor.failoverTimeout(),
+                monitor.parallelSyncs(),
                 copied.sentinelOptions(),
                 ports.sentinels().stream()
                         .map(Member::place)
@@ -191,8 +243,35 @@ public final class LikeClusterReader implements ClusterReader {
                         .toList());
     }
 
+    private static Map<String, String> settingsOf(MonitorSettings monitor) {
+        return Map.of(
+                WorldConfig.QUORUM,
+                Integer.toString(monitor.quorum()),
+                WorldConfig.DOWN_AFTER,
+                Long.toString(monitor.downAfter().toMillis()),
+                WorldConfig.FAILOVER_TIMEOUT,
+                Long.toString(monitor.failoverTimeout().toMillis()),
+                WorldConfig.PARALLEL_SYNCS,
+                Integer.toString(monitor.parallelSyncs()));
+    }
+
+    private static List<Doubt> notesOn(ShownSettings settings, Map<String, String> shown) {
+        List<String> texts = new ArrayList<>();
+        if (!shown.isEmpty())
+            texts.add("The copy has its own addresses and files, and neither your logins nor TLS.");
+        if (!settings.unknown().isEmpty())
+            texts.add(
+                    "The copy lacks the directives %s."
+                            .formatted(String.join(", ", settings.unknown())));
+        return Kind.COPIED_INPUT.ofEach(texts);
+    }
+
+    /// @param hasData whether the input has INFO, from which the copy gets its `maxmemory`
     private static List<Doubt> notesOn(
-            Deployment deployment, Inventory inventory, Predicate<Member> isCopied) {
+            Deployment deployment,
+            Inventory inventory,
+            Predicate<Member> isCopied,
+            boolean hasData) {
         List<Doubt> notes = new ArrayList<>();
         List<Member> omitted = deployment.members(isCopied.negate());
         if (!omitted.isEmpty())
@@ -229,6 +308,7 @@ public final class LikeClusterReader implements ClusterReader {
                     .filter(LikeClusterReader::mayMatterButIsNotCopied)
                     .forEach(ignored::add);
         }
+        if (hasData) ignored.remove("maxmemory");
         for (Notice notice : inventory.notices())
             switch (notice.kind()) {
                 case UNKNOWN -> ignored.add(notice.text());
@@ -252,6 +332,7 @@ public final class LikeClusterReader implements ClusterReader {
         var kind = DirectiveRole.of(directive).orElseThrow().kind();
         return kind != DirectiveRole.Kind.COPIED
                 && kind != DirectiveRole.Kind.IRRELEVANT
-                && !directive.matches("port|replicaof|cluster-enabled");
+                && !directive.matches(
+                        "port|bind|protected-mode|replicaof|cluster-(enabled|port|config-file)|daemonize|dir|logfile|dbfilename|appenddirname|unixsocket");
     }
 }

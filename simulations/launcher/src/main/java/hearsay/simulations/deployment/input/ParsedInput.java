@@ -6,6 +6,7 @@ import hearsay.simulations.deployment.Setting;
 import hearsay.simulations.deployment.config.ConfigLine;
 import hearsay.simulations.text.InputException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,6 +43,13 @@ final class ParsedInput {
     final List<Info> infos = new ArrayList<>();
     final List<ConfigValue> configValues = new ArrayList<>();
     final List<DirectiveLine> directiveLines = new ArrayList<>();
+
+    /// The directives that a server has reported about itself, by its ID.
+    final Map<String, List<DirectiveLine>> linesByMember = new LinkedHashMap<>();
+
+    /// The directives that apply to all servers.
+    final List<DirectiveLine> linesOfServers = new ArrayList<>();
+
     final List<OpenSlotWarning> openSlotWarnings = new ArrayList<>();
     final List<Address> unreachable = new ArrayList<>();
 

@@ -89,7 +89,11 @@ final class SentinelAssembler {
                         name,
                         (int) Math.max(1, maxValue(masters, "quorum").orElseThrow()),
                         timeout(masters, "down-after-milliseconds", DEFAULT_DOWN_AFTER_MILLIS),
-                        timeout(masters, "failover-timeout", DEFAULT_FAILOVER_TIMEOUT_MILLIS));
+                        timeout(masters, "failover-timeout", DEFAULT_FAILOVER_TIMEOUT_MILLIS),
+                        Math.clamp(
+                                maxValue(masters, "parallel-syncs").orElse(1),
+                                1,
+                                ParsedInput.MAX_MEMBERS));
         return Optional.of(Deployment.monitored(List.copyOf(members.values()), monitor));
     }
 

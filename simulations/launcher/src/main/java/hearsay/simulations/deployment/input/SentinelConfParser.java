@@ -57,14 +57,13 @@ final class SentinelConfParser {
             case "monitor" -> size == 5 && hasAddress(tokens) && tokens.get(4).matches("\\d{1,9}");
             case "known-replica", "known-slave" -> size == 4 && hasAddress(tokens);
             case "known-sentinel" -> (size == 4 || size == 5) && hasAddress(tokens);
-            case "down-after-milliseconds", "failover-timeout" ->
+            case "down-after-milliseconds", "failover-timeout", "parallel-syncs" ->
                     size == 3 && tokens.get(2).matches("\\d{1,12}");
             case "myid", "announce-ip", "announce-port" -> size == 2;
             case "auth-pass",
                     "auth-user",
                     "sentinel-user",
                     "sentinel-pass",
-                    "parallel-syncs",
                     "config-epoch",
                     "leader-epoch",
                     "current-epoch",
@@ -122,7 +121,7 @@ final class SentinelConfParser {
                     view.entries.add(
                             new SentinelView.Entry(Member.Role.MASTER, Optional.of(name), master));
                 }
-                case "down-after-milliseconds", "failover-timeout" ->
+                case "down-after-milliseconds", "failover-timeout", "parallel-syncs" ->
                         master.put(tokens.getFirst(), tokens.get(2));
                 case "known-replica", "known-slave" ->
                         view.entries.add(knownEntry(Member.Role.REPLICA, tokens));

@@ -57,7 +57,7 @@ class SentinelInputTest {
         assertThat(group.monitor())
                 .contains(
                         new MonitorSettings(
-                                "shop", 3, Duration.ofSeconds(5), Duration.ofMinutes(3)));
+                                "shop", 3, Duration.ofSeconds(5), Duration.ofMinutes(3), 1));
         assertThat(read(CONF).ignoredLines()).isEmpty();
     }
 

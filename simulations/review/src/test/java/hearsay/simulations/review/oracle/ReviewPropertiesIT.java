@@ -226,7 +226,8 @@ class ReviewPropertiesIT {
                                 "shop",
                                 spec.quorum(),
                                 Duration.ofSeconds(1),
-                                Duration.ofSeconds(4)));
+                                Duration.ofSeconds(4),
+                                1));
     }
 
     private static Deployment withRandomDefect(Deployment deployment, SplittableRandom random) {

@@ -1,0 +1,176 @@
+package hearsay.simulations.scenario;
+
+import hearsay.node.config.StockConfig;
+import hearsay.node.version.ServerVersion;
+import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.syntax.ScenarioSection;
+import hearsay.simulations.world.NodeOverrides;
+import hearsay.simulations.world.Origin;
+import hearsay.simulations.world.WorldConfig;
+import hearsay.simulations.world.WorldPlan;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/// Chooses each setting of a world among the default, the copied deployment and the scenario, by
+/// the precedence of their [Origin]s, and records which one has won.
+final class SettingResolver {
+    private final ClusterReader.Model copy;
+    private final Origin fileOrigin;
+    private final WorldConfig saved;
+    private final SortedMap<String, Origin> origins = new TreeMap<>();
+
+    /// @param fileOrigin that of the values in the scenario's file
+    SettingResolver(ScenarioSection world, Origin fileOrigin, ClusterReader.Model copy) {
+        this.copy = copy;
+        this.fileOrigin = fileOrigin;
+        saved = OriginSyntax.read(world);
+    }
+
+    /// Returns a setting that has a key of its own; empty if it has its default.
+    <T> Optional<T> choose(
+            String name,
+            ScenarioSection section,
+            String key,
+            Function<String, T> parse,
+            Optional<T> copied) {
+        Optional<T> stated =
+                section.read(key, Optional.empty(), text -> Optional.of(parse.apply(text)));
+        if (stated.isPresent() && wins(name, section, key, copied.isPresent())) return stated;
+        if (copied.isPresent()) origins.put(name, Origin.COPY);
+        return copied;
+    }
+
+    Duration nodeTimeout(ScenarioSection world) {
+        var chosen =
+                choose(
+                        WorldConfig.NODE_TIMEOUT,
+                        world,
+                        "node-timeout",
+                        Quantities::parseDuration,
+                        copy.nodeTimeout());
+        origins.putIfAbsent(WorldConfig.NODE_TIMEOUT, Origin.HEARSAY);
+        return chosen.orElse(WorldConfig.DEFAULT_TIMEOUT);
+    }
+
+    /// The down-after time follows the scenario's node timeout, but not that of a copied server.
+    Duration defaultDownAfter(Duration nodeTimeout) {
+        Origin origin = origins.getOrDefault(WorldConfig.NODE_TIMEOUT, Origin.HEARSAY);
+        origins.put(WorldConfig.DOWN_AFTER, origin == Origin.COPY ? Origin.HEARSAY : origin);
+        return origin == Origin.COPY ? WorldConfig.DEFAULT_TIMEOUT : nodeTimeout;
+    }
+
+    /// Returns the directives of a `redis-conf` section that do not yield to the copy.
+    SortedMap<String, String> statedDirectives(
+            ScenarioSection section, Optional<ServerVersion> version) {
+        SortedMap<String, String> stated = DirectiveReader.readRedisConf(section, version);
+        for (String key : section.keys()) {
+            String written = key.toLowerCase(Locale.ROOT);
+            String name = StockConfig.canonicalName(written);
+            if (stated.containsKey(written) && !wins(name, section, key, copy.shows(name)))
+                stated.remove(written);
+        }
+        return stated;
+    }
+
+    /// Returns the directives of all nodes: the copy's, as far as the version has them, and the
+    /// stated ones.
+    SortedMap<String, String> directives(
+            Map<String, String> stated, Optional<ServerVersion> version) {
+        var stock = new StockConfig(version.orElse(ServerVersion.DEFAULT));
+        var copied = new TreeMap<>(copy.directives());
+        copied.keySet()
+                .removeIf(name -> !name.equals("rename-command") && stock.get(name).isEmpty());
+        copied.keySet().forEach(name -> origins.putIfAbsent(name, Origin.COPY));
+        SortedMap<String, String> directives = merge(copied, stated);
+        version.ifPresent(chosen -> directives.put(NodeOverrides.VERSION_DIRECTIVE, chosen.id()));
+        return directives;
+    }
+
+    /// Returns those of the directives that the copy's INFO must not replace.
+    Set<String> settledAmong(Set<String> directives) {
+        Set<String> settled = new TreeSet<>(directives);
+        settled.removeIf(name -> fileOrigin.yieldsToCopy() && origins.get(name) == fileOrigin);
+        return settled;
+    }
+
+    void markCopied(Set<String> directives) {
+        directives.forEach(name -> origins.put(name, Origin.COPY));
+    }
+
+    /// Returns the weaker directives with the stated ones, which replace them under any of their
+    /// names.
+    static SortedMap<String, String> merge(Map<String, String> weaker, Map<String, String> stated) {
+        SortedMap<String, String> merged = new TreeMap<>(weaker);
+        stated.keySet().forEach(name -> merged.remove(StockConfig.canonicalName(name)));
+        stated.forEach((name, value) ->
+                merged.put(name, DirectiveParts.merge(name, weaker.getOrDefault(name, ""), value)));
+        return merged;
+    }
+
+    /// Returns the directives that a copied node keeps although others are stated for all nodes.
+    static SortedMap<String, String> remainder(
+            Map<String, String> own, Map<String, String> stated) {
+        SortedMap<String, String> kept = new TreeMap<>(own);
+        stated.forEach((name, value) -> {
+            String copied = kept.remove(StockConfig.canonicalName(name));
+            String rest = copied == null ? "" : DirectiveParts.remainder(name, copied, value);
+            if (!rest.isEmpty()) kept.put(name, rest);
+        });
+        return kept;
+    }
+
+    /// Returns the world with the origins of its settings, and with its differences from the copy.
+    WorldPlan annotate(WorldPlan plan) {
+        Map<String, String> settings = plan.settingsOf(plan.firstPort());
+        plan.sentinelPlan()
+                .settings()
+                .keySet()
+                .forEach(name -> origins.putIfAbsent(name, Origin.STOCK));
+        origins.keySet().retainAll(settings.keySet());
+        origins.values().removeIf(origin -> origin == Origin.USER);
+        // A timeout that was edited in a saved scenario is no longer the default.
+        String defaultMillis = Long.toString(WorldConfig.DEFAULT_TIMEOUT.toMillis());
+        origins.entrySet()
+                .removeIf(entry ->
+                        entry.getValue() == Origin.HEARSAY
+                                && !defaultMillis.equals(settings.get(entry.getKey())));
+        return plan.withConfig(new WorldConfig(plan.directives(), origins, findReplaced(plan)));
+    }
+
+    private SortedMap<String, String> findReplaced(WorldPlan plan) {
+        SortedMap<String, String> replaced = new TreeMap<>(saved.replaced());
+        StockConfig stock = plan.stock();
+        for (int node = 0; node < Math.min(copy.shown().size(), plan.nodeCount()); node++) {
+            Map<String, String> settings = plan.settingsOf(plan.firstPort() + node);
+            copy.shown()
+                    .get(node)
+                    .forEach((name, original) -> {
+                        String set = settings.get(name);
+                        String value =
+                                set == null
+                                        ? stock.get(name).orElse("")
+                                        : stock.normalize(name, set).orElse(set);
+                        if (!value.equals(original)) replaced.putIfAbsent(name, original);
+                    });
+        }
+        copy.group()
+                .map(ClusterReader.SentinelGroup::priorities)
+                .filter(priorities -> !priorities.equals(plan.sentinelPlan().priorities()))
+                .ifPresent(priorities -> replaced.put("replica-priority", priorities.toString()));
+        return replaced;
+    }
+
+    private boolean wins(String name, ScenarioSection section, String key, boolean isCopied) {
+        if (WorldSettings.isSetting(section.originOf(key))) origins.put(name, Origin.USER);
+        else if (isCopied && fileOrigin.yieldsToCopy()) return false;
+        else origins.put(name, saved.origins().getOrDefault(name, fileOrigin));
+        return true;
+    }
+}
