@@ -229,11 +229,15 @@ final class MasterConnection implements LinkListener {
         resume(open);
     }
 
+    /// Returns the time since the last input. During a dual-channel sync, only the snapshot counts.
+    long silenceMillis() {
+        var second = snapshotConnection();
+        return server.nowMillis() - (second == null ? lastIoMillis : second.lastIoMillis());
+    }
+
     void everySecond() {
         long timeoutMillis = server.settings().replication().timeoutSeconds() * 1000L;
-        var second = snapshotConnection();
-        long progressMillis = second == null ? lastIoMillis : second.lastIoMillis();
-        boolean timedOut = server.nowMillis() - progressMillis > timeoutMillis;
+        boolean timedOut = silenceMillis() > timeoutMillis;
         switch (state) {
             case State.Connecting connecting -> {
                 if (timedOut) fail("Timeout connecting to the MASTER...");

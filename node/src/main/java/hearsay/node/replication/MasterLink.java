@@ -91,6 +91,14 @@ public final class MasterLink {
         return snapshot() != null;
     }
 
+    /// Returns for how long a full sync has waited for input; 0 if none does.
+    public long syncSilenceMillis() {
+        var snapshot = snapshot();
+        return connection == null || snapshot == null || snapshot.isFileComplete()
+                ? 0
+                : connection.silenceMillis();
+    }
+
     /// Returns whether the master's data is being loaded.
     boolean isLoading() {
         var snapshot = snapshot();

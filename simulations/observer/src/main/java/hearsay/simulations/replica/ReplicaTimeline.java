@@ -113,6 +113,13 @@ public final class ReplicaTimeline {
                                                 && !attempt.hasLostMaster));
     }
 
+    /// Returns whether the node has yet to finish or repeat a transfer. It does not if it has been
+    /// promoted, or has started without the files that it was loading.
+    public boolean stillNeeds(DataTransfer unfinished) {
+        boolean isFromOwnFiles = loads.contains(unfinished) && attempts.contains(unfinished);
+        return state() != State.IN_SYNC && (!isFromOwnFiles || hasRestartedLast());
+    }
+
     /// Returns whether the node's latest transfer is a load of its own files.
     public boolean hasRestartedLast() {
         return !attempts.isEmpty() && loads.contains(attempts.getLast());

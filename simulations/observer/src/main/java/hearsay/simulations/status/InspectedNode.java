@@ -136,4 +136,9 @@ public interface InspectedNode {
     default boolean isMissingTimers() {
         return false;
     }
+
+    /// Returns for how long a replica's full sync has waited for input; 0 if that is not known.
+    default long syncSilenceNanos() {
+        return 0;
+    }
 }

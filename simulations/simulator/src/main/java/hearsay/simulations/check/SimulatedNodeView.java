@@ -176,6 +176,12 @@ record SimulatedNodeView(Host host, Durability durability) implements InspectedN
     }
 
     @Override
+    public long syncSilenceNanos() {
+        var master = components().replication().master();
+        return master == null ? 0 : master.syncSilenceMillis() * 1_000_000;
+    }
+
+    @Override
     public long offset() {
         return components().replication().offset();
     }

@@ -4,6 +4,7 @@ import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.replica.ReplicaHistory;
 import hearsay.simulations.replica.ReplicaTimeline;
+import hearsay.simulations.status.InspectedNode;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,6 +12,9 @@ import java.util.Optional;
 ///
 /// @param healedNanos when the last fault healed
 record UnfinishedRecovery(InvariantContext context, List<EventLogEntry> entries, long healedNanos) {
+
+    /// A master sends data or a newline every second of a sync. This allows for retransmissions.
+    private static final long MAX_SILENCE_NANOS = 10_000_000_000L;
 
     /// Returns the result, or "not observable" for a violation that more time may have ended.
     InvariantResult judge(InvariantResult result) {
@@ -38,7 +42,7 @@ record UnfinishedRecovery(InvariantContext context, List<EventLogEntry> entries,
         long deadlineNanos =
                 Math.min(context.nanos(), healedNanos + context.convergenceTimeoutNanos());
         var nodes = ReplicaHistory.of(entries).nodes();
-        if (nodes.stream().anyMatch(node -> node.keepsFailing(healedNanos)))
+        if (hasHungSync() || nodes.stream().anyMatch(node -> node.keepsFailing(healedNanos)))
             return Optional.empty();
         return nodes.stream()
                 .filter(node -> node.isCatchingUp(deadlineNanos) && canDelay(node, subject))
@@ -48,6 +52,13 @@ record UnfinishedRecovery(InvariantContext context, List<EventLogEntry> entries,
                                 .formatted(
                                         node.hasRestartedLast() ? "load" : "full sync",
                                         node.name()));
+    }
+
+    /// A master that stalls for its fork is silent too, but makes progress.
+    private boolean hasHungSync() {
+        return context.nodes().stream().allMatch(InspectedNode::isRunning)
+                && context.nodes().stream()
+                        .anyMatch(node -> node.syncSilenceNanos() > MAX_SILENCE_NANOS);
     }
 
     /// A sync delays its replica and the group as a whole. A node that loads its files may be a

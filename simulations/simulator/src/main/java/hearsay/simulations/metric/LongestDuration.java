@@ -37,7 +37,7 @@ final class LongestDuration {
         addUnfinished(0, 0);
     }
 
-    /// Adds an attempt that was given up, and was then repeated.
+    /// Adds an attempt that was given up, and was then repeated or no longer needed.
     void addAborted(long fromNanos, long untilNanos) {
         abortedNanos = Math.max(abortedNanos, untilNanos - fromNanos);
     }

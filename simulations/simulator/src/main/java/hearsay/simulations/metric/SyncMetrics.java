@@ -41,18 +41,16 @@ final class SyncMetrics {
         var syncs = new LongestDuration("a full sync", end);
         var loads = new LongestDuration("a load", end);
         for (var node : nodes) {
-            add(syncsOf(node), syncs);
-            add(node.loads(), loads);
+            add(node, syncsOf(node), syncs);
+            add(node, node.loads(), loads);
             if (endsInLoop(node) || node.state() == ReplicaTimeline.State.SYNCING)
                 syncs.addOutstanding();
         }
         List<Metric> metrics = new ArrayList<>();
         syncs.reading().map(MetricId.LONGEST_FULL_SYNC::of).ifPresent(metrics::add);
         loads.reading().map(MetricId.LONGEST_LOAD::of).ifPresent(metrics::add);
-        world.peakReplicationLag()
-                .map(this::lagOf)
-                .map(MetricId.PEAK_REPLICATION_LAG::of)
-                .ifPresent(metrics::add);
+        var peaks = world.replicationLagPeaks();
+        if (!peaks.isEmpty()) metrics.add(MetricId.PEAK_REPLICATION_LAG.of(lagOf(peaks)));
         return metrics;
     }
 
@@ -63,11 +61,11 @@ final class SyncMetrics {
                 .toList();
     }
 
-    private void add(List<DataTransfer> transfers, LongestDuration longest) {
+    private void add(ReplicaTimeline node, List<DataTransfer> transfers, LongestDuration longest) {
         for (var transfer : transfers) {
             long untilNanos = Math.min(transfer.endNanos(), end.nanos());
             if (transfer.isFinished()) longest.addFinished(transfer.startNanos(), untilNanos);
-            else if (transfer.equals(transfers.getLast()))
+            else if (transfer.equals(transfers.getLast()) && node.stillNeeds(transfer))
                 longest.addUnfinished(transfer.startNanos(), untilNanos);
             else longest.addAborted(transfer.startNanos(), untilNanos);
         }
@@ -80,16 +78,21 @@ final class SyncMetrics {
                 && syncsOf(node).stream().anyMatch(DataTransfer::hasSetback);
     }
 
-    private Reading lagOf(ReplicationLag.Peak peak) {
-        double millis = peak.lagNanos() / 1e6;
+    private Reading lagOf(List<ReplicationLag.Peak> peaks) {
+        double millis =
+                peaks.stream().mapToLong(ReplicationLag.Peak::lagNanos).max().orElseThrow() / 1e6;
         if (nodes.stream().anyMatch(this::endsInLoop))
             return Reading.atLeast(millis, "a replica did not finish its full sync");
+        return peaks.stream().anyMatch(this::wasStillRising)
+                ? Reading.atLeast(millis, "the lag was still rising at the end")
+                : Reading.exact(millis);
+    }
+
+    private boolean wasStillRising(ReplicationLag.Peak peak) {
         long risingUntilNanos = peak.atNanos() + RISE_NANOS;
         boolean isCutOff =
                 risingUntilNanos >= end.nanos()
                         || end.mayHaveReleased(peak.atNanos() - peak.lagNanos(), risingUntilNanos);
-        return isCutOff && peak.lagNanos() >= RISE_NANOS
-                ? Reading.atLeast(millis, "the lag was still rising at the end")
-                : Reading.exact(millis);
+        return isCutOff && peak.lagNanos() >= RISE_NANOS;
     }
 }

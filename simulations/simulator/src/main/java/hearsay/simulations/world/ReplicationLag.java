@@ -1,11 +1,11 @@
 package hearsay.simulations.world;
 
 import hearsay.simulations.runtime.EventQueue;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /// Samples the lag of modelled replicas: the time from the oldest to the newest write that a
@@ -26,7 +26,9 @@ public final class ReplicationLag {
     /// The time at which each offset was first seen at a master, by replication ID.
     private final Map<String, NavigableMap<Long, Long>> streams = new HashMap<>(); // never iterated
 
-    private Peak peak = new Peak(-1, 0);
+    /// The peak of each period in which a replica lagged, by replica. The last period is the
+    /// current one.
+    private final Map<String, List<Peak>> peaks = new TreeMap<>();
 
     private ReplicationLag(List<Host> nodes, EventQueue eventQueue) {
         this.nodes = nodes;
@@ -39,8 +41,8 @@ public final class ReplicationLag {
         return lag;
     }
 
-    Optional<Peak> peak() {
-        return peak.lagNanos < 0 ? Optional.empty() : Optional.of(peak);
+    List<Peak> peaks() {
+        return peaks.values().stream().flatMap(List::stream).toList();
     }
 
     private void sample() {
@@ -50,7 +52,8 @@ public final class ReplicationLag {
             var replication = components.replication();
             var link = replication.master();
             if (link == null) sampleMaster(replication.id(), replication.offset());
-            else if (link.isUp()) sampleReplica(replication.id(), replication.offset());
+            else if (link.isUp())
+                sampleReplica(node.name(), replication.id(), replication.offset());
         }
         var unused = eventQueue.after(PERIOD_NANOS, this::sample);
     }
@@ -61,13 +64,16 @@ public final class ReplicationLag {
         if (times.size() > MAX_SAMPLES) times.pollFirstEntry();
     }
 
-    private void sampleReplica(String id, long offset) {
+    private void sampleReplica(String name, String id, long offset) {
         var times = streams.get(id);
         if (times == null) return;
         var oldestMissing = times.higherEntry(offset);
         // The lag stops growing when the master stops writing, for example because it is dead.
         long nanos =
                 oldestMissing == null ? 0 : times.lastEntry().getValue() - oldestMissing.getValue();
-        if (nanos > peak.lagNanos) peak = new Peak(nanos, eventQueue.nanos());
+        var own = peaks.computeIfAbsent(name, unused -> new ArrayList<>());
+        var sample = new Peak(nanos, eventQueue.nanos());
+        if (own.isEmpty() || (nanos == 0 && own.getLast().lagNanos > 0)) own.add(sample);
+        else if (nanos > own.getLast().lagNanos) own.set(own.size() - 1, sample);
     }
 }

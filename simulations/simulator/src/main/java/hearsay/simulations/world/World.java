@@ -206,9 +206,9 @@ public final class World implements AutoCloseable {
         return beginNanos;
     }
 
-    /// Returns the peak [ReplicationLag]; empty without `data`, or without a modelled replica.
-    public Optional<ReplicationLag.Peak> peakReplicationLag() {
-        return lag == null ? Optional.empty() : lag.peak();
+    /// Returns the peaks of the [ReplicationLag]; none without `data` or a modelled replica.
+    public List<ReplicationLag.Peak> replicationLagPeaks() {
+        return lag == null ? List.of() : lag.peaks();
     }
 
     /// Declared data is older than the scenario, so a node with save points has saved it.

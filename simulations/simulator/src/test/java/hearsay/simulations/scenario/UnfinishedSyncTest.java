@@ -20,12 +20,17 @@ class UnfinishedSyncTest {
             """;
 
     private static RunResult run(String text) {
+        return run(3, 10, text);
+    }
+
+    private static RunResult run(int lastsSeconds, int settlesSeconds, String text) {
         return ScenarioFixture.run(
                 """
                 world { masters = 1, replicas = 1, redis-conf.repl-diskless-sync-delay = 0 }
-                lasts = 3s, settles = 10s
+                lasts = %ss, settles = %ss
+                %s
                 """
-                        + text);
+                        .formatted(lastsSeconds, settlesSeconds, text));
     }
 
     private static void assertUnbounded(MetricId id, double lowMillis, RunResult result) {
@@ -87,5 +92,58 @@ class UnfinishedSyncTest {
         var result = run(LARGE + "world.data.writes = 1mb, faults = [{ at = 1s, pause = 7001 }]");
 
         assertUnbounded(MetricId.PEAK_REPLICATION_LAG, 1_500, result);
+    }
+
+    @Test
+    void an_earlier_peak_does_not_hide_a_rising_lag() {
+        var result =
+                run(
+                        8,
+                        10,
+                        LARGE
+                                + "world.data.writes = 1mb, faults = [{ at = 1s, pause = 7001, for = 3s }, { at = 6s, pause = 7001 }]");
+
+        assertUnbounded(MetricId.PEAK_REPLICATION_LAG, 2_500, result);
+    }
+
+    @Test
+    void a_sync_that_receives_nothing_is_a_violation() {
+        var result =
+                run(
+                        3,
+                        15,
+                        LARGE
+                                + "faults = [{ at = 0s, kill = 7001, for = 100ms }, { at = 2s, power-cut = 7000 }]");
+
+        assertThat(ScenarioFixture.failedInvariants(result)).contains("views-converge");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "data.size = 400gb",
+                "data.size = 40gb, redis-conf.repl-diskless-sync = no",
+                "data { size = 100mb, load = 1mb }",
+                "data.size = 40gb, version = redis-8.4"
+            })
+    void a_slow_phase_of_a_sync_is_no_hang(String world) {
+        var result = run(3, 40, RESTART + "world { " + world + " }");
+
+        assertThat(ScenarioFixture.failedInvariants(result)).isEmpty();
+    }
+
+    @Test
+    void a_sync_that_a_promotion_has_ended_is_not_outstanding() {
+        var result =
+                run(
+                        LARGE
+                                + """
+                                world.managed.down-after = 1s
+                                faults = [{ at = 0s, kill = 7001, for = 100ms }, { at = 2s, kill = 7000 }]
+                                """);
+
+        assertThat(MetricId.LONGEST_FULL_SYNC.read(result.metrics()).high())
+                .isFinite()
+                .isGreaterThan(500);
     }
 }
