@@ -33,6 +33,11 @@ public interface DeclaredData {
 
     default void setBytes(long bytes) {}
 
+    /// Drops the data because a command has ordered it.
+    default void flush() {
+        setBytes(0);
+    }
+
     /// Returns the size of one declared key.
     default long bytesPerKey() {
         return 1;

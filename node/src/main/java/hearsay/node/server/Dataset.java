@@ -68,7 +68,7 @@ public final class Dataset {
     /// Drops the declared data. Call before the stored keys are flushed, since they take time too.
     public void onFlush(boolean isLazy) {
         if (!isLazy) declared.freeSilently();
-        declared.setBytes(0);
+        declared.flush();
     }
 
     /// Evicts declared keys until `bytes` are free or none is left, and returns their number.

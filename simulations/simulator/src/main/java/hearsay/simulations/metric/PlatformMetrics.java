@@ -111,6 +111,7 @@ public final class PlatformMetrics {
     }
 
     private static boolean isEmptied(List<Host> shard) {
+        if (shard.stream().anyMatch(Host::isFlushed)) return false;
         if (shard.stream().anyMatch(Host::hasExportedAllSlots)
                 && shard.stream().noneMatch(PlatformMetrics::isServingMaster)) return false;
         boolean hasMasterWithData =

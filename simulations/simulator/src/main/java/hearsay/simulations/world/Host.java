@@ -88,6 +88,7 @@ public final class Host {
     private int stallCount;
 
     private boolean hasExportedAllSlots;
+    private boolean isFlushed;
 
     private NodeLoad earlierLoad = NodeLoad.NONE;
     private long stalledUntilNanos;
@@ -487,6 +488,15 @@ public final class Host {
 
     void onExportedAllSlots() {
         hasExportedAllSlots = true;
+    }
+
+    /// Returns whether this node has flushed its declared data as a master, and has had none since.
+    public boolean isFlushed() {
+        return isFlushed;
+    }
+
+    void setFlushed(boolean flushed) {
+        isFlushed = flushed;
     }
 
     /// Adds a doubt to the answer, unless it is there already.

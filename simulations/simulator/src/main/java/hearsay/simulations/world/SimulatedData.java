@@ -49,6 +49,15 @@ final class SimulatedData implements DeclaredData {
     @Override
     public void setBytes(long newBytes) {
         bytes = newBytes;
+        if (bytes > 0) host.setFlushed(false);
+    }
+
+    @Override
+    public void flush() {
+        var components = host.components();
+        if (bytes > 0 && components != null && components.replication().isMaster())
+            host.setFlushed(true);
+        bytes = 0;
     }
 
     @Override

@@ -173,7 +173,7 @@ class DeclaredDataTest {
                         "",
                         "{ at = 1s, send = 7000, command = %s }".formatted(command));
         assertThat(count(result, "stalls for 8.0 s to free 1000 MB")).isEqualTo(stallCount);
-        assertThat(ScenarioFixture.metric(MetricId.EMPTIED_SHARDS, result)).isEqualTo(1);
+        assertThat(ScenarioFixture.metric(MetricId.EMPTIED_SHARDS, result)).isZero();
     }
 
     @Test
@@ -187,5 +187,15 @@ class DeclaredDataTest {
                         """);
         assertThat(ScenarioFixture.metric(MetricId.EMPTIED_SHARDS, result)).isZero();
         assertThat(ScenarioFixture.metric(MetricId.FAILOVERS, result)).isEqualTo(1);
+    }
+
+    @Test
+    void a_flush_does_not_excuse_an_earlier_loss() {
+        var result =
+                run(
+                        "",
+                        "",
+                        "{ at = 1s, crash = 7000, for = 1s }, { at = 3s, send = 7000, command = FLUSHALL }");
+        assertThat(ScenarioFixture.metric(MetricId.EMPTIED_SHARDS, result)).isEqualTo(1);
     }
 }
