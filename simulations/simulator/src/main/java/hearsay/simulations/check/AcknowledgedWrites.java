@@ -3,6 +3,7 @@ package hearsay.simulations.check;
 import hearsay.simulations.check.Incidents.Incident;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.WorldEvent;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -34,7 +35,7 @@ final class AcknowledgedWrites extends InvariantCheck {
     private final Set<String> unexplainedKeys = new HashSet<>(); // never iterated
 
     private @Nullable Operation undecidedWrite;
-    private int unreadKeyCount;
+    private long unknownKeyCount;
     private long ambiguousKeyCount;
     private boolean hasUntracedLoss;
 
@@ -64,8 +65,12 @@ final class AcknowledgedWrites extends InvariantCheck {
     void onEnd(History history, Incidents incidents) {
         var accounting = WriteAccounting.of(history);
         examined(accounting.verifiedWrites().size());
-        unreadKeyCount = accounting.unreadKeyCount();
-        var losses = new LossMetrics(accounting.acknowledgedCount(), accounting.unreadWriteCount());
+        int unreadKeyCount = accounting.unreadKeyCount();
+        unknownKeyCount = accounting.unreadWrites().stream().map(Operation::key).distinct().count();
+        var losses =
+                new LossMetrics(accounting.acknowledgedCount(), accounting.unreadWrites().size());
+        List<Operation> possiblyLost = new ArrayList<>(accounting.unreadWrites());
+        possiblyLost.addAll(accounting.evictedOrLostWrites());
         for (var lostWrite : accounting.lostWrites()) {
             var write = selectLostWrite(lostWrite, accounting, history, incidents);
             losses.addLost(accounting.isConfirmed(write));
@@ -73,17 +78,25 @@ final class AcknowledgedWrites extends InvariantCheck {
         }
         int evictedOrLostCount = accounting.evictedOrLostWrites().size();
         losses.addPossible(evictedOrLostCount, "a lost write cannot be told from an evicted one");
-        Set<String> hidingKeys = countCoveredWrites(accounting, losses, history, incidents);
+        var hidden = countCoveredWrites(accounting, losses, history, incidents);
+        possiblyLost.addAll(hidden);
+        Set<String> hidingKeys = new HashSet<>(); // never iterated
+        hidden.forEach(write -> hidingKeys.add(write.key()));
         for (String key : accounting.untracedKeys()) {
             var operations = history.of(key);
             if (!attemptsMayHideLoss(operations, history, incidents)) continue;
             ambiguousKeyCount++;
             hidingKeys.add(key);
+            operations.stream()
+                    .filter(each -> each.isOk() && each.call().writes())
+                    .forEach(possiblyLost::add);
             losses.addPossible(
                     UnansweredAttempts.mostHiddenLosses(operations),
                     "unanswered attempts may hide a loss");
         }
 
+        losses.addPossiblyStale(
+                possiblyLost.stream().filter(write -> isStale(write, incidents)).count());
         losses.toList().forEach(this::addMetric);
         if (evictedOrLostCount > 0) {
             reportHiddenByEviction();
@@ -101,9 +114,12 @@ final class AcknowledgedWrites extends InvariantCheck {
             if (!hasUntracedLoss
                     && custody.hasLostTrackOf(write, history, incidents)
                     && migratedWrites.findCrash(write, history) == null) hasUntracedLoss = true;
-            losses.addCause(
-                    findCause(incidents, write, masterLoss),
-                    incidents.replacementNanos(masterLoss) - write.completedNanos());
+            losses.addCause(findCause(incidents, write, masterLoss));
+            if (isStale(write, incidents)) losses.addStale();
+            else
+                losses.addAge(
+                        incidents.replacementNanos(masterLoss, write.key(), affectedShards)
+                                - write.completedNanos());
             return;
         }
         Optional<String> objection =
@@ -116,12 +132,20 @@ final class AcknowledgedWrites extends InvariantCheck {
         else if (undecidedWrite == null) undecidedWrite = write;
     }
 
-    /// Counts the covered writes that a fault has lost or may have lost, and returns the keys of
-    /// the latter.
-    private Set<String> countCoveredWrites(
+    /// Returns whether a master acknowledged a write after it had been replaced.
+    private boolean isStale(Operation write, Incidents incidents) {
+        var masterLoss = incidents.findMasterLoss(write, affectedShards);
+        return masterLoss == null || masterLoss.isTermination()
+                ? custody.findSuccession(write, incidents) != null
+                : incidents.replacementNanos(masterLoss, write.key(), affectedShards)
+                        < write.completedNanos();
+    }
+
+    /// Counts the covered writes that a fault has lost or may have lost, and returns the latter.
+    private List<Operation> countCoveredWrites(
             WriteAccounting accounting, LossMetrics losses, History history, Incidents incidents) {
-        Set<String> hidingKeys = new HashSet<>(); // never iterated
-        if (accounting.coveredWrites().isEmpty() || incidents.isEmpty()) return hidingKeys;
+        List<Operation> hidden = new ArrayList<>();
+        if (accounting.coveredWrites().isEmpty() || incidents.isEmpty()) return hidden;
         hiddenLosses.examine(history, incidents);
         for (var write : accounting.coveredWrites()) {
             var fate = hiddenLosses.fateOf(write);
@@ -134,10 +158,10 @@ final class AcknowledgedWrites extends InvariantCheck {
                 explainLoss(write, losses, history, incidents);
             } else if (fate == HiddenLosses.Fate.LOST || isAtRisk(write, history, incidents)) {
                 losses.addPossible(1, "later writes to the same keys may hide a loss");
-                hidingKeys.add(write.key());
+                hidden.add(write);
             }
         }
-        return hidingKeys;
+        return hidden;
     }
 
     /// Returns whether a crash or a failover came before a write was known to be safe from it.
@@ -165,7 +189,8 @@ final class AcknowledgedWrites extends InvariantCheck {
                         : incidents.crashBeforeReload(write, node.durability(), history);
         return exit != null
                 && (exit.type().equals(WorldEvent.EXITED)
-                        || Math.max(0, exit.nanos() - write.completedNanos()) >= windowNanos);
+                        || incidents.nanosToSync(write.completedNanos(), exit, node.durability())
+                                >= windowNanos);
     }
 
     /// In an overload, any unanswered attempt may be executed late. Otherwise an increment can hide
@@ -214,10 +239,10 @@ final class AcknowledgedWrites extends InvariantCheck {
                     INVARIANT,
                     "a lost write cannot be followed after its slot or master was reassigned");
         if (undecidedWrite == null)
-            return unreadKeyCount == 0
+            return unknownKeyCount == 0
                     ? super.verdict()
                     : new InvariantResult.NotObservable(
-                            INVARIANT, unreadKeyCount + " keys could not be read back");
+                            INVARIANT, unknownKeyCount + " keys could not be read back");
         return new InvariantResult.Unknown(
                 INVARIANT,
                 undecidedWrite
@@ -248,8 +273,8 @@ final class AcknowledgedWrites extends InvariantCheck {
     private @Nullable Incident findMasterLoss(
             Operation write, History history, Incidents incidents) {
         var masterLoss = incidents.findMasterLoss(write, affectedShards);
-        if (masterLoss != null && custody.findObjection(write, history, incidents).isPresent())
-            masterLoss = null;
+        if (masterLoss == null) masterLoss = custody.findPendingDemotion(write, history, incidents);
+        else if (custody.findObjection(write, history, incidents).isPresent()) masterLoss = null;
         var targetCrash = migratedWrites.findCrash(write, history);
         if (masterLoss == null || targetCrash == null)
             return masterLoss == null ? targetCrash : masterLoss;

@@ -73,7 +73,7 @@ final class AofDurability extends InvariantCheck {
         long sinceNanos = write.completedNanos();
         if (durability.pauses())
             sinceNanos = Math.max(sinceNanos, saves.idleSinceNanos(node.name(), crash.nanos()));
-        long ageNanos = Math.max(0, crash.nanos() - sinceNanos);
+        long ageNanos = incidents.nanosToSync(sinceNanos, crash, durability);
         return ageNanos < durability.maxLossWindowNanos(node.longestSyncNanos())
                 ? OptionalLong.empty()
                 : OptionalLong.of(ageNanos);

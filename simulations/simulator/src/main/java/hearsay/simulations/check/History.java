@@ -63,6 +63,7 @@ public final class History {
     private final Evictions evictions = new Evictions();
     private final ValueLineage lineage = new ValueLineage();
     private final OperatorWrites operatorWrites = new OperatorWrites();
+    private final Map<String, RedisReply> inspectedValues = new HashMap<>(); // never iterated
     private Optional<RecordedCommands> commands = Optional.empty();
 
     public void add(Operation operation) {
@@ -160,6 +161,16 @@ public final class History {
     /// Returns the versions of the strings on modelled nodes. They are not part of the hash.
     public ValueLineage lineage() {
         return lineage;
+    }
+
+    /// Returns the final value of a key that no client could read; null if the nodes do not show it
+    /// either. It is not part of the hash.
+    @Nullable RedisReply inspectedValue(String key) {
+        return inspectedValues.get(key);
+    }
+
+    void setInspectedValue(String key, RedisReply value) {
+        inspectedValues.put(key, value);
     }
 
     /// Returns what the scenario itself has done to the keys. It is not part of the hash.

@@ -11,11 +11,15 @@ import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.eventlog.SentinelMilestoneEvent;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.status.Durability;
+import hearsay.simulations.status.Durability.PersistenceMode;
 import hearsay.simulations.testbed.Fact;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// The faults and role changes of a run: the events that may excuse the loss of an acknowledged
@@ -115,6 +119,10 @@ final class Incidents {
 
     private final Set<String> damagedNodes = new HashSet<>(); // never iterated
     private final Set<String> unreadableNodes = new HashSet<>(); // never iterated
+
+    /// The times at which each node was paused (true), or resumed or exited (false).
+    private final Map<String, TreeMap<Long, Boolean>> pauses = new HashMap<>(); // never iterated
+
     private SlotSet movedSlots = SlotSet.EMPTY;
     private boolean hasOrderedRoles;
 
@@ -125,6 +133,10 @@ final class Incidents {
             damagedNodes.add(entry.source());
         if (entry.fact() instanceof Fact.SlotsMoving(int first, int last))
             movedSlots = movedSlots.union(SlotSet.range(first, last));
+        if (entry.is(WorldEvent.PAUSE)
+                || entry.is(WorldEvent.RESUME)
+                || isTermination(entry.type()))
+            pausesOf(entry.source()).put(entry.nanos(), entry.is(WorldEvent.PAUSE));
         hasOrderedRoles |= entry.is(Fact.Kind.ROLES_ORDERED);
         if (entry.content() instanceof SentinelMilestoneEvent(var milestone)) {
             hasSupervisor = true;
@@ -235,12 +247,13 @@ final class Incidents {
 
     /// Returns when the master was actually replaced. A partitioned master learns of its successor
     /// only after the partition heals.
-    long replacementNanos(Incident masterLoss) {
+    long replacementNanos(Incident masterLoss, String key, AffectedShards shards) {
         if (!masterLoss.type.equals(FOLLOWS)) return masterLoss.nanos;
         long replacedNanos = masterLoss.nanos;
         for (var incident : incidents) {
             if (incident.nanos > masterLoss.nanos) break;
-            if (incident.isPromotion()) replacedNanos = incident.nanos;
+            if (incident.isPromotion() && shards.affects(incident, key))
+                replacedNanos = incident.nanos;
         }
         return replacedNanos;
     }
@@ -267,6 +280,33 @@ final class Incidents {
         return WriteAccounting.finalReaderOf(write.key(), history).equals(write.node())
                 ? crash
                 : null;
+    }
+
+    /// Returns the time that a node had to sync a write before its crash. With `everysec` the
+    /// process starts each fsync itself, which it cannot do while it is paused.
+    long nanosToSync(long writtenNanos, Incident crash, Durability durability) {
+        if (durability.mode() != PersistenceMode.SYNCED_EVERY_SECOND)
+            return Math.max(0, crash.nanos - writtenNanos);
+        long runningNanos = 0;
+        for (long until = crash.nanos; until > writtenNanos; ) {
+            var change = pausesOf(crash.subject).lowerEntry(until);
+            long from = change == null ? writtenNanos : Math.max(writtenNanos, change.getKey());
+            if (change == null || !change.getValue()) runningNanos += until - from;
+            until = from;
+        }
+        return runningNanos;
+    }
+
+    private TreeMap<Long, Boolean> pausesOf(String node) {
+        return pauses.computeIfAbsent(node, unused -> new TreeMap<>());
+    }
+
+    /// Returns whether the last promotion before that time was that of this node.
+    boolean wasPromotedLast(String node, long nanos) {
+        for (var incident : incidents.reversed())
+            if (incident.isPromotion() && incident.nanos < nanos)
+                return incident.subject.equals(node);
+        return false;
     }
 
     /// Returns the first crash that may have lost the write: that of the process that acknowledged

@@ -17,6 +17,7 @@ final class LossMetrics {
     private long confirmedCount;
     private long staleMasterCount;
     private long possibleCount;
+    private long possiblyStaleCount;
     private String doubt = "";
 
     /// @param unreadCount further acknowledged writes, whose keys could not be read back
@@ -32,12 +33,24 @@ final class LossMetrics {
         if (isConfirmed) confirmedCount++;
     }
 
-    /// @param leadNanos the time from the acknowledgement of a lost write until its master was
-    ///   replaced; negative for a stale master
-    void addCause(String cause, long leadNanos) {
+    void addCause(String cause) {
         countsByCause.merge(cause, 1, Integer::sum);
-        if (leadNanos >= 0) agesMillis.add(leadNanos / 1e6);
-        else staleMasterCount++;
+    }
+
+    /// @param nanos the time from the acknowledgement of a lost write until its master was lost;
+    ///   negative if the reply was still in flight
+    void addAge(long nanos) {
+        agesMillis.add(Math.max(0, nanos) / 1e6);
+    }
+
+    /// Counts a lost write that a master acknowledged after it had been replaced.
+    void addStale() {
+        staleMasterCount++;
+    }
+
+    /// Counts such writes among those that may be lost.
+    void addPossiblyStale(long count) {
+        possiblyStaleCount += count;
     }
 
     /// Counts writes whose loss the run can neither show nor rule out.
@@ -57,8 +70,12 @@ final class LossMetrics {
             metrics.add(MetricId.MEDIAN_LOST_WRITE_AGE.of(age(ages.median(), 0)));
             metrics.add(MetricId.MAX_LOST_WRITE_AGE.of(age(ages.max(), ages.max())));
         }
-        if (staleMasterCount > 0)
-            metrics.add(MetricId.STALE_MASTER_WRITES.of(count(staleMasterCount)));
+        double stale = (double) staleMasterCount;
+        double mostStale = stale + Math.min(possibleCount, possiblyStaleCount);
+        if (mostStale > 0)
+            metrics.add(
+                    MetricId.STALE_MASTER_WRITES.of(
+                            Reading.between(stale, stale, mostStale, doubt)));
         if (confirmedCount > 0)
             metrics.add(MetricId.LOST_CONFIRMED_WRITES.of(count(confirmedCount)));
         return metrics;

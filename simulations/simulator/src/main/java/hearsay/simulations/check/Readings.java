@@ -60,9 +60,7 @@ public final class Readings {
         Reading lost = MetricId.LOST_WRITES.read(metrics);
         if (LOSS_AGES.contains(id) && lost.high() == 0) return Reading.notNeeded();
         if (!LOSS_COUNTS.contains(id) || !lost.hasValue()) return unreported.apply(id);
-        boolean isPartOfLoss =
-                id.needs() == Evidence.WRITES || id.equals(MetricId.STALE_MASTER_WRITES);
-        return isPartOfLoss && evidence.contains(Evidence.WRITES)
+        return id.needs() == Evidence.WRITES && evidence.contains(Evidence.WRITES)
                 ? Reading.between(0, 0, lost.high() - lost.value(), lost.why())
                 : Reading.exact(0);
     }

@@ -37,8 +37,9 @@ final class WriteAccounting {
     private final Set<Operation> evictedIncrements = new HashSet<>(); // never iterated
     private final List<Operation> coveredWrites = new ArrayList<>();
     private final List<String> untracedKeys = new ArrayList<>();
+    private final List<Operation> unreadWrites = new ArrayList<>();
     private long acknowledgedCount;
-    private long unreadWriteCount;
+
     private int unreadKeyCount;
 
     private WriteAccounting(History history) {
@@ -73,7 +74,7 @@ final class WriteAccounting {
         return duplicates.get(write);
     }
 
-    /// Returns the number of acknowledged writes to the keys that were read back.
+    /// Returns the number of acknowledged writes to the keys whose final value is known.
     long acknowledgedCount() {
         return acknowledgedCount;
     }
@@ -89,9 +90,9 @@ final class WriteAccounting {
         return untracedKeys;
     }
 
-    /// Returns the number of acknowledged writes to the keys that were not read back.
-    long unreadWriteCount() {
-        return unreadWriteCount;
+    /// Returns the acknowledged writes to the keys whose final value is not known.
+    List<Operation> unreadWrites() {
+        return unreadWrites;
     }
 
     /// Returns the writes that were checked, lost or not.
@@ -112,7 +113,10 @@ final class WriteAccounting {
         var finalValue = finalRead(operations);
         if (finalValue == null) {
             unreadKeyCount++;
-            unreadWriteCount += writes.size();
+            finalValue = history.inspectedValue(writes.getFirst().key());
+        }
+        if (finalValue == null) {
+            unreadWrites.addAll(writes);
             return;
         }
         acknowledgedCount += writes.size();

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /// Follows a write from its master through each failover, to tell whether one of them can have lost
 /// it.
@@ -133,6 +134,38 @@ final class WriteCustody {
                 && follow(write, history, false, incidents).isPresent();
     }
 
+    /// Returns the failover that had replaced a write's master when the reply came; null if there
+    /// is none.
+    @Nullable Incident findSuccession(Operation write, Incidents incidents) {
+        long nanos = write.completedNanos();
+        for (Promotion promotion : promotions.reversed()) {
+            String successor = promotion.incident.subject();
+            long promotedNanos = promotion.incident.nanos();
+            if (promotedNanos >= nanos) continue;
+            if (successor.equals(write.node())) return null;
+            boolean hasReplaced =
+                    isCluster()
+                            ? promotion.formerMaster.equals(Optional.of(write.node()))
+                            : incidents.wasPromotedLast(successor, nanos);
+            if (hasReplaced && demotions.next(successor, promotedNanos) > nanos)
+                return new Incident(promotedNanos, Incidents.FAILOVER, successor);
+        }
+        return null;
+    }
+
+    /// Returns the failover after which a write's master was still to be demoted at the end, as
+    /// Sentinels do only after a delay; null if there is none.
+    @Nullable Incident findPendingDemotion(Operation write, History history, Incidents incidents) {
+        return isCluster() || finalReaderOf(write, history).equals(write.node())
+                ? null
+                : findSuccession(write, incidents);
+    }
+
+    private String finalReaderOf(Operation write, History history) {
+        return finalReaders.computeIfAbsent(
+                write.key(), key -> WriteAccounting.finalReaderOf(key, history));
+    }
+
     private Optional<String> follow(
             Operation write, History history, boolean trustsHandovers, Incidents incidents) {
         String holder = write.node();
@@ -161,11 +194,7 @@ final class WriteCustody {
         long demotedNanos = demotions.next(holder, sinceNanos);
         // The invariants about persistence judge what a restart may lose.
         if (exits.next(holder, sinceNanos) < demotedNanos) return Optional.empty();
-        if (demotedNanos == Operation.NEVER
-                && finalReaders
-                        .computeIfAbsent(
-                                write.key(), key -> WriteAccounting.finalReaderOf(key, history))
-                        .equals(holder))
+        if (demotedNanos == Operation.NEVER && finalReaderOf(write, history).equals(holder))
             return Optional.of(
                     "%s had received it before its promotion, and has been the master since"
                             .formatted(holder));

@@ -1,5 +1,6 @@
 package hearsay.simulations.check;
 
+import hearsay.gossip.routing.HashSlot;
 import hearsay.node.dispatch.Call;
 import hearsay.node.dispatch.Flag;
 import hearsay.node.keyspace.Keyspace;
@@ -14,8 +15,11 @@ import hearsay.simulations.world.World;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Watches the write commands of modelled nodes, for the [ValueLineage] and the [OperatorWrites] of
@@ -26,6 +30,7 @@ public final class WriteRecorder {
             ReplicationHistory.of(ReplicationHistory.NO_ID);
 
     private final Map<String, Host> hostsByName = new HashMap<>(); // never iterated
+    private final Set<String> readKeys = new HashSet<>(); // never iterated
     private final World world;
     private final History history;
 
@@ -53,7 +58,8 @@ public final class WriteRecorder {
 
     /// Records the values that the final reads have found.
     public void onOperation(Operation read) {
-        if (read.client() != Operation.READ_BACK) return;
+        if (read.client() != Operation.READ_BACK || !read.isOk()) return;
+        readKeys.add(read.key());
         long[] values =
                 switch (read.outcome()) {
                     case OperationOutcome.Ok(RedisReply.Number(long value)) -> new long[] {value};
@@ -69,6 +75,82 @@ public final class WriteRecorder {
                             keys.get(i),
                             values[i],
                             originAt(hostsByName.get(read.node()), read.node()));
+    }
+
+    /// Looks up on the nodes the keys that no final read has reached. A node that is down or
+    /// loading may have any value in its files, so all must be up.
+    public void inspectUnreadKeys() {
+        if (hostsByName.isEmpty() || !world.hosts().stream().allMatch(WriteRecorder::hasLoaded))
+            return;
+        for (String key : history.keys())
+            if (!readKeys.contains(key))
+                history.of(key).stream()
+                        .filter(operation -> operation.isOk() && operation.call().writes())
+                        .findFirst()
+                        .ifPresent(this::inspect);
+    }
+
+    private void inspect(Operation write) {
+        List<String> keys = StoredKeys.of(write);
+        if (!keys.stream().allMatch(this::isUndisputed)) return;
+        List<Long> numbers = new ArrayList<>();
+        for (String key : keys) {
+            List<Host> holders = holdersOf(key);
+            if (holders.isEmpty()) continue;
+            Host holder = holders.getFirst();
+            Content content = contentAt(holder, key);
+            numbers.addAll(content.numbers);
+            if (content.string != null)
+                history.lineage().addSurvivor(key, content.string, originAt(holder, holder.name()));
+        }
+        history.setInspectedValue(
+                write.key(),
+                switch (write.call()) {
+                    case SET, GETSET, INCR ->
+                            numbers.isEmpty()
+                                    ? RedisReply.NIL
+                                    : new RedisReply.Number(numbers.getFirst());
+                    default ->
+                            new RedisReply.Numbers(
+                                    numbers.stream().mapToLong(Long::longValue).toArray());
+                });
+    }
+
+    /// Returns whether no node has a key, or all its masters have the only value that there is.
+    private boolean isUndisputed(String key) {
+        List<Host> holders = holdersOf(key);
+        if (holders.isEmpty()) return true;
+        var masters = world.hosts().stream().filter(host -> isMasterOf(key, host)).toList();
+        long valueCount =
+                holders.stream()
+                        .map(host -> Set.copyOf(contentAt(host, key).numbers))
+                        .distinct()
+                        .count();
+        return !masters.isEmpty() && holders.containsAll(masters) && valueCount == 1;
+    }
+
+    private List<Host> holdersOf(String key) {
+        return world.hosts().stream()
+                .filter(host -> !contentAt(host, key).numbers.isEmpty())
+                .toList();
+    }
+
+    private static boolean isMasterOf(String key, Host host) {
+        var member = host.member();
+        return Objects.requireNonNull(host.components()).replication().isMaster()
+                && (member == null || member.mySlots().contains(HashSlot.of(key)));
+    }
+
+    private static boolean hasLoaded(Host host) {
+        var components = host.components();
+        if (components == null || components.storage().isLoading()) return false;
+        var master = components.replication().master();
+        return master == null || !master.isSyncing();
+    }
+
+    private static Content contentAt(Host host, String key) {
+        return contentOf(
+                key, Objects.requireNonNull(host.components()).server().keyspaces().get(0));
     }
 
     private void onWrite(Host host, String name, Call call) {
@@ -101,11 +183,12 @@ public final class WriteRecorder {
         List<byte[]> keys = keysOf(call);
         boolean namesKeys = !keys.isEmpty();
         if (!namesKeys) databaseOf(call).forEach(entry -> keys.add(entry.key()));
-        List<Content> contents = keys.stream().map(key -> contentOf(textOf(key), call)).toList();
+        List<Content> contents =
+                keys.stream().map(key -> contentOf(textOf(key), databaseOf(call))).toList();
         int expiringCount = databaseOf(call).expiringKeyCount();
         execute(call);
         for (Content before : contents) {
-            Content after = contentOf(before.key, call);
+            Content after = contentOf(before.key, databaseOf(call));
             if (namesKeys || !after.equals(before)) addChange(before, after, origin);
             if (databaseOf(call).expiringKeyCount() > expiringCount)
                 history.operatorWrites().addUntraced(StoredKeys.historyKeyOf(before.key));
@@ -128,8 +211,8 @@ public final class WriteRecorder {
     /// @param string the number in the key, if that is a string
     private record Content(String key, @Nullable Long string, List<Long> numbers) {}
 
-    private static Content contentOf(String key, Call call) {
-        Value value = databaseOf(call).observe(key.getBytes(StandardCharsets.UTF_8));
+    private static Content contentOf(String key, Keyspace database) {
+        Value value = database.observe(key.getBytes(StandardCharsets.UTF_8));
         return new Content(
                 key,
                 KeyspaceView.numberIn(value),

@@ -86,6 +86,7 @@ public final class ScenarioRun {
     private final SimulatedTestbed testbed;
     private final FaultScheduler nemesis;
     private final RunMonitor monitor;
+    private final WriteRecorder writeRecorder;
     private final EvictionRecorder evictionRecorder;
     private final Optional<RecoveryWatch> recoveryWatch;
     private Optional<Reruns> reruns = Optional.empty();
@@ -134,7 +135,7 @@ public final class ScenarioRun {
         monitor = monitors.create(context, scenario.invariants(), world.plan().observations());
         monitor.attach(world);
         world.network().setTap(monitor.tap());
-        var writeRecorder = new WriteRecorder(world, history);
+        writeRecorder = new WriteRecorder(world, history);
         if (hasClients()) writeRecorder.begin();
         history.setListener(operation -> {
             writeRecorder.onOperation(operation);
@@ -600,6 +601,7 @@ public final class ScenarioRun {
         workloadRunner.readBack(() -> readBackDone[0] = true);
         runUntil(world, () -> readBackDone[0]);
         workloadRunner.stop();
+        writeRecorder.inspectUnreadKeys();
         // The buffers of these reads make a full master evict, and its replicas have to follow.
         if (history.evictions().count() > 0) world.runFor(CATCH_UP_NANOS);
     }
