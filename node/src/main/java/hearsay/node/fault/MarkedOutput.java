@@ -18,7 +18,8 @@ final class MarkedOutput {
         long end();
     }
 
-    private record Reply(long start, long end, LogElement logged, @Nullable Hit hit)
+    private record Reply(
+            long start, long end, LogElement logged, @Nullable Hit hit, boolean predatesRules)
             implements Mark {}
 
     /// An action to take once the output up to a position has been queued.
@@ -51,8 +52,11 @@ final class MarkedOutput {
     }
 
     /// Marks a reply. Marks must be added in the order of their positions.
-    void mark(long start, long end, LogElement logged, @Nullable Hit hit) {
-        marks.add(new Reply(start, end, logged, hit));
+    ///
+    /// @param predatesRules true if its command came when there was no rule, so that it counts as
+    ///   unmarked for those added since
+    void mark(long start, long end, LogElement logged, @Nullable Hit hit, boolean predatesRules) {
+        marks.add(new Reply(start, end, logged, hit, predatesRules));
         if (hit != null) faultEnd = end;
     }
 
@@ -103,6 +107,7 @@ final class MarkedOutput {
             return;
         }
         passUnmarked(reply.start());
+        if (reply.predatesRules()) beforeUnmarked.run();
         var bytes = take(reply.end());
         var hit = reply.hit();
         if (hit == null) queue.add(bytes, reply.logged());

@@ -68,6 +68,9 @@ final class NodeConnection extends TrackedConnection implements RequestWatcher {
     /// The rule generation when the current command was reached.
     private long generation;
 
+    /// Whether there was no rule at that time.
+    private boolean predatesRules;
+
     private long replyStart;
     private boolean isDispatching;
     private Progress progress = Progress.ADMITTED;
@@ -174,6 +177,7 @@ final class NodeConnection extends TrackedConnection implements RequestWatcher {
         boolean isFirstAttempt = entry == null || entry != stalled;
         if (isFirstAttempt) generation = faults.generation();
         boolean hasRules = faults.hasRules();
+        predatesRules = !hasRules;
         if (entry == null && !hasRules && session.transaction() == null && !isSubscriber()) {
             batchCandidate = request;
             return true;
@@ -305,7 +309,7 @@ final class NodeConnection extends TrackedConnection implements RequestWatcher {
         if (batchEnd == 0) return;
         var commands = batch.build(server.port(), number, identity);
         faults.log().append(commands);
-        replies.mark(batchStart, batchEnd, commands, null);
+        replies.mark(batchStart, batchEnd, commands, null, true);
         batchEnd = 0;
     }
 
@@ -347,7 +351,7 @@ final class NodeConnection extends TrackedConnection implements RequestWatcher {
             return;
         }
         var hit = hitReply(entry, generation);
-        replies.mark(replies.position() + start, replyPosition(), entry, hit);
+        replies.mark(replies.position() + start, replyPosition(), entry, hit, predatesRules);
         if (hit != null && closesConnection(hit)) stopInput();
     }
 
@@ -425,6 +429,18 @@ final class NodeConnection extends TrackedConnection implements RequestWatcher {
     @Override
     void onFlush() {
         replies.flush();
+    }
+
+    /// Closes in the same turn as without the log, unless a fault holds output back.
+    @Override
+    void onServerClosed(boolean immediately) {
+        if (faults.hasRules() || !output.isIdle() || immediately) {
+            super.onServerClosed(immediately);
+            return;
+        }
+        onFlush();
+        end();
+        client.close(false);
     }
 
     private void beforePush() {
