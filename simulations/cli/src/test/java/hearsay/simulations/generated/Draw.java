@@ -13,6 +13,7 @@ final class Draw {
     static final String MAIN_METRICS = "outage|availability|" + LossRecount.LOST;
 
     private static final int MAX_ATTEMPTS = 10;
+    private static final int PROGRESS_PERIOD = 100;
 
     private final Cli cli;
     private final List<Failure> failures = new ArrayList<>();
@@ -45,6 +46,9 @@ final class Draw {
         examination.failures().forEach(System.out::println);
         examination.run().ifPresent(undecided::add);
         examination.run().ifPresent(run -> warnings.add(run, cli));
+        if (scenarioCount % PROGRESS_PERIOD == 0)
+            System.out.printf(
+                    "PROGRESS: %d scenarios had %d failures.%n", scenarioCount, failures.size());
         return examination;
     }
 

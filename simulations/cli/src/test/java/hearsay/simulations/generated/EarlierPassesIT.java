@@ -53,6 +53,8 @@ class EarlierPassesIT {
         List<Rung> rest = new ArrayList<>(limits);
         if (!rest.isEmpty()) rest.removeIf(Oracle.RECOUNT.examine(run, cli)::refutes);
         if (!rest.isEmpty()) rest.removeIf(ReferenceRun.estimate(run, cli)::refutes);
+        if (rest.stream().anyMatch(limit -> limit.metric().matches(LongerRun.METRICS)))
+            rest.removeIf(LongerRun.estimate(run, cli)::refutes);
         return rest;
     }
 }

@@ -26,12 +26,14 @@ final class EventRecount {
 
         Range completed =
                 count("failovers", run.events("elected|promoted|sentinel-sees-promotion"), run);
-        findings.checkValue(
-                answer,
-                new Range("failovers", completed.low(), run.events("becomes-master").size()));
+        // Sentinels can promote a former master that they have not demoted yet.
+        double most = Math.max(completed.high(), run.events("becomes-master").size());
+        findings.checkValue(answer, new Range("failovers", completed.low(), most));
 
         checkNeedless(run, findings);
         checkFailoverTime(run, findings);
+        checkFirstWrite(run, findings);
+        estimateAgreement(run, findings);
         findings.addEstimate(Range.atLeast("needless failovers", countReturns(run)));
 
         Range syncs = count("full syncs", logLines(run, "Full resync from"), run);
@@ -109,20 +111,43 @@ final class EventRecount {
                 events.size());
     }
 
-    /// A sync that never finished took at least until the end.
+    /// A sync lasts until its replica succeeds, exits, reconnects or is promoted, or until the end.
     private static double longestSyncMillis(Run run) {
         Map<String, Double> starts = new TreeMap<>();
         double end = run.end();
         double longest = 0;
-        for (Event line : run.events("log")) {
-            if (line.text().startsWith("Full resync from")) starts.put(line.node(), line.time());
-            else if (line.text().endsWith("sync: Finished with success")
-                    && starts.containsKey(line.node()))
-                longest =
-                        Math.max(longest, Math.min(end, line.time()) - starts.remove(line.node()));
+        for (Event event : run.events(Run.EXITS + "|log|becomes-master")) {
+            if (event.text().startsWith("Full resync from")) starts.put(event.node(), event.time());
+            else if (starts.containsKey(event.node()) && endsSync(event))
+                longest = Math.max(longest, event.time() - starts.remove(event.node()));
         }
         for (double start : starts.values()) longest = Math.max(longest, end - start);
         return 1000 * longest;
+    }
+
+    private static boolean endsSync(Event event) {
+        return !event.word().equals("log")
+                || event.text().endsWith("sync: Finished with success")
+                || event.text().startsWith("Connecting to MASTER");
+    }
+
+    /// The first write after a failover has not come if no promoted node has acknowledged one.
+    private static void checkFirstWrite(Run run, Findings findings) {
+        var promoted = run.promotions().stream().map(Event::node).toList();
+        if (run.answer().figure("failovers") > 0
+                && run.calls().stream()
+                        .noneMatch(call -> call.isWrite() && promoted.contains(call.node())))
+            findings.checkLimits(
+                    run.answer(), Range.atLeast("time to first write", Double.POSITIVE_INFINITY));
+    }
+
+    /// The nodes do not agree for good before the last full sync has begun.
+    private static void estimateAgreement(Run run, Findings findings) {
+        for (Event sync : logLines(run, "Full resync from"))
+            findings.addEstimate(
+                    Range.atLeast(
+                            "views agree after the last fault healed",
+                            1000 * (sync.time() - run.end())));
     }
 
     private static List<Event> logLines(Run run, String part) {

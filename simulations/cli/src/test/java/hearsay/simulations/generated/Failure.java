@@ -13,6 +13,6 @@ record Failure(Oracle oracle, String kind, String detail, Draft draft) {
 
     @Override
     public String toString() {
-        return title() + "\n    " + detail + "\n    " + draft;
+        return title() + ", seed " + draft.seed() + "\n    " + detail + "\n    " + draft;
     }
 }

@@ -14,6 +14,8 @@ record Run(
         List<Event> log,
         String savedScenario) {
 
+    static final String EXITS = "crash|power-cut|ended|gave-up";
+
     /// Returns the time of the final healing.
     double end() {
         if (!draft.mayEndEarly()) return start + draft.lasts();
@@ -39,6 +41,6 @@ record Run(
     }
 
     boolean hasExits() {
-        return !events("crash|power-cut|ended|gave-up|start|restart").isEmpty();
+        return !events(EXITS + "|start|restart").isEmpty();
     }
 }

@@ -34,7 +34,7 @@ final class Safety {
         if (isOverloaded(run.draft(), later)) return;
         if (later.violatedInvariants().contains(invariant))
             findings.report("no convergence of " + invariant, describe(invariant, later));
-        else if (endsDuringSync(run))
+        else if (endsDuringSync(run) && !mayHaveStalledSync(run))
             findings.report("a running sync is a violation", describe(invariant, run.answer()));
     }
 
@@ -47,13 +47,27 @@ final class Safety {
     private static boolean isAllowed(String invariant, Run run) {
         // The patterns exist to show how faults break their promises.
         if (invariant.equals("kept-promises")) return true;
+        // Real servers also deliver both copies of a PUBLISH that the bus has duplicated.
+        if (invariant.equals("stream-groups")
+                && run.draft().has("duplication")
+                && run.draft().has("kind = pubsub")) return true;
         // A client that resends applies writes twice, which these invariants exist to show.
         if (invariant.matches("nothing-twice|stream-groups"))
             return run.draft().has("resend = yes") && !run.draft().has("workload.retry");
         // A real Redis 7.2 cannot load the snapshot of a newer master either.
         if (EVENTUAL.contains(invariant) && hasRefusedSnapshot(run)) return true;
-        // Real servers do not survive a power cut that tears nodes.conf either.
-        if (invariant.matches("whole-files|views-converge") && hasTornNodesConf(run)) return true;
+        // Real servers do not survive a power cut that tears nodes.conf or the AOF either.
+        if (hasTornFile(run)
+                && invariant.matches(
+                        "whole-files|views-converge|epochs-differ|one-master-in-the-end"))
+            return true;
+        // A real node that has lost its nodes.conf stays outside the cluster too. It claims the
+        // slots
+        // of its keys, and its peers never suspect its old ID.
+        if (!run.events("born").isEmpty()
+                && invariant.matches(
+                        "views-converge|epochs-differ|minority-stops|greatest-epoch-wins"))
+            return true;
         if (invariant.equals("one-master-in-the-end")) return defeatsRealSentinels(run);
         // Real servers count a replica that still loads, if a master without an AOF took the write
         // before its first replica connected.
@@ -78,9 +92,17 @@ final class Safety {
                 .anyMatch(line -> line.text().contains("Can't handle RDB format version"));
     }
 
-    private static boolean hasTornNodesConf(Run run) {
+    private static boolean hasTornFile(Run run) {
         return run.draft().has("file-system = worst")
-                && describe("whole-files", run.answer()).contains("nodes.conf");
+                && describe("whole-files", run.answer())
+                        .matches(".*(nodes.conf|Bad file format).*");
+    }
+
+    /// A sync whose master has lost power waits for its timeout, and makes no progress.
+    private static boolean mayHaveStalledSync(Run run) {
+        double began =
+                run.events("syncing").stream().mapToDouble(Event::time).max().orElse(run.end());
+        return run.events("power-cut").stream().anyMatch(cut -> cut.time() > began);
     }
 
     private static boolean endsDuringSync(Run run) {

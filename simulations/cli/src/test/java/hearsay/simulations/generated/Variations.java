@@ -138,7 +138,7 @@ final class Variations {
     /// themselves.
     private Draft healthy() {
         return draft.without(
-                "^(fault|load|steps|each|ends-when-healthy) |memory|oom-kills|maxclients|capacity|replicas = 0|network.(loss|bandwidth)|conf.timeout|buffer-limit");
+                "^(fault|load|steps|each|ends-when-healthy) |data.fork|memory|oom-kills|maxclients|capacity|replicas = 0|network.(loss|bandwidth)|conf.timeout|buffer-limit");
     }
 
     private void requireSameRun(String change, Answer answer) {
