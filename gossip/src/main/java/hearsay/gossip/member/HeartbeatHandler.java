@@ -189,7 +189,8 @@ final class HeartbeatHandler {
         state.out.log(
                 new ClusterLogEvent.AddressChanged(node.name(), address.ip(), address.port()));
         if (state.self().master() == node) state.replicateFrom(node);
-        state.out.saveSoon();
+        // A node that restarts at a new address cannot learn this again, because no peer finds it.
+        state.out.saveNow();
         state.out.defer(DeferredTask.UPDATE_STATE);
     }
 

@@ -12,10 +12,10 @@ import java.util.Set;
 ///
 /// Redis defers the same tasks (`todo_before_sleep`) and gives the same guarantee: no packet is
 /// sent before the configuration that it describes is saved. There is one difference. Changes that
-/// other nodes report about themselves are not saved individually, because no outgoing packet
-/// depends on them (a vote has its own save, which includes them) and a restarted node learns them
-/// again. They are written at the next tick, at most 100 ms later. When hundreds of nodes meet,
-/// this takes one write instead of hundreds.
+/// other nodes report about themselves, except a new address, are not saved individually, because
+/// no outgoing packet depends on them (a vote has its own save, which includes them) and a
+/// restarted node learns them again. They are written at the next tick, at most 100 ms later. When
+/// hundreds of nodes meet, this takes one write instead of hundreds.
 final class Outbox {
 
     private List<Effect> effects = new ArrayList<>();

@@ -157,6 +157,13 @@ class MembershipTest {
     }
 
     @Test
+    void saves_new_address_of_peer_at_once() {
+        var peer = fixture.addPeers(1).getFirst();
+        peer.port = 7777;
+        assertThat(peer.sendPing()).anyMatch(Effect.Save.class::isInstance);
+    }
+
+    @Test
     void cached_pong_does_not_hide_new_address_from_next_ping() {
         var peer = fixture.addPeers(1).getFirst();
         peer.sendPing();
