@@ -139,9 +139,7 @@ final class ClaimExperiment {
                             RunResult run = ScenarioRun.of(scenario, runSeed);
                             if (runSeed == startSeed) recordFirstRun(run);
                             SeedResult result = SeedResult.of(run);
-                            runs.put(
-                                    runSeed,
-                                    RunMetrics.of(run, result.readings(), claim.collectors()));
+                            runs.put(runSeed, RunMetrics.of(run, result, claim.collectors()));
                             progress.accept(
                                     "%s: %s of %s runs".formatted(label, runs.size(), seedCount));
                             return result;

@@ -8,6 +8,7 @@ import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Readings;
 import hearsay.simulations.check.StandardMetrics;
 import hearsay.simulations.pattern.SessionLine;
+import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.scenario.RunResult;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,11 +23,14 @@ import java.util.stream.Stream;
 ///   a failover
 /// @param tallies metrics of events, which are 0 in a run that lacks them, such as `MOVED errors`
 /// @param standard the readings of the metrics that a limit can name
-public record RunMetrics(List<Metric> measurements, List<Metric> tallies, Readings standard) {
+/// @param isConclusive false if the run has not answered its question, so that none of its metrics
+///   counts
+public record RunMetrics(
+        List<Metric> measurements, List<Metric> tallies, Readings standard, boolean isConclusive) {
 
     /// Creates the metrics of a direct measurement, which lacks no evidence.
     public RunMetrics(List<Metric> measurements, List<Metric> tallies) {
-        this(measurements, tallies, new Readings(measurements, List.of(Evidence.values())));
+        this(measurements, tallies, new Readings(measurements, List.of(Evidence.values())), true);
     }
 
     /// The kind of entry that a worker [records][hearsay.client.demonstration.Worker#notes] to add
@@ -34,7 +38,7 @@ public record RunMetrics(List<Metric> measurements, List<Metric> tallies, Readin
     public static final String COUNTER_ENTRY = "counts";
 
     public static RunMetrics of(
-            RunResult run, Readings standard, List<MetricCollector> collectors) {
+            RunResult run, SeedResult result, List<MetricCollector> collectors) {
         List<Metric> measurements = new ArrayList<>(run.metrics());
         List<Metric> tallies = new ArrayList<>(counters(run));
         Map<MetricId, Integer> events = new LinkedHashMap<>();
@@ -50,7 +54,7 @@ public record RunMetrics(List<Metric> measurements, List<Metric> tallies, Readin
         for (MetricCollector collector : collectors)
             (collector == MetricCollector.VIOLATIONS ? tallies : measurements)
                     .addAll(collector.collect(run));
-        return new RunMetrics(measurements, tallies, standard);
+        return new RunMetrics(measurements, tallies, result.readings(), !result.isInconclusive());
     }
 
     /// Returns the totals of the workers' counters; see [#COUNTER_ENTRY].
@@ -68,6 +72,7 @@ public record RunMetrics(List<Metric> measurements, List<Metric> tallies, Readin
     /// because a violation is reported as a duration in runs where it had one, and as a count in
     /// the others. Is empty if the run lacks a metric that the claim defines for itself.
     Optional<Reading> find(MetricId id) {
+        if (!isConclusive) return Optional.of(Reading.unmeasured());
         List<Metric> found =
                 Stream.concat(measurements.stream(), tallies.stream())
                         .filter(metric -> metric.name().equals(id.name()))
