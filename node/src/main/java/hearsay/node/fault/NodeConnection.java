@@ -434,13 +434,13 @@ final class NodeConnection extends TrackedConnection implements RequestWatcher {
     /// Closes in the same turn as without the log, unless a fault holds output back.
     @Override
     void onServerClosed(boolean immediately) {
-        if (faults.hasRules() || !output.isIdle() || immediately) {
+        if (!immediately) onFlush();
+        if (immediately || faults.hasRules() || !output.isIdle()) {
             super.onServerClosed(immediately);
-            return;
+        } else {
+            end();
+            client.close(false);
         }
-        onFlush();
-        end();
-        client.close(false);
     }
 
     private void beforePush() {
