@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// Repeats a scenario for longer, with clients that cannot hide harm. A limit that this reference
 /// clearly exceeds must not be met in the original.
@@ -106,7 +107,10 @@ final class ReferenceRun {
                 Range.atLeast(LossRecount.LOST_SHARE, 100 * lost / Math.max(1, acknowledged)));
         // The original heals its faults at its end, so a later change of master cannot affect it.
         boolean changesLater =
-                reference.promotions().stream().anyMatch(event -> event.time() > end);
+                Stream.concat(
+                                reference.promotions().stream(),
+                                reference.events("sentinel-orders-promotion").stream())
+                        .anyMatch(event -> event.time() > end);
         if (lost >= 10 && !changesLater)
             findings.checkLimits(answer, Range.atLeast(LossRecount.LOST, 1));
     }
