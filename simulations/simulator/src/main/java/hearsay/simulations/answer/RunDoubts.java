@@ -49,7 +49,8 @@ final class RunDoubts {
         List<Doubt> doubts = new ArrayList<>();
         if (isPositive(MetricId.AMBIGUOUS_KEYS, run)
                 && isPositive(MetricId.ACKNOWLEDGED_WRITES, run)) doubts.add(UNANSWERED_ATTEMPTS);
-        if (isPositive(MetricId.UNREADABLE_KEYS, run))
+        if (isPositive(MetricId.UNREADABLE_KEYS, run)
+                && !MetricId.LOST_WRITES.read(run.metrics()).isExact())
             doubts.add(
                     Kind.HIDDEN_LOSS.about(
                             MetricId.UNREADABLE_KEYS.name(),

@@ -32,8 +32,7 @@ class FailureReportingIT {
         assertThat(AnswerText.of(result, false).toString())
                 .containsSubsequence(
                         "an outage does not end", "The shard of slot 0 does not recover")
-                .contains(
-                        "7000 restarted without its nodes.conf", "keys could not be read back, so")
+                .contains("7000 restarted without its nodes.conf", "acknowledged writes were lost")
                 .doesNotContain("Nothing that was acknowledged was lost");
         assertThat(result.metrics())
                 .anyMatch(metric -> metric.name().equals("outage") && metric.value() > 10_000);
