@@ -2,7 +2,10 @@ package hearsay.node.config;
 
 import hearsay.node.version.ServerVersion;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /// The configuration of a server version that starts without a file, to which others are compared.
 /// Values are in the form of CONFIG GET.
@@ -42,6 +45,19 @@ public record StockConfig(ServerVersion version) {
             return Optional.empty();
         }
         return Optional.of(directive.format(value));
+    }
+
+    /// Returns those of the expected values that a server with these directives does not have.
+    public SortedMap<String, String> findMissing(
+            Map<String, String> expected, Map<String, String> directives) {
+        SortedMap<String, String> missing = new TreeMap<>();
+        expected.forEach((name, value) -> {
+            String lines = directives.get(name);
+            String actual =
+                    lines == null ? get(name).orElse("") : normalize(name, lines).orElse(lines);
+            if (!actual.equals(value)) missing.put(name, value);
+        });
+        return missing;
     }
 
     /// Returns whether a directive has its default after the lines, which are as in [#normalize].

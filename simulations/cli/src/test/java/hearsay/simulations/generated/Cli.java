@@ -70,6 +70,11 @@ final class Cli {
         return new Answer(result.exitCode(), result.json(), result.errors(), limits);
     }
 
+    /// Writes a file that a draft names.
+    void write(String name, List<String> lines) {
+        TextFiles.write(directory.resolve(name), lines);
+    }
+
     JsonResult execute(String scenario, String... options) {
         Path file = directory.resolve("drawn.conf");
         TextFiles.write(file, List.of(scenario));

@@ -6,7 +6,8 @@ enum Oracle {
     AGREEMENT,
     RECOUNT,
     REFERENCE,
-    VARIATION;
+    VARIATION,
+    COPY;
 
     Findings examine(Run run, Cli cli) {
         var findings = new Findings();
@@ -21,6 +22,7 @@ enum Oracle {
             }
             case REFERENCE -> ReferenceRun.check(run, cli, findings);
             case VARIATION -> Variations.check(run, cli, findings);
+            case COPY -> CopiedRun.check(run.draft(), cli, findings);
         }
         return findings;
     }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
@@ -43,6 +44,7 @@ final class LikeOption {
     private boolean keepsOrder;
 
     private Deployment deployment = Deployment.cluster(List.of(), List.of());
+    private List<SortedMap<String, String>> settings = List.of();
     private final Map<String, Integer> portsById = new HashMap<>();
 
     LikeOption() {}
@@ -65,7 +67,9 @@ final class LikeOption {
 
     /// @param firstPortFor returns the first port for a number of nodes
     ClusterPlan readPlan(IntUnaryOperator firstPortFor) {
-        deployment = InventoryReader.readCluster(file.orElseThrow(), places);
+        String text = InventoryReader.readText(file.orElseThrow());
+        deployment = InventoryReader.readCluster(text, file.get(), places);
+        settings = InventoryReader.settingsOfMembers(text, deployment);
         List<Member> members = keepsOrder ? deployment.members() : deployment.mastersFirst();
         int firstPort = firstPortFor.applyAsInt(members.size());
         for (int i = 0; i < members.size(); i++) portsById.put(members.get(i).id(), firstPort + i);
@@ -96,6 +100,11 @@ final class LikeOption {
     /// Returns the version of the real cluster, if the file shows it. Available after [#readPlan].
     Optional<ReportedVersion> version() {
         return deployment.version();
+    }
+
+    /// Returns the settings that the file shows for each node. Available after [#readPlan].
+    List<SortedMap<String, String>> settings() {
+        return settings;
     }
 
     private int port(Member member) {

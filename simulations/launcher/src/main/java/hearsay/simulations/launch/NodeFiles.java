@@ -102,12 +102,7 @@ record NodeFiles(
                 directives.add(List.of("cluster-port", Integer.toString(assignment.busPort(node))));
         }
         directives.addAll(akkaDirectives());
-        directives.add(List.of("save", ""));
-        directives.add(List.of("appendonly", "no"));
-        // A restart must not bring back old data from a master's sync file.
-        directives.add(List.of("rdb-del-sync-files", "yes"));
-        // A new replica need not wait for others to share its full resync.
-        directives.add(List.of("repl-diskless-sync-delay", "0"));
+        directives.addAll(LaunchDefaults.DIRECTIVES);
         directives.addAll(extraDirectives);
         return directives;
     }

@@ -22,6 +22,7 @@ import hearsay.simulations.process.SentinelProcesses;
 import hearsay.simulations.process.StateFile;
 import hearsay.simulations.program.NodeAccess;
 import hearsay.simulations.program.NodeKind;
+import hearsay.simulations.testbed.OwnDefaults;
 import hearsay.simulations.text.ByteSizes;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -219,7 +220,7 @@ public final class UpCommand implements Callable<Integer> {
             names = "--down-after",
             paramLabel = "TIME",
             converter = TimeOption.Millis.class,
-            defaultValue = "5s",
+            defaultValue = LaunchDefaults.DOWN_AFTER_SECONDS + "s",
             description =
                     "The time without an answer after which the Sentinels or --managed replace the"
                             + " master (default: ${DEFAULT-VALUE}).")
@@ -229,7 +230,7 @@ public final class UpCommand implements Callable<Integer> {
             names = "--failover-timeout",
             paramLabel = "TIME",
             converter = TimeOption.Millis.class,
-            defaultValue = "60s",
+            defaultValue = LaunchDefaults.FAILOVER_TIMEOUT_SECONDS + "s",
             description = "The Sentinels' failover-timeout (default: ${DEFAULT-VALUE}).")
     private long failoverTimeoutMillis;
 
@@ -284,6 +285,7 @@ public final class UpCommand implements Callable<Integer> {
         finishLaunch(overview, out);
         if (likeOption.isPresent())
             out.println(likeOption.describeKillCommands(clusterOption.dirOption()));
+        printDifferences(plan, out);
         PortChecker.ephemeralWarning(assignment).ifPresent(out::println);
         var redisCli = new RedisCliCommand(clusterOption, launcher::hostOf);
         out.println(
@@ -318,7 +320,20 @@ public final class UpCommand implements Callable<Integer> {
         new MultiHostUpAction(plan.nodes(), plan.directives, out)
                 .run(launcherAccess, tls, plan.heapOptions(), timeoutSeconds);
         if (likeOption.isPresent()) out.println(likeOption.describeKillCommands(" --on hosts"));
+        printDifferences(plan, out);
         return 0;
+    }
+
+    private void printDifferences(LaunchPlan plan, PrintWriter out) {
+        var options = spec.commandLine().getParseResult();
+        List<String> chosen = new ArrayList<>();
+        if (options.hasMatchedOption("--down-after")) chosen.add(OwnDefaults.DOWN_AFTER);
+        if (options.hasMatchedOption("--failover-timeout"))
+            chosen.add(OwnDefaults.FAILOVER_TIMEOUT);
+        OwnDefaults defaults =
+                sentinelCount > 0 ? LaunchDefaults.withSentinels() : LaunchDefaults.ofNodes();
+        LaunchDefaults.describe(defaults.without(chosen), plan.directives, likeOption.settings())
+                .ifPresent(out::println);
     }
 
     private void addBusDirective(LaunchPlan plan) {

@@ -14,6 +14,7 @@ import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.eventlog.SentinelMilestoneEvent;
+import hearsay.simulations.launch.LaunchDefaults;
 import hearsay.simulations.memory.MemoryReport;
 import hearsay.simulations.metric.ClientMetrics;
 import hearsay.simulations.metric.FailoverMetrics;
@@ -34,6 +35,7 @@ import hearsay.simulations.shard.ServiceHistory;
 import hearsay.simulations.status.Observer;
 import hearsay.simulations.step.StepReport;
 import hearsay.simulations.step.StepRunner;
+import hearsay.simulations.world.SettingDoubts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -193,6 +195,7 @@ public final class RealScenarioRun {
             List<Doubt> doubts = new ArrayList<>(coverage.findGaps());
             doubts.addAll(steps.doubts());
             doubts.addAll(scenario.world().platform().original().notes());
+            doubts.addAll(SettingDoubts.of(scenario.world(), LaunchDefaults.ofNodes()));
             var result =
                     new RunResult(
                             scenario,

@@ -2,6 +2,7 @@ package hearsay.simulations.answer;
 
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.testbed.OwnDefaults;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -55,6 +56,20 @@ public record Answer(Headline headline, List<Row> table, Findings findings, Verd
                         .filter(doubt ->
                                 doubt.level() != Doubt.Level.ASSUMPTION && !isShownAbove(doubt));
         return Stream.concat(doubts.map(Doubt::describe), verdict.acceptAdvice().stream()).toList();
+    }
+
+    /// Returns the line on where the servers differ from stock Redis or from the copied deployment.
+    public Optional<String> differences() {
+        return OwnDefaults.describe(
+                subjectsOf(Doubt.Kind.UNLIKE_STOCK), subjectsOf(Doubt.Kind.UNLIKE_COPY));
+    }
+
+    private List<String> subjectsOf(Doubt.Kind kind) {
+        return verdict.doubts().stream()
+                .filter(doubt -> doubt.kind() == kind)
+                .map(Doubt::subject)
+                .distinct()
+                .toList();
     }
 
     private boolean isShownAbove(Doubt doubt) {

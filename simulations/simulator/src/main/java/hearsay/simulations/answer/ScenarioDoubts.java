@@ -41,9 +41,11 @@ final class ScenarioDoubts {
     }
 
     /// Returns the reasons why a scenario may meet a limit too easily.
-    static List<Doubt> about(Limit limit, Scenario scenario) {
+    static List<Doubt> about(Limit limit, Scenario scenario, List<RunRow> runs) {
         List<Doubt> doubts = new ArrayList<>(scenario.world().platform().original().notes());
         doubts.removeIf(note -> note.kind() != Kind.GUESSED_TIMEOUT);
+        if (doubts.isEmpty())
+            DecisiveDefaults.ofTimeout(limit, scenario, runs).ifPresent(doubts::add);
         if (limit.metric().equals(MetricId.AVAILABILITY)
                 && scenario.schedule().healthyTime().isPresent())
             doubts.add(

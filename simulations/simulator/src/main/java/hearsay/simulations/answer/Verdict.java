@@ -170,7 +170,7 @@ public record Verdict(
                             criteria,
                             rows,
                             plannedCount,
-                            ScenarioDoubts.about(limit, scenario));
+                            ScenarioDoubts.about(limit, scenario, rows));
             boolean isLeftToCampaign =
                     criteria.isReplay()
                             && limit.allowedShare().isPresent()

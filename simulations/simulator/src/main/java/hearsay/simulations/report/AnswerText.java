@@ -10,6 +10,7 @@ import hearsay.simulations.scenario.Scenario;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Lays out an [Answer] for a terminal. Unless it shows all, it should fit in 24 lines of 100
 /// columns.
@@ -98,7 +99,10 @@ public final class AnswerText {
         blocks.add(wrap(answer.warnings(), terminal));
         if (showsAll) blocks.add(wrap(answer.details(), terminal));
         tables.forEach(table -> blocks.add(table.format(terminal.columns())));
-        blocks.add(wrap(footer, terminal));
+        blocks.add(
+                wrap(
+                        Stream.concat(answer.differences().stream(), footer.stream()).toList(),
+                        terminal));
         blocks.removeIf(String::isEmpty);
         return String.join("\n", blocks);
     }

@@ -221,6 +221,8 @@ public final class ScenarioFile {
     private Origin originOfValues(String text) {
         String name = file.replaceFirst("\\.conf$", "");
         if (!BuiltInSources.find(name).equals(Optional.of(text))) return Origin.USER;
+        // The settings of a protocol test are part of the rule that it states.
+        if (name.startsWith(ScenarioCatalogue.PROTOCOL_PREFIX)) return Origin.USER;
         return name.startsWith("choose-") ? Origin.STUDY : Origin.BUILT_IN;
     }
 

@@ -149,16 +149,7 @@ final class SettingResolver {
         StockConfig stock = plan.stock();
         for (int node = 0; node < Math.min(copy.shown().size(), plan.nodeCount()); node++) {
             Map<String, String> settings = plan.settingsOf(plan.firstPort() + node);
-            copy.shown()
-                    .get(node)
-                    .forEach((name, original) -> {
-                        String set = settings.get(name);
-                        String value =
-                                set == null
-                                        ? stock.get(name).orElse("")
-                                        : stock.normalize(name, set).orElse(set);
-                        if (!value.equals(original)) replaced.putIfAbsent(name, original);
-                    });
+            stock.findMissing(copy.shown().get(node), settings).forEach(replaced::putIfAbsent);
         }
         copy.group()
                 .map(ClusterReader.SentinelGroup::priorities)

@@ -1,6 +1,7 @@
 package hearsay.simulations.world;
 
 import hearsay.node.config.StockConfig;
+import hearsay.simulations.testbed.OwnDefaults;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
@@ -19,9 +20,9 @@ public record WorldConfig(
         SortedMap<String, Origin> origins,
         SortedMap<String, String> replaced) {
 
-    public static final String NODE_TIMEOUT = "cluster-node-timeout";
-    public static final String DOWN_AFTER = "down-after-milliseconds";
-    public static final String FAILOVER_TIMEOUT = "failover-timeout";
+    public static final String NODE_TIMEOUT = OwnDefaults.NODE_TIMEOUT;
+    public static final String DOWN_AFTER = OwnDefaults.DOWN_AFTER;
+    public static final String FAILOVER_TIMEOUT = OwnDefaults.FAILOVER_TIMEOUT;
     public static final String PARALLEL_SYNCS = "parallel-syncs";
     public static final String QUORUM = "quorum";
 

@@ -3,7 +3,7 @@
 import { make } from "hearsay/dom";
 
 /** @typedef {{ text: string, tone: string }} Cell */
-/** @typedef {{ tone: string, label: string, reason: string, table: Cell[][], happened: string[], clients: string[], advice: string[], warnings: string[], details: string[] }} Answer */
+/** @typedef {{ tone: string, label: string, reason: string, table: Cell[][], happened: string[], clients: string[], advice: string[], warnings: string[], differences: string[], details: string[] }} Answer */
 /** @typedef {{ name: string, verdict: string, says: string, text?: string }} Invariant */
 
 /**
@@ -23,8 +23,8 @@ export function answerOf({ overall, laws = [], secondRun = [] }, table = limitsO
  * Returns the sentences that the terminal prints only with --all.
  * @param {Answer} answer
  */
-export function detailsOf({ details }) {
-  return make("div", { className: "findings assumptions" }, ...section("Details and assumptions", details));
+export function detailsOf({ differences, details }) {
+  return make("div", { className: "findings assumptions" }, ...section("Details and assumptions", [...differences, ...details]));
 }
 
 /** @param {Cell[]} cells */

@@ -3,8 +3,11 @@ package hearsay.simulations.embedded;
 import hearsay.gossip.model.NodeId;
 import hearsay.gossip.topology.ClusterPlan;
 import hearsay.gossip.topology.NodesConfGenerator;
+import hearsay.simulations.fault.Topology;
 import hearsay.simulations.group.CommonDirectives;
+import hearsay.simulations.group.KitDefaults;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -51,6 +54,14 @@ final class EmbeddedCluster extends EmbeddedBackend {
         // Start masters first: a replica that cannot reach its master retries only after a second.
         runtime.start(nodes().subList(0, masterCount), true);
         runtime.start(nodes().subList(masterCount, nodes().size()), true);
+    }
+
+    @Override
+    public KitDefaults defaults() {
+        var topology =
+                Topology.cluster(
+                        masterCount, replicasPerMaster, Duration.ofMillis(nodeTimeoutMillis));
+        return KitDefaults.of(topology, access().redisConf(), false);
     }
 
     private String directives(EmbeddedNode node) {

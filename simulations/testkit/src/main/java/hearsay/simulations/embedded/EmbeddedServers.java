@@ -1,8 +1,11 @@
 package hearsay.simulations.embedded;
 
 import hearsay.gossip.model.NodeId;
+import hearsay.simulations.fault.Topology;
 import hearsay.simulations.group.CommonDirectives;
+import hearsay.simulations.group.KitDefaults;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -28,6 +31,17 @@ class EmbeddedServers extends EmbeddedBackend {
         serverCount = 1 + replicas;
         this.masterName = masterName;
         this.downAfterMillis = downAfterMillis;
+    }
+
+    @Override
+    public KitDefaults defaults() {
+        int sentinels = nodes().size() - serverCount;
+        var topology =
+                sentinels == 0
+                        ? Topology.standalone(serverCount - 1)
+                        : Topology.sentinel(
+                                serverCount - 1, sentinels, Duration.ofMillis(downAfterMillis));
+        return KitDefaults.of(topology, access().redisConf(), false);
     }
 
     private static List<EmbeddedNode> createNodes(List<Integer> ports, int serverCount) {

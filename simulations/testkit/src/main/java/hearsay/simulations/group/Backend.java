@@ -36,6 +36,8 @@ public interface Backend extends AutoCloseable {
     /// @throws IOException if a port is taken
     void install(BooleanSupplier isHealthy) throws IOException;
 
+    KitDefaults defaults();
+
     OperatorConnections openOperator();
 
     /// Opens further connections, on which a blocking command delays no others.

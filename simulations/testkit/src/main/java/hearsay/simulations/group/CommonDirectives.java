@@ -20,5 +20,8 @@ public final class CommonDirectives {
     /// is retried after twice this timeout.
     public static final int FAILOVER_TIMEOUT_FACTOR = 10;
 
+    /// The node timeout and the down-after time of a test that sets none.
+    public static final int DEFAULT_TIMEOUT_MILLIS = 1000;
+
     private CommonDirectives() {}
 }

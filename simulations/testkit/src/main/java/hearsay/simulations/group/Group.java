@@ -25,6 +25,7 @@ import hearsay.simulations.testbed.Route;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +76,8 @@ public abstract class Group
     private @Nullable LiveTestbed testbed;
     private volatile @Nullable GroupRecording recording;
     private volatile @Nullable EarlierEvents earlierEvents;
+    private volatile @Nullable StalePromotionWatch promotions;
+    private Runnable promotionSubscription = () -> {};
     private final AtomicLong actionCount = new AtomicLong();
     private volatile boolean isTestOfNodes;
     private boolean dirty;
@@ -171,6 +174,10 @@ public abstract class Group
         var previous = earlierEvents;
         if (previous != null) previous.stop();
         earlierEvents = new EarlierEvents(backend);
+        promotionSubscription.run();
+        var watch = new StalePromotionWatch(backend.defaults());
+        promotions = watch;
+        promotionSubscription = backend.subscribe(watch::onEvent);
     }
 
     private void closeRecording() {
@@ -228,7 +235,7 @@ public abstract class Group
             else text.append(node.isPaused() ? "paused, " : "").append(node.view());
             text.append('\n');
         }
-        return text.toString();
+        return text + describeDefaults();
     }
 
     List<GroupNode> sentinels() {
@@ -390,6 +397,8 @@ public abstract class Group
 
     public void startProcess(int port) {
         log(node(port).name(), "--- restarted");
+        backend.flushEvents();
+        Objects.requireNonNull(promotions).onRestart(node(port).name());
         backend.restart(port);
     }
 
@@ -528,7 +537,15 @@ public abstract class Group
 
     @Override
     public List<FaultWatch.Doubt> caveats() {
-        return doubts.caveats();
+        backend.flushEvents();
+        List<FaultWatch.Doubt> caveats = new ArrayList<>(doubts.caveats());
+        Objects.requireNonNull(promotions).caveat().ifPresent(caveats::add);
+        return caveats;
+    }
+
+    @Override
+    public String describeDefaults() {
+        return backend.defaults().describe();
     }
 
     @Override

@@ -8,6 +8,10 @@ import java.util.Optional;
 /// Strict mode fails a test for its doubts, so their conditions must never widen. A new warning is
 /// a caveat, which fails only the level `all`.
 public interface FaultWatch {
+
+    /// The name of the caveat about a result that stock Redis would not have had.
+    String DECISIVE_DEFAULT = "decisive-default";
+
     /// Every group implements this.
     interface Source {
         FaultWatch watchClientFault(long id);
@@ -23,6 +27,11 @@ public interface FaultWatch {
         /// Returns the further warnings, apart from those about faults.
         default List<Doubt> caveats() {
             return List.of();
+        }
+
+        /// Returns the line on where the servers differ from stock Redis, with its line break.
+        default String describeDefaults() {
+            return "";
         }
     }
 

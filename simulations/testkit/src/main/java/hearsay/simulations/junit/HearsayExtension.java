@@ -154,7 +154,10 @@ public final class HearsayExtension
             var eventLog = fixture.nodes().eventLog();
             var file = FailureLogFile.write(nameOf(context), eventLog);
             // A timeout already includes the event log.
-            var text = failure instanceof ClusterTimeout ? "" : ClusterDiary.text(eventLog);
+            var text =
+                    failure instanceof ClusterTimeout
+                            ? ""
+                            : fixture.nodes().describeDefaults() + ClusterDiary.text(eventLog);
             var fileHint = file == null ? "" : "the full event log is in " + file;
             if (text.isEmpty() && fileHint.isEmpty()) continue;
             failure.addSuppressed(new ClusterDiary(text + (text.isEmpty() ? "" : "\n") + fileHint));

@@ -31,6 +31,9 @@ abstract class Nodes implements AutoCloseable {
 
     private @Nullable Tls tls;
 
+    /// Whether an extension reports the caveats. Nodes that a program starts itself have none.
+    private volatile boolean areCaveatsReported;
+
     Nodes(ApplicationLogin login) {
         this.login = login;
     }
@@ -151,6 +154,7 @@ abstract class Nodes implements AutoCloseable {
 
     /// Like [#doubts], for those that fail a test only at [StrictLevel#ALL].
     List<String> caveats() {
+        areCaveatsReported = true;
         var caveats = new ArrayList<>(((FaultWatch.Source) group()).caveats());
         caveats.addAll(expectedFaults.caveats());
         return describeUnaccepted(caveats);
@@ -161,6 +165,17 @@ abstract class Nodes implements AutoCloseable {
     void warn(String name, String text) {
         if (!accepts(name) && warnings.add(new FaultWatch.Doubt(name, text, true)))
             System.err.println("Hearsay warning: " + text);
+    }
+
+    private void warnOfDecisiveDefaults() {
+        areCaveatsReported = true;
+        for (var caveat : ((FaultWatch.Source) group()).caveats())
+            if (caveat.name().equals(FaultWatch.DECISIVE_DEFAULT))
+                warn(caveat.name(), caveat.text());
+    }
+
+    String describeDefaults() {
+        return ((FaultWatch.Source) group()).describeDefaults();
     }
 
     /// Returns the caveats from [#warn].
@@ -271,6 +286,7 @@ abstract class Nodes implements AutoCloseable {
     @Override
     public void close() {
         var unapplied = expectedFaults.takeFailureOrWarn();
+        if (!areCaveatsReported) warnOfDecisiveDefaults();
         List<String> unaccepted = warnings();
         warnings.clear();
         group().close();

@@ -46,6 +46,7 @@ final class SeedCampaign {
     private volatile List<String> doubts = List.of();
     private volatile boolean hasUndoubtedSeed;
     private volatile List<String> caveats = List.of();
+    private volatile String defaults = "";
     private volatile boolean hasConclusiveSeed;
     private volatile List<String> warnings = List.of();
     private volatile boolean acceptsUnfinishedThreads;
@@ -170,6 +171,7 @@ final class SeedCampaign {
                                             HostingLoader.with(
                                                     hosting,
                                                     () -> HearsayExtension.Kind.start(fixture));
+                                    defaults = nodes.describeDefaults();
                                     return copies -> {
                                         HostingLoader.useOnThisThread(hosting);
                                         Throwable failure = test.run(copies, nodes);
@@ -200,7 +202,7 @@ final class SeedCampaign {
                 seed %s failed after %s of virtual time: %s
                 %s
                 Repeat it with @Simulated(firstSeed = %s, seeds = 1, …), or: mvn test -Dtest='%s' -D%s=%s%s
-                The end of the event log%s:
+                %sThe end of the event log%s:
                 %s\
                 """
                         .formatted(
@@ -218,6 +220,7 @@ final class SeedCampaign {
                                                 .formatted(
                                                         RequestedServer.PROPERTY,
                                                         plan.server().replace("'", "'\\''")),
+                                defaults,
                                 file == null ? "" : " (all of it is in " + file + ")",
                                 outcome.excerpt().get().stripTrailing());
         return new AssertionError(message, run.thrown());

@@ -3,6 +3,7 @@ package hearsay.simulations.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
@@ -20,6 +21,25 @@ final class DoubtsIT {
                 jedis.get("a");
             }
             assertThat(redis.doubts()).isEmpty();
+        }
+    }
+
+    @Test
+    void a_promotion_that_only_our_validity_factor_allows_gets_a_caveat() {
+        try (var cluster = Cluster.start(new ClusterOptions(3, 1, 500, List.of()))) {
+            var replica = cluster.replica(0);
+            cluster.kill(replica);
+            var master = cluster.master(0);
+            cluster.kill(master);
+            cluster.restart(replica);
+            assertThat(cluster.caveats()).noneMatch(text -> text.contains("decisive-default"));
+
+            cluster.awaitFailover(0);
+
+            assertThat(cluster.caveats()).anyMatch(text -> text.contains("decisive-default"));
+            assertThat(cluster.describeDefaults())
+                    .contains("cluster-replica-validity-factor 0")
+                    .doesNotContain("node-timeout");
         }
     }
 

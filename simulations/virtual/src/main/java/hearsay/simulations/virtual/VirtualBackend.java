@@ -13,6 +13,7 @@ import hearsay.node.proxy.OldConnections;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.group.EventSink;
+import hearsay.simulations.group.KitDefaults;
 import hearsay.simulations.group.KitUser;
 import hearsay.simulations.group.ManagedBackend;
 import hearsay.simulations.group.MessageFault;
@@ -56,6 +57,7 @@ final class VirtualBackend implements ManagedBackend, EventSink {
     private final VirtualJvm jvm;
     private final TestEventLog log;
     private final Runnable onHeal;
+    private final KitDefaults defaults;
     private final List<VirtualNode> nodes;
     private final RandomGenerator random;
     private final Map<String, Integer> portsByIp = new TreeMap<>();
@@ -63,7 +65,14 @@ final class VirtualBackend implements ManagedBackend, EventSink {
     private final List<Route> cuts = new ArrayList<>();
 
     /// @param onHeal ends the faults that the test has not injected itself
-    VirtualBackend(World world, VirtualJvm jvm, TestEventLog log, KitUser user, Runnable onHeal) {
+    VirtualBackend(
+            World world,
+            VirtualJvm jvm,
+            TestEventLog log,
+            KitUser user,
+            KitDefaults defaults,
+            Runnable onHeal) {
+        this.defaults = defaults;
         this.world = world;
         this.jvm = jvm;
         this.log = log;
@@ -267,6 +276,11 @@ final class VirtualBackend implements ManagedBackend, EventSink {
 
     private ManagedService service() {
         return Objects.requireNonNull(world.managedService());
+    }
+
+    @Override
+    public KitDefaults defaults() {
+        return defaults;
     }
 
     @Override

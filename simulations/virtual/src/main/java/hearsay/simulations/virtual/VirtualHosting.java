@@ -7,6 +7,7 @@ import hearsay.simulations.group.Group;
 import hearsay.simulations.group.HostedCluster;
 import hearsay.simulations.group.HostedManagedPrimary;
 import hearsay.simulations.group.HostedServers;
+import hearsay.simulations.group.KitDefaults;
 import hearsay.simulations.group.KitUser;
 import hearsay.simulations.hosting.ClusterGroup;
 import hearsay.simulations.hosting.Hosting;
@@ -66,7 +67,7 @@ final class VirtualHosting implements Hosting, AutoCloseable {
                 WorldPlan.of(masters, replicas, Duration.ofMillis(nodeTimeoutMillis))
                         .withFirstPort(firstPort(common))
                         .onLoopback(loopback(common, true, "none"));
-        return bootstrap(new HostedCluster(open(plan)));
+        return bootstrap(new HostedCluster(open(plan, common)));
     }
 
     @Override
@@ -87,7 +88,7 @@ final class VirtualHosting implements Hosting, AutoCloseable {
                 WorldPlan.ofSentinels(replicas, watch)
                         .withFirstPort(firstPort(common))
                         .onLoopback(loopback(common, false, masterName));
-        var backend = open(plan);
+        var backend = open(plan, common);
         // The ports that the Sentinels have in real time, which a test may have configured.
         int port = plan.lastPort();
         for (var sentinel : world().sentinels()) forward(++port, sentinel.ip(), sentinel.port());
@@ -106,7 +107,7 @@ final class VirtualHosting implements Hosting, AutoCloseable {
                                 downAfter)
                         .withFirstPort(firstPort(common) + 2)
                         .onLoopback(loopback(common, false, "none"));
-        var backend = open(plan);
+        var backend = open(plan, common);
         forward(backend.primaryPort(), ManagedService.RELAY_IP, ManagedService.PRIMARY_PORT);
         forward(backend.readerPort(), ManagedService.RELAY_IP, ManagedService.READER_PORT);
         return bootstrap(new HostedManagedPrimary(backend, choice));
@@ -140,7 +141,7 @@ final class VirtualHosting implements Hosting, AutoCloseable {
                 user.password().replaceFirst("^([\"'])(.*)\\1$", "$2"));
     }
 
-    private VirtualBackend open(WorldPlan plan) {
+    private VirtualBackend open(WorldPlan plan, Common common) {
         if (world != null)
             throw new UnsupportedOperationException(
                     "a @Simulated test cannot start further nodes; use those of its annotation");
@@ -149,7 +150,12 @@ final class VirtualHosting implements Hosting, AutoCloseable {
         log = new TestEventLog(world);
         var loopback = plan.platform().loopback().orElseThrow();
         return new VirtualBackend(
-                world, jvm, log, new KitUser(loopback.user(), loopback.password()), onHeal);
+                world,
+                jvm,
+                log,
+                new KitUser(loopback.user(), loopback.password()),
+                KitDefaults.of(plan.topology(), common.redisConf(), servers.hasRealServers()),
+                onHeal);
     }
 
     private void forward(int port, String ip, int targetPort) {

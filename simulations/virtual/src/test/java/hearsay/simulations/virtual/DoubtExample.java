@@ -132,7 +132,11 @@ record DoubtExample(String text, int seeds, Optional<String> server, boolean isS
             case MISSING_INCLUDE -> of(PAIR + "include file(\"absent.conf\")");
             case EARLIER_RELEASE -> of(PAIR + "world.notes = [\"The copy ignores open slots.\"]");
             case REAL_SERVERS -> onRealServer(PAIR);
-            case SIMPLIFICATION -> of(PAIR);
+            case DECISIVE_DEFAULT ->
+                    of(
+                            "lasts = 9s, limits = [\"worst failover < 8s\"], steps = [{ crash = 7000 }, { expect = elected, within = 8s }]");
+            case UNLIKE_COPY -> of(PAIR + "world.origins.replaced.appendonly = yes");
+            case SIMPLIFICATION, UNLIKE_STOCK -> of(PAIR);
             case FEW_SEEDS, DEVELOPMENT_BUILD ->
                     throw new IllegalArgumentException(
                             kind + " belongs to one command, and has a test of its own");

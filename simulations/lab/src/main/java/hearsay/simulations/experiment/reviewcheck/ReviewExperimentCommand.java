@@ -118,7 +118,9 @@ public final class ReviewExperimentCommand implements Callable<Integer> {
         if (clusterFile.equals("-"))
             throw CommandFailedException.usage(
                     "The cluster must be given as a file, because each launch reads it again.");
-        Deployment cluster = InventoryReader.readCluster(clusterFile, placesFile);
+        Deployment cluster =
+                InventoryReader.readCluster(
+                        InventoryReader.readText(clusterFile), clusterFile, placesFile);
         if (!HealthCheck.unhealthyMembers(cluster).isEmpty()
                 || !cluster.unassignedSlots().isEmpty())
             throw CommandFailedException.usage(

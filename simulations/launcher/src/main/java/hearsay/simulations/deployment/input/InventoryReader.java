@@ -8,6 +8,7 @@ import hearsay.simulations.deployment.IgnoredLine;
 import hearsay.simulations.deployment.Inventory;
 import hearsay.simulations.deployment.Notice;
 import hearsay.simulations.deployment.Notices;
+import hearsay.simulations.deployment.ReportedVersion;
 import hearsay.simulations.deployment.places.PlaceAssigner;
 import hearsay.simulations.deployment.places.PlacesFile;
 import hearsay.simulations.text.InputException;
@@ -20,6 +21,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 
 /// Reads any supported input. Input that is incomplete gives an inventory with notices; input that
 /// describes no deployment at all throws [InputException].
@@ -71,8 +73,8 @@ public final class InventoryReader {
     }
 
     /// Reads a complete cluster, for commands that copy its structure.
-    public static Deployment readCluster(String file, Optional<Path> places) {
-        Inventory inventory = readFile(file, places);
+    public static Deployment readCluster(String text, String file, Optional<Path> places) {
+        Inventory inventory = read(text, sourceName(file), places.map(PlacesFile::read));
         if (inventory.deployments().stream().anyMatch(deployment -> !deployment.isCluster()))
             throw new InputException(
                     sourceName(file),
@@ -118,8 +120,19 @@ public final class InventoryReader {
         return new Inventory(placed, placement.unusedPlaces(), notices.toList(), ignored);
     }
 
-    static ShownSettings readSettings(String text, String source, ServerVersion version) {
-        return new ShownSettings(parse(text, source).input(), version);
+    /// Returns the settings that a text shows for each member of its cluster, in the form of CONFIG
+    /// GET.
+    public static List<SortedMap<String, String>> settingsOfMembers(
+            String text, Deployment cluster) {
+        ShownSettings shown = readSettings(text, "", cluster.version());
+        return cluster.members().stream().map(member -> shown.of(member, true)).toList();
+    }
+
+    static ShownSettings readSettings(
+            String text, String source, Optional<ReportedVersion> version) {
+        return new ShownSettings(
+                parse(text, source).input(),
+                version.map(ReportedVersion::nearest).orElse(ServerVersion.DEFAULT));
     }
 
     /// Parses the text as it is, or with its wrapped lines joined if that leaves fewer defects.

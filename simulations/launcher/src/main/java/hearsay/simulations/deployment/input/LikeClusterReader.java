@@ -57,7 +57,7 @@ public final class LikeClusterReader implements ClusterReader {
             Deployment deployment = InventoryReader.onlyDeployment(inventory, file.toString());
             return modelOf(
                     deployment,
-                    readSettings(text, source, deployment.version()),
+                    InventoryReader.readSettings(text, source, deployment.version()),
                     inventory,
                     firstPort,
                     targets,
@@ -68,16 +68,10 @@ public final class LikeClusterReader implements ClusterReader {
         }
     }
 
-    private static ShownSettings readSettings(
-            String text, String source, Optional<ReportedVersion> version) {
-        return InventoryReader.readSettings(
-                text, source, version.map(ReportedVersion::nearest).orElse(ServerVersion.DEFAULT));
-    }
-
     private static Model modelOfInfo(
             String text, String source, Optional<Supplier<ReportedData>> data) {
         Optional<ReportedVersion> version = ReportedVersion.parse(text);
-        ShownSettings settings = readSettings(text, source, version);
+        ShownSettings settings = InventoryReader.readSettings(text, source, version);
         SortedMap<String, String> shown = settings.ofOnlyServer();
         List<Doubt> notes = new ArrayList<>();
         notes.add(

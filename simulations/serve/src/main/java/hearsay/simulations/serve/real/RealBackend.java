@@ -14,6 +14,7 @@ import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.embedded.RealTimeBackend;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.group.GroupNode;
+import hearsay.simulations.group.KitDefaults;
 import hearsay.simulations.group.MessageFault;
 import hearsay.simulations.hosting.ClientKeys;
 import hearsay.simulations.hosting.Launching;
@@ -123,6 +124,11 @@ class RealBackend extends RealTimeBackend implements Launching.Launched {
     private void poll() {
         logs.read();
         eventLog().signalChange();
+    }
+
+    @Override
+    public KitDefaults defaults() {
+        return servers.defaults();
     }
 
     @Override

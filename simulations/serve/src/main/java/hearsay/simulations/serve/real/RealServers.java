@@ -3,6 +3,7 @@ package hearsay.simulations.serve.real;
 import hearsay.node.config.ConfigTokenizer;
 import hearsay.simulations.fault.Topology;
 import hearsay.simulations.group.CommonDirectives;
+import hearsay.simulations.group.KitDefaults;
 import hearsay.simulations.hosting.Hosting;
 import hearsay.simulations.launch.LaunchPlan;
 import hearsay.simulations.launch.TemporaryCluster;
@@ -162,6 +163,11 @@ final class RealServers {
                 .map(word -> word.getBytes(StandardCharsets.ISO_8859_1))
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
                 .toList();
+    }
+
+    KitDefaults defaults() {
+        return KitDefaults.of(topology, common.redisConf(), program instanceof NodeProgram.Server)
+                .withLocalDebug();
     }
 
     NodeProgram program() {

@@ -1,0 +1,131 @@
+package hearsay.simulations.deployment.input;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Doubt.Kind;
+import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.ScenarioCatalogue;
+import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.scenario.ScenarioFormatter;
+import hearsay.simulations.testbed.OwnDefaults;
+import hearsay.simulations.world.Origin;
+import hearsay.simulations.world.SettingDoubts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SettingPrecedenceTest {
+    private static final String NODES =
+            "%s 10.0.0.1:6379@16379 master - 0 0 1 connected 0-16383\n%s 10.0.0.2:6379@16379 slave %1$s 0 0 1 connected\n"
+                    .formatted("a".repeat(40), "b".repeat(40));
+    private static final String LIMIT = "client-output-buffer-limit";
+
+    @TempDir private Path directory;
+
+    @Test
+    void a_study_and_its_parameters_yield_to_the_copy() throws IOException {
+        var study =
+                load(
+                        "choose-upgrade",
+                        NODES + "cluster-node-timeout 7000\nsave 900 1\nredis_version:8.8.0",
+                        Map.of());
+
+        assertThat(study.parameters())
+                .containsEntry("from", "redis-8.4")
+                .containsEntry("timeout", "7s");
+        assertThat(study.world().directives()).containsEntry("save", "900 1");
+        assertThat(study.world().originOf("save")).isEqualTo(Origin.COPY);
+        assertThat(subjects(study, Kind.UNLIKE_COPY)).containsExactly("version");
+    }
+
+    @Test
+    void the_users_value_wins_and_is_named_also_in_a_replay() throws IOException {
+        var study =
+                load(
+                        "choose-node-timeout",
+                        NODES + "cluster-node-timeout 7000",
+                        Map.of("timeout", "3s"));
+        var saved = ScenarioFile.read(ScenarioFormatter.of(study), "saved.conf", new TreeMap<>());
+
+        assertThat(study.world().nodeTimeout()).hasSeconds(3);
+        assertThat(subjects(study, Kind.UNLIKE_COPY)).containsExactly("cluster-node-timeout");
+        assertThat(saved.world().config()).isEqualTo(study.world().config());
+    }
+
+    @Test
+    void another_built_in_scenario_warns_that_it_keeps_its_value() throws IOException {
+        var scenario = load("kill-master", NODES + "cluster-node-timeout 7000", Map.of());
+
+        assertThat(subjects(scenario, Kind.REPLACED_SETTING))
+                .containsExactly("cluster-node-timeout");
+    }
+
+    @Test
+    void one_part_of_a_directive_keeps_the_others() throws IOException {
+        String input = NODES + LIMIT + " replica 512mb 128mb 90\n" + LIMIT + " pubsub 8mb 2mb 10";
+
+        for (var setting : List.of(Map.of("buffer", "2gb"), Map.of(LIMIT, "replica 2gb")))
+            assertThat(load("choose-memory", input, setting).world().directives())
+                    .containsEntry(LIMIT, "replica 2gb 128mb 90\npubsub 8mb 2mb 10");
+    }
+
+    @Test
+    void a_whole_file_implies_stock_values_but_an_excerpt_does_not() throws IOException {
+        var whole = load("choose-retries", NODES + "port 6379\ncluster-enabled yes", Map.of());
+        var excerpt = load("choose-retries", NODES + "rdb-del-sync-files no", Map.of());
+
+        assertThat(whole.world().nodeTimeout()).hasSeconds(15);
+        assertThat(subjects(whole, Kind.UNLIKE_STOCK)).isEmpty();
+        assertThat(subjects(whole, Kind.UNLIKE_COPY)).isEmpty();
+        assertThat(subjects(excerpt, Kind.UNLIKE_STOCK))
+                .containsExactly("cluster-node-timeout 2000", "save \"\"");
+    }
+
+    @Test
+    void the_options_of_sentinels_win_over_a_study() throws IOException {
+        String input =
+                "sentinel monitor m 10.0.0.1 6379 1\nsentinel known-replica m 10.0.0.2 6379\nsentinel parallel-syncs m 2";
+        var sentinels = load("choose-down-after", input, Map.of()).world().sentinelPlan();
+
+        assertThat(sentinels.downAfter()).hasSeconds(30);
+        assertThat(sentinels.failoverTimeout()).hasMinutes(3);
+        assertThat(sentinels.parallelSyncs()).isEqualTo(2);
+    }
+
+    @Test
+    void a_path_on_the_command_line_may_be_relative_to_the_shell_or_to_the_scenario()
+            throws IOException {
+        Path folder = Files.createDirectories(directory.resolve("a/".repeat(20)));
+        Path input = Files.writeString(folder.resolve("nodes.txt"), NODES);
+        String fromShell = Path.of("").toAbsolutePath().relativize(input).toString();
+
+        for (String path : List.of(fromShell, "nodes.txt")) {
+            var scenario =
+                    ScenarioFile.read(
+                            "about = x",
+                            folder.resolve("s.conf").toString(),
+                            new TreeMap<>(Map.of("like", path)));
+            assertThat(scenario.world().nodeCount()).isEqualTo(2);
+        }
+    }
+
+    private Scenario load(String name, String input, Map<String, String> more) throws IOException {
+        var settings = new TreeMap<>(more);
+        settings.put(
+                "like", Files.writeString(directory.resolve("input.txt"), input + "\n").toString());
+        return ScenarioCatalogue.scenario(name, settings);
+    }
+
+    private static List<String> subjects(Scenario scenario, Kind kind) {
+        return SettingDoubts.of(scenario.world(), OwnDefaults.NONE).stream()
+                .filter(doubt -> doubt.kind() == kind)
+                .map(Doubt::subject)
+                .toList();
+    }
+}
