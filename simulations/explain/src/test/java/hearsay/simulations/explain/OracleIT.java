@@ -54,6 +54,7 @@ class OracleIT {
                                 score.shown,
                                 score.shownIfMissing,
                                 score.shownWithOperators,
+                                score.shownInExcerpts,
                                 score.failedStarts))
                 .allMatch(share -> share.percent() >= 99);
         assertThat(List.of(score.noLoss, score.recovered))

@@ -30,11 +30,13 @@ import java.util.stream.Stream;
 ///
 /// A "shown" statement is checked if it names a cause, a promotion, the length of an outage, a
 /// recovery or the absence of loss. The others repeat their log line, and do not count. Each run is
-/// explained with all logs, three times with logs missing or cut, and three times as
-/// [OperatorLogs].
+/// explained with all logs, three times with logs missing or cut, three times as [OperatorLogs],
+/// and from many [Excerpts].
 final class TruthScore {
     /// The simulator samples the state of a node, so it sees a change a little later.
     private static final long SLACK_MILLIS = 1500;
+
+    private static final int EXCERPTS_PER_RUN = 40;
 
     private static final Set<String> NETWORK_FAULTS =
             Set.of(
@@ -53,6 +55,7 @@ final class TruthScore {
     final Scorecard.Share shown = new Scorecard.Share();
     final Scorecard.Share shownIfMissing = new Scorecard.Share();
     final Scorecard.Share shownWithOperators = new Scorecard.Share();
+    final Scorecard.Share shownInExcerpts = new Scorecard.Share();
     final Scorecard.Share failedStarts = new Scorecard.Share();
     final Scorecard.Share noLoss = new Scorecard.Share();
     final Scorecard.Share recovered = new Scorecard.Share();
@@ -81,6 +84,16 @@ final class TruthScore {
                             shownWithOperators,
                             "operators " + copy)
                     .checkStatements();
+        Stream.generate(() -> Excerpts.draw(truth, random))
+                .limit(EXCERPTS_PER_RUN)
+                .distinct()
+                .forEach(excerpts ->
+                        new Check(
+                                        truth,
+                                        excerpts.linesOf(truth),
+                                        shownInExcerpts,
+                                        excerpts.toString())
+                                .checkStatements());
     }
 
     /// Drops 30 % of the logs, and blanks the start or cuts the end of half of the others.
@@ -100,12 +113,13 @@ final class TruthScore {
 
     @Override
     public String toString() {
-        return "%s runs; right: shown %s, with logs missing %s, with operators %s, failed starts %s, no loss %s, recovered %s; reported: failovers %s, outages %s"
+        return "%s runs; right: shown %s, with logs missing %s, with operators %s, in excerpts %s, failed starts %s, no loss %s, recovered %s; reported: failovers %s, outages %s"
                 .formatted(
                         runCount,
                         shown,
                         shownIfMissing,
                         shownWithOperators,
+                        shownInExcerpts,
                         failedStarts,
                         noLoss,
                         recovered,
