@@ -10,7 +10,7 @@ import java.util.List;
 ///
 /// @param key equal in all logs that record the same thing
 /// @param isExact true if one message lies between the records, false if a heartbeat does
-record Anchor(String key, long loggedMillis, boolean isExact) {
+record Anchor(String key, Event event, boolean isExact) {
 
     /// A master that returns reads its old messages within this time of learning that it has been
     /// replaced.
@@ -24,15 +24,40 @@ record Anchor(String key, long loggedMillis, boolean isExact) {
             if (event.is(Signal.FOLLOWS)) nextFollowsMillis = millis;
             if (nextFollowsMillis <= millis + BACKLOG_MILLIS && !event.is(Signal.SYNC_REQUESTED))
                 continue;
-            for (String key : exactKeysOf(event)) anchors.add(new Anchor(key, millis, true));
+            for (String key : exactKeysOf(event)) anchors.add(new Anchor(key, event, true));
             if (event.is(Signal.MASTER_DOWN, Signal.MASTER_UP, Signal.CLEARS_FAILURE)
                     || event.is(Signal.REPLICA_DOWN, Signal.REPLICA_UP))
-                anchors.add(new Anchor(event.signal() + event.value(0), millis, false));
+                anchors.add(new Anchor(event.signal() + event.value(0), event, false));
+            if (event.is(Signal.DECLARES_FAILED, Signal.HEARS_FAILED))
+                anchors.add(new Anchor("failed " + event.value(0), event, false));
             // Both sides of a partition miss each other at the same time.
             if (event.is(Signal.SENTINEL_DOWN, Signal.SENTINEL_UP))
-                anchors.add(new Anchor(event.signal().name(), millis, false));
+                anchors.add(new Anchor(event.signal().name(), event, false));
         }
         return anchors.reversed();
+    }
+
+    long loggedMillis() {
+        return event.line().loggedMillis();
+    }
+
+    /// Returns whether an anchor of another log, with the same key, can record the same moment.
+    boolean canBeSame(Anchor other) {
+        if (!isExact) return true;
+        // Each node declares a failure in its own time, and one that was down does so much later.
+        // Only
+        // the records of one FAIL message are simultaneous.
+        if (event.is(Signal.HEARS_FAILED)) return other.canBeFrom(event.value(2));
+        if (event.is(Signal.DECLARES_FAILED))
+            return other.event.is(Signal.HEARS_FAILED) && canBeFrom(other.event.value(2));
+        // A key without a value names an order of a Sentinel and its execution by a server.
+        return key.contains(" ") || event.log().isSentinel() != other.event.log().isSentinel();
+    }
+
+    private boolean canBeFrom(String senderId) {
+        return event.is(Signal.HEARS_FAILED)
+                ? event.value(2).equals(senderId)
+                : event.log().ids().isEmpty() || event.log().ids().contains(senderId);
     }
 
     private static List<String> exactKeysOf(Event event) {

@@ -174,7 +174,7 @@ final class ClockAligner {
                         .filter(anchor -> anchor.isExact() == isExact)
                         .flatMapToLong(anchor ->
                                 others.getOrDefault(anchor.key(), List.of()).stream()
-                                        .filter(other -> canBeSame(anchor, first, second))
+                                        .filter(anchor::canBeSame)
                                         .mapToLong(other ->
                                                 anchor.loggedMillis() - other.loggedMillis()))
                         .toArray();
@@ -187,12 +187,5 @@ final class ClockAligner {
             if (best == null || candidate.score() > best.score()) best = candidate;
         }
         return best;
-    }
-
-    /// A key without a value names an order of a Sentinel and its execution by a server.
-    private static boolean canBeSame(Anchor anchor, NodeLog first, NodeLog second) {
-        return !anchor.isExact()
-                || anchor.key().contains(" ")
-                || first.isSentinel() != second.isSentinel();
     }
 }

@@ -31,7 +31,8 @@ final class ClusterMessages {
                 yield Message.of(Signal.SUSPECTS, id.toString(), name.find() ? name.group(1) : "");
             }
             case ClusterLogEvent.MarkedFailed(var node) -> about(Signal.DECLARES_FAILED, node, "");
-            case ClusterLogEvent.FailHeard heard -> about(Signal.HEARS_FAILED, heard.about(), "");
+            case ClusterLogEvent.FailHeard(var sender, var failed) ->
+                    about(Signal.HEARS_FAILED, failed, sender.id().toString());
             case ClusterLogEvent.FailCleared(var node, var why) ->
                     about(Signal.CLEARS_FAILURE, node, why.name());
             case ClusterLogEvent.ElectionScheduled planned -> Message.of(Signal.ELECTION_PLANNED);

@@ -37,7 +37,9 @@ final class MessageParser {
             List.of("Replica bio thread: ", "Dual channel replication: ", "<Dual Channel> ");
 
     private static final Pattern NUMBERED_ROUTINE =
-            Pattern.compile("\\d+ changes in \\d+ seconds\\. Saving\\.*|\\S+ voted for \\S+ \\d+");
+            Pattern.compile("\\d+ changes in \\d+ seconds\\. Saving\\.*");
+
+    private static final Pattern PEER_VOTE = Pattern.compile("(\\S+) voted for (\\S+) (\\d+)");
 
     /// @param pattern null if the literal is the whole pattern
     private record Row(String meaning, String literal, @Nullable Pattern pattern) {}
@@ -72,6 +74,9 @@ final class MessageParser {
     /// Parses the few messages that start with a number or an ID.
     private static @Nullable Message parseByEnd(String text) {
         if (NUMBERED_ROUTINE.matcher(text).matches()) return Message.ROUTINE;
+        Matcher vote = PEER_VOTE.matcher(text);
+        if (vote.matches())
+            return Message.of(Signal.PEER_VOTE, vote.group(2), vote.group(3), vote.group(1));
         if (text.contains(" Failure loading rdb format") || text.contains(", disconnecting it: "))
             return Message.of(Signal.PROBLEM);
         if (!text.endsWith(" replicas are in sync when shutting down.")) return null;

@@ -102,6 +102,7 @@ public enum Signal {
     // The cluster. The first value of a signal about a node is its ID, and the second its name.
     SUSPECTS,
     DECLARES_FAILED,
+    /// The third value is the sender's ID.
     HEARS_FAILED,
     /// The third value is the reason.
     CLEARS_FAILURE,
@@ -156,6 +157,8 @@ public enum Signal {
     NEW_EPOCH,
     /// leader, epoch
     LEADER_VOTE,
+    /// leader, epoch, voter
+    PEER_VOTE,
     TILT,
     TILT_ENDED,
     /// name
@@ -173,6 +176,7 @@ public enum Signal {
                     MONITORS,
                     NEW_EPOCH,
                     LEADER_VOTE,
+                    PEER_VOTE,
                     CLUSTER_OK,
                     MASTER_UP,
                     REPLICA_UP,
