@@ -1,27 +1,27 @@
 package hearsay.simulations.explain;
 
+import static hearsay.simulations.explain.WrittenLogs.BANNER;
+import static hearsay.simulations.explain.WrittenLogs.CONNECTING;
+import static hearsay.simulations.explain.WrittenLogs.at;
+import static hearsay.simulations.explain.WrittenLogs.causesOf;
+import static hearsay.simulations.explain.WrittenLogs.explain;
+import static hearsay.simulations.explain.WrittenLogs.losesMaster;
+import static hearsay.simulations.explain.WrittenLogs.start;
+import static hearsay.simulations.explain.WrittenLogs.textOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.explain.cause.Cause;
-import hearsay.simulations.explain.cause.Finding;
 import hearsay.simulations.explain.read.NodeLog;
-import hearsay.simulations.explain.read.Timeouts;
 import hearsay.simulations.explain.report.Explanation;
-import hearsay.simulations.explain.report.ExplanationText;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ProcessesAndContradictionsTest {
 
-    private static final String BANNER = "oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo";
     private static final String EXIT = "Redis is now ready to exit, bye bye...";
     private static final String SYNC_ASKED = "Replica 10.0.0.2:6379 asks for synchronization";
-    private static final String CONNECTING = "Connecting to MASTER 10.0.0.1:6379";
 
     @Test
     void failed_start_does_not_end_the_running_process() {
@@ -288,48 +288,5 @@ class ProcessesAndContradictionsTest {
                 .map(incident -> incident.headline().cause())
                 .containsExactly(Cause.CRASH, Cause.TILT);
         assertThat(textOf(answer)).contains("72 times in 71 h");
-    }
-
-    private static String start(int pid, int seconds) {
-        return at(
-                pid + ":M",
-                seconds,
-                BANNER,
-                "Running mode=standalone, port=6379.",
-                "Ready to accept connections tcp");
-    }
-
-    private static String losesMaster(int seconds) {
-        return at(
-                "1:S",
-                seconds,
-                "Connection with master lost.",
-                CONNECTING,
-                "Error condition on socket for SYNC: Connection refused");
-    }
-
-    private static String at(String writer, int seconds, String... messages) {
-        String header = LogDamage.shift(writer + " 04 Mar 2026 10:00:00.000 * ", 1000L * seconds);
-        return Stream.of(messages)
-                .map(message -> header + message + "\n")
-                .collect(Collectors.joining());
-    }
-
-    private static Explanation explain(String... logs) {
-        Map<String, List<String>> files = new TreeMap<>();
-        for (String log : logs)
-            files.put("10.0.0.%s.log".formatted(files.size() + 1), log.lines().toList());
-        return Explanations.of(files, Timeouts.UNKNOWN);
-    }
-
-    private static List<Cause> causesOf(Explanation answer) {
-        return answer.incidents().stream()
-                .flatMap(incident -> incident.findings().stream())
-                .map(Finding::cause)
-                .toList();
-    }
-
-    private static String textOf(Explanation answer) {
-        return ExplanationText.of(answer, true);
     }
 }

@@ -17,7 +17,7 @@ import java.util.List;
 /// @param isLasting true if that is also the last line of its log
 record ClusterOutage(Event start, Event end, boolean isLasting, int nodeCount) {
     /// The nodes that one failure brings down notice it within this time of each other.
-    private static final long SPREAD_MILLIS = 3000;
+    static final long SPREAD_MILLIS = 3000;
 
     static List<ClusterOutage> allOf(Timeline timeline, NodeStates states) {
         List<ClusterOutage> outages = new ArrayList<>();
@@ -77,14 +77,17 @@ record ClusterOutage(Event start, Event end, boolean isLasting, int nodeCount) {
                         ? " for " + length
                         : isLasting
                                 ? ", and its log ends %s later without a recovery".formatted(length)
-                                : " until its process ended";
+                                : ", and that process logged no recovery";
         String others =
                 nodeCount == 1 ? "" : " %s logs report that it went down.".formatted(nodeCount);
-        return Statement.shown(
+        Statement statement =
+                Statement.shown(
                         "%s refused clients because the cluster was down, from %s%s.%s"
                                 .formatted(timeline.writerOf(start), Times.of(start), rest, others),
                         start,
-                        end)
-                .restingOnAbsence(start.process(), start.millis(), end.millis());
+                        end);
+        return start.process().isContinuous(start.millis(), end.millis())
+                ? statement
+                : statement.atMostSuggested();
     }
 }

@@ -90,7 +90,12 @@ final class CrossCheck {
     /// Checks another node's report of a promotion against the winner's own log.
     Statement checkPromotion(Statement statement, Promotion promotion) {
         NodeLog log = promotion.winner().log().orElse(null);
-        if (log == null || promotion.isOwnRecord()) return statement;
+        if (log == null) return statement;
+        if (promotion.isOwnRecord())
+            return dispute(
+                    statement,
+                    findOtherMaster(promotion),
+                    "%s had been a replica of another master since %s");
         long millis = promotion.event().millis();
         Optional<Event> stillReplica =
                 timeline.firstIn(log, millis + MARGIN_MILLIS)
@@ -126,6 +131,18 @@ final class CrossCheck {
                 statement,
                 diverged,
                 "%s found at %s that another node had more of the old history");
+    }
+
+    /// Sentinels may promote a replica that has never followed the master that they replace. A node
+    /// can have several addresses, so two masters are known to differ only if each has a log.
+    private Optional<Event> findOtherMaster(Promotion promotion) {
+        Optional<NodeLog> former = promotion.former().flatMap(Node::log);
+        return timeline.lastIn(
+                        promotion.event().log(), promotion.event().millis() - 1, Signal.CONNECTING)
+                .filter(connecting -> {
+                    Optional<NodeLog> followed = timeline.subjectOf(connecting).log();
+                    return former.isPresent() && followed.isPresent() && !followed.equals(former);
+                });
     }
 
     private Optional<Event> findLaterWork(Event end) {

@@ -84,13 +84,18 @@ final class Demotions {
                                 node,
                                 timeline.subjectOf(order),
                                 Times.of(order));
-        if (sync.isPresent())
-            text += " A full sync replaced its data, which undid any write that only it had.";
         Statement statement =
                 isAnonymous
                         ? Statement.suggested(text + " The log hides the sender's name.", order)
                         : Statement.shown(text, order);
-        return Optional.of(Finding.of(Cause.DEMOTED, node, statement.citing(sync.stream())));
+        return Optional.of(
+                Finding.of(
+                        Cause.DEMOTED,
+                        node,
+                        statement.adding(
+                                sync,
+                                line ->
+                                        "A full sync replaced its data, which undid any write that only it had.")));
     }
 
     private boolean isLoggedBySentinel(Event order) {

@@ -8,6 +8,7 @@ import static hearsay.simulations.explain.read.Signal.HEARS_FAILED;
 import static hearsay.simulations.explain.read.Signal.MASTER_DOWN;
 import static hearsay.simulations.explain.read.Signal.MASTER_LOST;
 import static hearsay.simulations.explain.read.Signal.MASTER_SWITCHED;
+import static hearsay.simulations.explain.read.Signal.PROMOTION_SENT;
 import static hearsay.simulations.explain.read.Signal.QUORUM_REACHED;
 import static hearsay.simulations.explain.read.Signal.VOTES;
 
@@ -122,16 +123,25 @@ final class FailoverNarrator {
                                                     "It answered again at %s, but the logs do not show that it served its shard."
                                                             .formatted(Times.of(event)),
                                                     event)));
+        return Optional.of(describePromotion(promotion));
+    }
+
+    private Statement describePromotion(Promotion promotion) {
         Event event = promotion.event();
-        String text =
-                "%s took over %s %s."
-                        .formatted(
-                                promotion.winner(),
-                                event.is(MASTER_SWITCHED) ? "shortly before" : "at",
-                                Times.of(event));
-        return Optional.of(
-                event.is(VOTES)
-                        ? suggested(text + " Its own log would confirm that.", event)
-                        : new CrossCheck(timeline).checkPromotion(shown(text, event), promotion));
+        Optional<Event> seen =
+                event.is(PROMOTION_SENT)
+                        ? Promotion.findConfirmation(event, timeline)
+                        : Optional.empty();
+        String when =
+                seen.isPresent()
+                        ? "after %s and before %s".formatted(Times.of(event), Times.of(seen.get()))
+                        : (event.is(MASTER_SWITCHED) ? "before " : "at ") + Times.of(event);
+        String text = "%s took over %s".formatted(promotion.winner(), when);
+        if (event.is(VOTES)) return suggested(text + ". Its own log would confirm that.", event);
+        Statement statement =
+                failure.isSuccessorGuessed()
+                        ? suggested("%s, probably from %s.".formatted(text, failure.node), event)
+                        : shown(text + ".", event);
+        return new CrossCheck(timeline).checkPromotion(statement.citing(seen.stream()), promotion);
     }
 }

@@ -60,6 +60,14 @@ final class Failure {
         return repairedMillis() == Long.MAX_VALUE ? signs.getLast().lastMillis() : repairedMillis();
     }
 
+    /// Returns whether the promotion was assigned to this failure only because the logs have no
+    /// other.
+    boolean isSuccessorGuessed() {
+        return promotion != null
+                && !promotion.former().equals(Optional.of(node))
+                && !firstSign().equals(promotion.order().orElse(promotion.event()));
+    }
+
     /// Returns whether Sentinels watch the node.
     boolean isUnderSentinels() {
         return first(Signal.MASTER_DOWN, Signal.MASTER_REBOOTED).isPresent()

@@ -49,8 +49,8 @@ import java.util.stream.Stream;
 ///   partition  lines       lines, if it has a reason     the same process
 /// ```
 ///
-/// A stall and a kill therefore rest on the absence of lines, and are only ever suggested. Nothing
-/// shows that a log is complete between two processes.
+/// A kill, a stall and a partition are therefore told apart by the absence of lines, and are only
+/// suggested.
 final class FailureCauses {
 
     /// The error of aligned clocks, and the time that a node needs to be noticed on its return.
@@ -114,7 +114,8 @@ final class FailureCauses {
                                                     subject,
                                                     timeline.writerOf(order.get()),
                                                     Times.of(order.get())),
-                                    order.get())));
+                                    order.get(),
+                                    promotion.event())));
         if (!failure.firstSign().equals(promotion.event())) return Optional.empty();
         String unknown = "%s was replaced, and the logs do not show why. ".formatted(subject);
         return Optional.of(
@@ -175,13 +176,14 @@ final class FailureCauses {
                                             event)
                                     .citing(
                                             timeline.in(
-                                                    event.log(),
-                                                    event.millis() - MARGIN_MILLIS,
-                                                    event.millis(),
-                                                    Signal.UNKNOWN_RDB_VERSION,
-                                                    Signal.OUT_OF_MEMORY,
-                                                    DISK_FULL,
-                                                    DISK_ERROR))));
+                                                            event.log(),
+                                                            event.millis() - MARGIN_MILLIS,
+                                                            event.millis(),
+                                                            Signal.UNKNOWN_RDB_VERSION,
+                                                            Signal.OUT_OF_MEMORY,
+                                                            DISK_FULL,
+                                                            DISK_ERROR)
+                                                    .limit(2))));
         return Optional.of(
                 finding(
                         Cause.SHUTDOWN,
@@ -273,19 +275,15 @@ final class FailureCauses {
                 .map(missed ->
                         finding(
                                 Cause.PARTITION,
-                                shown(
-                                                "%s was cut off by a partition: at %s, %s lost it, while %s kept it and lost other Sentinels."
-                                                        .formatted(
-                                                                subject,
-                                                                Times.of(down.get()),
-                                                                timeline.writerOf(down.get()),
-                                                                timeline.writerOf(missed)),
-                                                down.get(),
-                                                missed)
-                                        .restingOnAbsence(
-                                                missed.process(),
-                                                Math.min(missed.millis(), down.get().millis()),
-                                                to)));
+                                suggested(
+                                        "%s was probably cut off by a partition: at %s, %s lost it, while %s logged the loss of other Sentinels instead."
+                                                .formatted(
+                                                        subject,
+                                                        Times.of(down.get()),
+                                                        timeline.writerOf(down.get()),
+                                                        timeline.writerOf(missed)),
+                                        down.get(),
+                                        missed)));
     }
 
     private Optional<Finding> findInOwnLog(NodeLog log) {
@@ -357,27 +355,15 @@ final class FailureCauses {
                                 .filter(line -> line.millis() < until))
                 .map(line -> {
                     boolean isBySentinel = failure.firstSign().log().isSentinel();
-                    boolean isSure =
-                            !isBySentinel
-                                    && line.is(CLUSTER_DOWN)
-                                    && Math.abs(line.millis() - failure.startMillis())
-                                            <= 2 * MARGIN_MILLIS
-                                    && timeline.areAligned(log, failure.firstSign().log());
                     String text =
-                            "%s was %scut off by a partition: it was running at %s, while the others could not reach it.%s"
+                            "%s was probably cut off by a partition: it was running at %s, while the others could not reach it.%s"
                                     .formatted(
                                             subject,
-                                            isSure ? "" : "probably ",
                                             Times.of(line),
                                             isBySentinel
                                                     ? " A wrong auth-pass of the Sentinels looks the same."
                                                     : "");
-                    return finding(
-                            Cause.PARTITION,
-                            new Statement(
-                                    isSure ? Certainty.SHOWN : Certainty.SUGGESTED,
-                                    text,
-                                    List.of(line, failure.firstSign())));
+                    return finding(Cause.PARTITION, suggested(text, line, failure.firstSign()));
                 });
     }
 
@@ -388,10 +374,11 @@ final class FailureCauses {
         Event resumed = after.get();
         Stream<Event> slowDisk =
                 timeline.in(
-                        log,
-                        failure.startMillis() - NEARBY_MILLIS,
-                        resumed.millis() + MARGIN_MILLIS,
-                        SLOW_FSYNC);
+                                log,
+                                failure.startMillis() - NEARBY_MILLIS,
+                                resumed.millis() + MARGIN_MILLIS,
+                                SLOW_FSYNC)
+                        .limit(1);
         String silence = "the same process logged nothing until %s".formatted(Times.of(resumed));
         if (failure.first(DECLARES_FAILED, HEARS_FAILED).isPresent()
                 && before.isPresent()

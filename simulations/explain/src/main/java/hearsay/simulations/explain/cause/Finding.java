@@ -2,7 +2,8 @@ package hearsay.simulations.explain.cause;
 
 import hearsay.simulations.explain.align.Node;
 
-/// A cause that the logs show or suggest.
+/// A cause that the logs show or suggest. Whichever rule has found it, it is shown only if its
+/// statement cites a line that can show that cause.
 ///
 /// @param setting the directive that matters; empty if none does
 /// @param scenario the built-in scenario that shows the cause; empty if none does
@@ -16,6 +17,11 @@ public record Finding(
         String setting,
         String scenario,
         boolean isAboutMaster) {
+
+    public Finding {
+        if (statement.evidence().stream().noneMatch(cause::canBeShownBy))
+            statement = statement.atMostSuggested();
+    }
 
     /// Creates a finding with the usual setting, at the time of its first evidence.
     static Finding of(Cause cause, Node node, Statement statement) {

@@ -53,7 +53,10 @@ public final class IncidentFinder {
                         .toList();
         Map<Finding, Failover> failovers = new HashMap<>(); // never iterated
         List<Failure> failures = FailureFinder.find(timeline, states);
-        findings.addAll(assignClusterOutages(failures, timeline, states));
+        List<ClusterOutage> outages = ClusterOutage.allOf(timeline, states);
+        findings.addAll(assignClusterOutages(outages, failures, timeline));
+        var silentMasters = new SilentMasters(failures, timeline, states);
+        for (ClusterOutage outage : outages) findings.addAll(silentMasters.during(outage));
         for (Failure failure : failures) {
             Finding finding = crossCheck.check(FailureCauses.diagnose(failure, timeline));
             findings.add(finding);
@@ -116,12 +119,12 @@ public final class IncidentFinder {
     /// Gives each outage of a cluster to the failure that accounts for it, and returns findings for
     /// the others.
     private static List<Finding> assignClusterOutages(
-            List<Failure> failures, Timeline timeline, NodeStates states) {
+            List<ClusterOutage> outages, List<Failure> failures, Timeline timeline) {
         var byStart = new TreeMap<Long, Failure>();
         for (Failure failure : failures)
             if (failure.isMaster) byStart.put(failure.startMillis(), failure);
         List<Finding> findings = new ArrayList<>();
-        for (ClusterOutage outage : ClusterOutage.allOf(timeline, states)) {
+        for (ClusterOutage outage : outages) {
             Map.Entry<Long, Failure> latest = byStart.floorEntry(outage.end().millis());
             if (latest != null && outage.isWithin(latest.getValue()))
                 latest.getValue().clusterOutages.add(outage);
@@ -151,7 +154,9 @@ public final class IncidentFinder {
                             group.getFirst().fromMillis(),
                             endMillis,
                             group.stream()
-                                    .sorted(Comparator.comparingInt(IncidentFinder::rankOf))
+                                    .sorted(
+                                            Comparator.comparingInt(each ->
+                                                    rankOf(each, failovers.containsKey(each))))
                                     .toList(),
                             group.stream().map(failovers::get).filter(Objects::nonNull).toList()));
             first = i + 1;
@@ -159,8 +164,9 @@ public final class IncidentFinder {
         return incidents;
     }
 
-    private static int rankOf(Finding finding) {
-        if (!finding.isAboutMaster() || finding.cause() == Cause.UNEXPLAINED)
+    private static int rankOf(Finding finding, boolean isKnownFailure) {
+        boolean isOnlySuspected = finding.cause() == Cause.UNREACHABLE && !isKnownFailure;
+        if (isOnlySuspected || !finding.isAboutMaster() || finding.cause() == Cause.UNEXPLAINED)
             return PRECEDENCE.size() + 3;
         if (finding.cause() == Cause.CLUSTER_DOWN) return PRECEDENCE.size() + 2;
         if (finding.cause() == Cause.BACKLOG_TOO_SMALL

@@ -5,6 +5,7 @@ import static hearsay.simulations.explain.cause.Statement.suggested;
 import static hearsay.simulations.explain.read.Signal.CLUSTER_DOWN;
 import static hearsay.simulations.explain.read.Signal.DATA_TOO_OLD;
 import static hearsay.simulations.explain.read.Signal.DECLARES_FAILED;
+import static hearsay.simulations.explain.read.Signal.ELECTION_EXPIRED;
 import static hearsay.simulations.explain.read.Signal.ELECTION_PLANNED;
 import static hearsay.simulations.explain.read.Signal.ELECTION_STARTED;
 import static hearsay.simulations.explain.read.Signal.ELECTION_WON;
@@ -17,14 +18,17 @@ import static hearsay.simulations.explain.read.Signal.MASTER_DOWN;
 import static hearsay.simulations.explain.read.Signal.QUORUM_REACHED;
 import static hearsay.simulations.explain.read.Signal.REFUSES_VOTE;
 import static hearsay.simulations.explain.read.Signal.REPLICA_DOWN;
+import static hearsay.simulations.explain.read.Signal.REPLICA_LOST;
 import static hearsay.simulations.explain.read.Signal.REPLICA_UP;
 import static hearsay.simulations.explain.read.Signal.SENTINEL_DOWN;
 import static hearsay.simulations.explain.read.Signal.SENTINEL_UP;
+import static hearsay.simulations.explain.read.Signal.SYNC_ASKED;
 import static hearsay.simulations.explain.read.Signal.TILT;
 import static hearsay.simulations.explain.read.Signal.TILT_ENDED;
 import static hearsay.simulations.explain.read.Signal.VOTES;
 import static hearsay.simulations.explain.read.Signal.VOTES_MISSING;
 
+import hearsay.simulations.explain.align.Node;
 import hearsay.simulations.explain.align.Timeline;
 import hearsay.simulations.explain.read.Event;
 import hearsay.simulations.explain.read.Printable;
@@ -39,6 +43,9 @@ final class MissedFailovers {
 
     /// A failover that nothing hinders has begun after this time.
     private static final long FAILOVER_MILLIS = 3000;
+
+    /// On aligned clocks, an answer may seem to precede its request by this time.
+    private static final long CLOCK_ERROR_MILLIS = 1200;
 
     private final Timeline timeline;
     private final Failure failure;
@@ -77,32 +84,7 @@ final class MissedFailovers {
                         .toList();
         Optional<Event> noReplica =
                 aborts.stream().filter(abort -> abort.value(2).startsWith("no-good-")).findFirst();
-        if (noReplica.isPresent()) {
-            Optional<Event> down =
-                    timeline.lastIn(
-                                    noReplica.get().log(),
-                                    noReplica.get().millis(),
-                                    REPLICA_DOWN,
-                                    REPLICA_UP)
-                            .filter(event -> event.is(REPLICA_DOWN));
-            String why =
-                    down.map(event ->
-                                    "It had lost the replica %s."
-                                            .formatted(timeline.subjectOf(event)))
-                            .orElse(
-                                    "A replica is passed over if it is down, unknown to the Sentinel, has priority 0, or lost its master long before.");
-            return Optional.of(
-                    finding(
-                            Cause.NO_ELIGIBLE_REPLICA,
-                            shown(
-                                            "%s was elected, but found no replica to promote. %s"
-                                                    .formatted(
-                                                            timeline.writerOf(noReplica.get()),
-                                                            why),
-                                            noReplica.get())
-                                    .citing(down.stream()),
-                            "replica-priority"));
-        }
+        if (noReplica.isPresent()) return noReplica.map(this::describeNoReplica);
         // A Sentinel that loses to another one aborts too.
         return aborts.stream()
                 .filter(abort ->
@@ -111,25 +93,48 @@ final class MissedFailovers {
                                         .noneMatch(elected -> elected.millis() <= abort.millis()))
                 .findFirst()
                 .map(abort ->
-                        finding(
-                                Cause.ELECTION_FAILED,
-                                shown(describeAbort(abort), abort)
-                                        .citing(missedSentinels(abort).stream()),
-                                "failover-timeout"));
+                        finding(Cause.ELECTION_FAILED, describeAbort(abort), "failover-timeout"));
     }
 
-    private String describeAbort(Event abort) {
+    private Finding describeNoReplica(Event abort) {
+        Optional<Event> down =
+                timeline.lastIn(abort.log(), abort.millis(), REPLICA_DOWN, REPLICA_UP)
+                        .filter(event ->
+                                event.is(REPLICA_DOWN) && event.value(1).equals(abort.value(1)));
+        return finding(
+                Cause.NO_ELIGIBLE_REPLICA,
+                shown(
+                                "%s was elected, but found no replica to promote."
+                                        .formatted(timeline.writerOf(abort)),
+                                abort)
+                        .adding(
+                                down,
+                                line ->
+                                        "It had lost the replica %s."
+                                                .formatted(timeline.subjectOf(line))),
+                "replica-priority");
+    }
+
+    private Statement describeAbort(Event abort) {
         String sentinel = timeline.writerOf(abort).name();
+        // The replica may have obeyed an order whose result the Sentinel never saw.
         if (!abort.value(2).equals("not-elected"))
-            return "%s gave up its failover at %s (%s): the chosen replica did not become a master."
-                    .formatted(sentinel, Times.of(abort), Printable.of(abort.value(2)));
-        int missed = missedSentinels(abort).size();
-        return "%s did not get the votes of a majority of all Sentinels that it knows, %s."
-                .formatted(
-                        sentinel,
-                        missed == 0
-                                ? "because the votes were split or did not arrive"
-                                : "of which it could not reach " + missed);
+            return suggested(
+                    "%s gave up its failover at %s (%s). The log of the chosen replica would tell whether it became a master all the same."
+                            .formatted(sentinel, Times.of(abort), Printable.of(abort.value(2))),
+                    abort);
+        return shown(
+                        "%s was not elected. It needs its quorum and a majority of all Sentinels that it knows, even of those that no longer exist."
+                                .formatted(sentinel),
+                        abort)
+                .adding(
+                        SentinelVotes.before(abort, timeline),
+                        votes -> SentinelVotes.describe(votes, timeline))
+                .adding(missedSentinels(abort), MissedFailovers::describeMissed);
+    }
+
+    private static String describeMissed(List<Event> missed) {
+        return "It marked %s of the other Sentinels as down.".formatted(missed.size());
     }
 
     /// Returns the events with which a Sentinel has lost the others that it still misses.
@@ -144,6 +149,7 @@ final class MissedFailovers {
                         .toList();
         var seen = new HashSet<String>();
         return changes.reversed().stream()
+                .filter(change -> change.value(1).equals(now.value(1)))
                 .limit(100)
                 .filter(change -> seen.add(change.value(0)))
                 .filter(change -> change.is(SENTINEL_DOWN))
@@ -188,43 +194,57 @@ final class MissedFailovers {
                 && timeline.firstIn(started.log(), deadline).isPresent();
     }
 
+    /// The loss is shown by the line with which the candidate gives up, or plans its next election.
     private Finding describeLostElection(Event started) {
-        long from = started.millis() - FAILOVER_MILLIS;
-        long to = started.millis() + FAILOVER_MILLIS;
-        Optional<Event> refusal = timeline.between(from, to, REFUSES_VOTE).findFirst();
-        Optional<Event> vote =
-                timeline.between(from, to, VOTES)
-                        .filter(event -> event.value(2).equals(started.value(0)))
-                        .findFirst();
+        Node candidate = timeline.writerOf(started);
+        Optional<Event> end =
+                timeline.firstIn(
+                                started.log(),
+                                started.millis() + 1,
+                                ELECTION_EXPIRED,
+                                ELECTION_PLANNED,
+                                ELECTION_WON,
+                                FOLLOWS)
+                        .filter(line ->
+                                line.is(ELECTION_EXPIRED, ELECTION_PLANNED)
+                                        && line.process().equals(started.process()));
+        long endMillis = end.map(Event::millis).orElse(untilMillis);
+        long from = started.millis() - CLOCK_ERROR_MILLIS;
+        long to = Math.min(endMillis, started.millis() + FAILOVER_MILLIS);
         Optional<Event> count =
-                timeline.in(started.log(), started.millis(), untilMillis, VOTES_MISSING)
-                        .findFirst();
-        String votes =
-                count.map(event ->
-                                ", with %s of the %s votes that it needed"
-                                        .formatted(event.value(1), event.value(0)))
-                        .orElse("");
-        String why =
-                refusal.map(event ->
-                                "%s refused its vote: %s."
-                                        .formatted(
-                                                timeline.writerOf(event),
-                                                Printable.of(event.value(2))))
+                timeline.lastIn(started.log(), endMillis, VOTES_MISSING)
+                        .filter(line -> line.millis() >= started.millis());
+        Optional<Event> answer =
+                timeline.between(from, to, REFUSES_VOTE)
+                        .filter(line -> timeline.subjectOf(line).equals(candidate))
+                        .findFirst()
                         .or(() ->
-                                vote.map(event ->
-                                        "%s voted in that epoch, but too few votes arrived."
-                                                .formatted(timeline.writerOf(event))))
-                        .orElse(
-                                "The logs of the other masters would tell whether they refused or never got its request.");
-        String text =
-                "%s lost the election for epoch %s%s. %s"
-                        .formatted(timeline.writerOf(started), started.value(0), votes, why);
+                                timeline.between(from, to, VOTES)
+                                        .filter(line -> line.value(2).equals(started.value(0)))
+                                        .findFirst());
+        String lost = "lost the election for epoch %s.".formatted(started.value(0));
+        if (answer.isEmpty()) lost += " The logs of the other masters would tell why.";
+        Statement statement =
+                end.isPresent()
+                        ? shown(candidate + " " + lost, started, end.get())
+                        : suggested(candidate + " probably " + lost, started);
         return finding(
                 Cause.ELECTION_FAILED,
-                shown(text, started)
-                        .restingOnAbsence(started.process(), started.millis(), to)
-                        .citing(Stream.concat(count.stream(), refusal.or(() -> vote).stream())),
+                statement
+                        .adding(
+                                count,
+                                line ->
+                                        "It had %s of the %s votes that it needed."
+                                                .formatted(line.value(1), line.value(0)))
+                        .adding(answer, this::describeAnswer),
                 "cluster-node-timeout");
+    }
+
+    private String describeAnswer(Event answer) {
+        Node voter = timeline.writerOf(answer);
+        return answer.is(VOTES)
+                ? "%s voted for %s.".formatted(voter, timeline.subjectOf(answer))
+                : "%s refused its vote: %s.".formatted(voter, Printable.of(answer.value(2)));
     }
 
     private Optional<Finding> findMissingAttempt() {
@@ -262,19 +282,14 @@ final class MissedFailovers {
                 || failure.first(QUORUM_REACHED).isPresent()
                 || timeline.firstIn(down.log(), down.millis() + FAILOVER_MILLIS).isEmpty())
             return Optional.empty();
-        List<Event> missed = missedSentinels(down);
-        String why =
-                missed.isEmpty()
-                        ? "The others still reached the master, or do not know each other."
-                        : "It could not reach %s of the others.".formatted(missed.size());
         return Optional.of(
                 finding(
                         Cause.ELECTION_FAILED,
                         suggested(
-                                        "No failover began, because too few Sentinels agreed with %s that the master was down. %s"
-                                                .formatted(timeline.writerOf(down), why),
+                                        "No failover began, probably because too few Sentinels agreed with %s that the master was down."
+                                                .formatted(timeline.writerOf(down)),
                                         down)
-                                .citing(missed.stream()),
+                                .adding(missedSentinels(down), MissedFailovers::describeMissed),
                         "the quorum of sentinel monitor"));
     }
 
@@ -294,12 +309,23 @@ final class MissedFailovers {
                                     .formatted(timeline.writerOf(idle.get())),
                             idle.get()),
                     "cluster-replica-no-failover");
+        Optional<Event> lost =
+                failure.node
+                        .log()
+                        .flatMap(log ->
+                                timeline.lastIn(log, failed.millis(), REPLICA_LOST, SYNC_ASKED))
+                        .filter(line -> line.is(REPLICA_LOST));
         return finding(
                 Cause.NO_ELIGIBLE_REPLICA,
                 suggested(
-                        "No replica asked for votes, probably because %s had none that was running. The log of its replica would tell."
-                                .formatted(failure.node),
-                        failed),
-                "cluster-allow-replica-migration");
+                                "Probably no replica of %s could take over: these logs show none that asked for votes."
+                                        .formatted(failure.node),
+                                failed)
+                        .adding(
+                                lost,
+                                line ->
+                                        "The master had lost its replica %s."
+                                                .formatted(timeline.subjectOf(line))),
+                lost.isEmpty() ? "" : "cluster-allow-replica-migration");
     }
 }

@@ -105,7 +105,8 @@ record Promotion(Node winner, Event event, Optional<Node> former, Optional<Event
                                             Optional.of(timeline.nodes().of(event.value(2))),
                                             findSentinelOrder(event, timeline)))
                             .filter(promotion ->
-                                    event.is(MASTER_SWITCHED) || isConfirmed(event, timeline));
+                                    event.is(MASTER_SWITCHED)
+                                            || findConfirmation(event, timeline).isPresent());
             case VOTES ->
                     timeline.in(
                                     event.log(),
@@ -146,10 +147,10 @@ record Promotion(Node winner, Event event, Optional<Node> former, Optional<Event
         };
     }
 
-    private static boolean isConfirmed(Event sent, Timeline timeline) {
+    /// Finds the line with which a Sentinel sees that a replica has obeyed its order.
+    static Optional<Event> findConfirmation(Event sent, Timeline timeline) {
         return timeline.firstIn(sent.log(), sent.millis(), PROMOTION_SEEN, FAILOVER_ABORTED)
-                .filter(next -> next.is(PROMOTION_SEEN))
-                .isPresent();
+                .filter(next -> next.is(PROMOTION_SEEN));
     }
 
     private static Optional<Event> findSentinelOrder(Event event, Timeline timeline) {

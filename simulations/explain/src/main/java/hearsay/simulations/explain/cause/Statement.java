@@ -1,17 +1,18 @@
 package hearsay.simulations.explain.cause;
 
 import hearsay.simulations.explain.read.Event;
-import hearsay.simulations.explain.read.ProcessLog;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// One or two sentences of an explanation, and the lines on which they rest.
 public record Statement(Certainty certainty, String text, List<Event> evidence) {
 
-    private static final int MAX_CITATIONS = 3;
-
     public Statement {
-        evidence = evidence.stream().distinct().limit(MAX_CITATIONS).toList();
+        if (evidence.isEmpty())
+            throw new IllegalArgumentException("A statement must cite a line: " + text);
+        evidence = evidence.stream().distinct().toList();
     }
 
     static Statement shown(String text, Event... evidence) {
@@ -34,12 +35,23 @@ public record Statement(Certainty certainty, String text, List<Event> evidence) 
                 : this;
     }
 
-    /// Returns a statement that needs a line to be absent from a period. It stays shown only if the
-    /// log is continuous there.
-    Statement restingOnAbsence(ProcessLog process, long fromMillis, long toMillis) {
-        return certainty == Certainty.SHOWN && !process.isContinuous(fromMillis, toMillis)
+    Statement atMostSuggested() {
+        return certainty == Certainty.SHOWN
                 ? new Statement(Certainty.SUGGESTED, text, evidence)
                 : this;
+    }
+
+    /// Adds a sentence together with the lines that show it. Without lines it adds nothing, so no
+    /// reason can be a default.
+    Statement adding(List<Event> lines, Function<List<Event>, String> sentence) {
+        return lines.isEmpty()
+                ? this
+                : new Statement(certainty, text + " " + sentence.apply(lines), evidence)
+                        .citing(lines.stream());
+    }
+
+    Statement adding(Optional<Event> line, Function<Event, String> sentence) {
+        return adding(line.stream().toList(), lines -> sentence.apply(lines.getFirst()));
     }
 
     /// Returns the statement as undecided, and cites the line that contradicts it.
@@ -49,8 +61,7 @@ public record Statement(Certainty certainty, String text, List<Event> evidence) 
         return new Statement(
                 Certainty.CANNOT_TELL,
                 "The logs disagree. %s But %s.".formatted(text, objection),
-                Stream.concat(evidence.stream().limit(MAX_CITATIONS - 1), Stream.of(line))
-                        .toList());
+                Stream.concat(evidence.stream(), Stream.of(line)).toList());
     }
 
     /// Returns the statement with more evidence.
@@ -60,7 +71,7 @@ public record Statement(Certainty certainty, String text, List<Event> evidence) 
 
     /// Returns the text, followed by the places of its lines.
     public String withCitations() {
-        if (evidence.isEmpty()) return text;
+
         List<String> places = evidence.stream().map(event -> event.line().location()).toList();
         return text + " [" + String.join(", ", places) + "]";
     }

@@ -2,7 +2,6 @@ package hearsay.simulations.explain.cause;
 
 import static hearsay.simulations.explain.cause.Statement.shown;
 import static hearsay.simulations.explain.cause.Statement.suggested;
-import static hearsay.simulations.explain.read.Signal.ALIVE;
 import static hearsay.simulations.explain.read.Signal.BACKLOG_EXCEEDED;
 import static hearsay.simulations.explain.read.Signal.BACKLOG_FREED;
 import static hearsay.simulations.explain.read.Signal.CONNECTING;
@@ -111,10 +110,17 @@ final class SyncCauses {
                             .or(() -> ofMaster.stream().findFirst())
                             .or(() ->
                                     timeline.in(log, first.millis(), to, LOAD_FAILED).findFirst());
+            String text =
+                    "%s kept starting over with a full sync, %s."
+                            .formatted(timeline.writerOf(first), Episodes.describeTime(syncs));
             addLoop(
                     timeline.writerOf(first),
-                    "%s kept starting over with a full sync, %s."
-                            .formatted(timeline.writerOf(first), Episodes.describeTime(syncs)),
+                    reason.isPresent()
+                            ? shown(text, first, syncs.getLast())
+                            : suggested(
+                                    text + " The master's log of that time would tell why.",
+                                    first,
+                                    syncs.getLast()),
                     syncs,
                     reason);
         }
@@ -146,46 +152,50 @@ final class SyncCauses {
                                                 || drop.value(0).equals("full")));
         for (List<Event> episode : Episodes.of(drops)) {
             long to = episode.getLast().millis() + SYNC_DELAY_MILLIS;
-            if (episode.size() < MIN_LOOP_LENGTH - 1
-                    || timeline.in(log, episode.getFirst().millis(), to, SNAPSHOT_FOR_SYNC).count()
-                            < MIN_LOOP_LENGTH - 1) continue;
+            List<Event> snapshots =
+                    timeline.in(log, episode.getFirst().millis(), to, SNAPSHOT_FOR_SYNC).toList();
+            if (Math.min(episode.size(), snapshots.size()) < MIN_LOOP_LENGTH - 1) continue;
             Node master = timeline.nodes().of(log);
             addLoop(
                     master,
-                    "%s dropped a replica %s, and started a new full sync each time."
-                            .formatted(master, Episodes.describeTime(episode)),
+                    shown(
+                            "%s dropped a replica %s, and kept starting full syncs."
+                                    .formatted(master, Episodes.describeTime(episode)),
+                            episode.getFirst(),
+                            episode.getLast(),
+                            snapshots.getLast()),
                     episode,
                     Optional.of(episode.getFirst()));
         }
     }
 
-    private void addLoop(Node node, String what, List<Event> episode, Optional<Event> reason) {
-        Signal signal = reason.map(Event::signal).orElse(ALIVE);
-        String why =
-                switch (signal) {
-                    case REPLICA_BUFFER_EXCEEDED ->
-                            "The writes during the sync overflowed the master's output buffer.";
-                    case REPLICA_TIMED_OUT, TRANSFER_TIMED_OUT ->
-                            "The sync was silent for longer than repl-timeout.";
-                    case UNKNOWN_RDB_VERSION -> "It is too old to read its master's RDB format.";
-                    case DISK_FULL, DISK_ERROR -> "It could not write the snapshot to its disk.";
-                    case LOAD_FAILED -> "It could not load the snapshot.";
-                    default -> "The master's log of that time would tell why.";
-                };
-        String setting =
-                switch (signal) {
-                    case REPLICA_TIMED_OUT, TRANSFER_TIMED_OUT -> "repl-timeout";
-                    case UNKNOWN_RDB_VERSION, DISK_FULL, DISK_ERROR, LOAD_FAILED -> "";
-                    default -> Cause.SYNC_LOOP.setting();
-                };
+    private void addLoop(Node node, Statement what, List<Event> episode, Optional<Event> reason) {
         findings.add(
                 Finding.of(
                                 Cause.SYNC_LOOP,
                                 node,
-                                shown(what + " " + why, episode.getFirst(), episode.getLast())
-                                        .citing(reason.stream()))
-                        .with(setting)
+                                what.adding(reason, line -> reasonOf(line).text()))
+                        .with(reason.map(line -> reasonOf(line).setting()).orElse(""))
                         .during(episode.getFirst().millis(), episode.getLast().millis()));
+    }
+
+    private record Reason(String text, String setting) {}
+
+    private static Reason reasonOf(Event line) {
+        return switch (line.signal()) {
+            case REPLICA_BUFFER_EXCEEDED ->
+                    new Reason(
+                            "The writes during the sync overflowed the master's output buffer.",
+                            "client-output-buffer-limit replica");
+            case REPLICA_TIMED_OUT, TRANSFER_TIMED_OUT ->
+                    new Reason("The sync was silent for longer than repl-timeout.", "repl-timeout");
+            case UNKNOWN_RDB_VERSION ->
+                    new Reason("It is too old to read its master's RDB format.", "");
+            case DISK_FULL, DISK_ERROR ->
+                    new Reason("It could not write the snapshot to its disk.", "");
+            case LOAD_FAILED -> new Reason("It could not load the snapshot.", "");
+            default -> throw new IllegalArgumentException("This line ends no sync: " + line);
+        };
     }
 
     // The backlog.
@@ -253,14 +263,14 @@ final class SyncCauses {
                         .filter(event -> event.process().equals(ready.process()))
                         .anyMatch(event -> event.is(DATA_LOADED) || event.number(0) > 0);
         if (!hasStart || hasData || log.isSentinel()) return;
-        long to =
+        long masterUntil =
                 timeline.in(log, ready.millis(), Long.MAX_VALUE, CONNECTING, STARTED, FOLLOWS)
                         .filter(event ->
                                 !event.is(STARTED) || !event.process().equals(ready.process()))
                         .findFirst()
                         .map(Event::millis)
                         .orElse(Long.MAX_VALUE);
-        to = Math.min(to, ready.millis() + SYNC_DELAY_MILLIS);
+        long to = Math.min(masterUntil, ready.millis() + SYNC_DELAY_MILLIS);
         Optional<Event> snapshot =
                 timeline.in(log, ready.millis(), to, SNAPSHOT_FOR_SYNC).findFirst();
         if (snapshot.isEmpty()) return;
@@ -277,32 +287,37 @@ final class SyncCauses {
                         .findFirst();
         boolean isRestart = log.processes().indexOf(ready.process()) > 0;
         if (request.map(event -> event.number(1) <= 1).orElse(!isRestart)) return;
-        Optional<Event> done =
-                request.flatMap(event ->
-                        timeline.in(
-                                        event.log(),
-                                        snapshot.get().millis() - SETTLE_MILLIS,
-                                        Long.MAX_VALUE,
-                                        SYNC_DONE)
-                                .findFirst());
-        String text =
-                "%s started without data at %s and stayed a master, so %s replaced its own data with a copy of that."
-                        .formatted(
-                                timeline.writerOf(ready),
-                                Times.of(ready),
-                                request.map(event -> timeline.writerOf(event).name())
-                                        .orElse("its replica"));
+        Node master = timeline.writerOf(ready);
+        String replica =
+                request.map(event -> timeline.writerOf(event).name()).orElse("its replica");
+        // A start without data leaves no line, so only the replica's count of keys can show it.
+        Optional<Event> emptyCopy =
+                request.flatMap(this::findLoad)
+                        .filter(loaded -> loaded.number(0) == 0 && loaded.millis() <= masterUntil);
         Statement statement =
-                new Statement(
-                                done.isPresent() ? Certainty.SHOWN : Certainty.SUGGESTED,
-                                text,
-                                List.of(ready, asked.get()))
-                        .citing(done.stream())
-                        .restingOnAbsence(
-                                ready.process(),
-                                ready.process().events().getFirst().millis(),
-                                asked.get().millis());
-        findings.add(Finding.of(Cause.RETURNED_EMPTY, timeline.writerOf(ready), statement));
+                emptyCopy.isPresent()
+                        ? shown(
+                                "%s started without data at %s and stayed a master, so %s replaced its own data with a copy of that."
+                                        .formatted(master, Times.of(ready), replica),
+                                ready,
+                                asked.get(),
+                                emptyCopy.get())
+                        : suggested(
+                                "%s probably started without data at %s, because it logged no load. It then began a full sync, which replaces the data of %s."
+                                        .formatted(master, Times.of(ready), replica),
+                                ready,
+                                asked.get(),
+                                snapshot.get());
+        findings.add(Finding.of(Cause.RETURNED_EMPTY, master, statement));
+    }
+
+    /// Finds the line with which a replica has loaded the snapshot that answered its request.
+    private Optional<Event> findLoad(Event request) {
+        return timeline.in(request.log(), request.millis(), Long.MAX_VALUE)
+                .dropWhile(line -> !line.equals(request))
+                .filter(line -> line.is(KEYS_LOADED, CONNECTING, STARTED))
+                .findFirst()
+                .filter(line -> line.is(KEYS_LOADED));
     }
 
     /// Explains a full sync from the replica's log alone, by the history and offset that it gets.

@@ -104,7 +104,8 @@ public record TimeWithoutMaster(
         long maxMillis = Math.max(0, endMillis - start.get().earliestMillis());
         boolean isEndShown =
                 promotion != null && end.equals(promotion.event())
-                        ? (promotion.isOwnRecord() || end.is(Signal.PROMOTION_SENT))
+                        ? promotion.isOwnRecord()
+                                && !failure.isSuccessorGuessed()
                                 && failure.recoveryMillisOr(Long.MAX_VALUE) > endMillis
                         : comeback.filter(own -> own.hasKeptRole() || promotion != null)
                                 .isPresent();
