@@ -176,6 +176,42 @@ class EvidenceTest {
     }
 
     @Test
+    void first_of_two_failed_nodes_is_not_taken_for_the_winners_master() {
+        String heard = "FAIL message received from " + C + " () about %s ()";
+        String winner =
+                at(
+                                "1:S",
+                                7,
+                                heard.formatted(A),
+                                heard.formatted(B),
+                                "Start of election delayed for 587 milliseconds (rank #0, offset 0).")
+                        + at("1:S", 8, "Failover election won: I'm the new master.");
+        assertThat(explain(winner).incidents().getFirst().failovers())
+                .filteredOn(failover -> failover.successor().isPresent())
+                .singleElement()
+                .matches(failover -> failover.master().id().isEmpty());
+    }
+
+    @Test
+    void answer_to_its_own_replica_does_not_give_a_node_its_masters_address() {
+        var timeline =
+                explain(
+                                "",
+                                at(
+                                        "1:S",
+                                        0,
+                                        CONNECTING,
+                                        "Trying a partial resynchronization (request "
+                                                + A
+                                                + ":900).",
+                                        "Partial resynchronization not accepted: Replication ID mismatch (Replica asked for '"
+                                                + A
+                                                + "')"))
+                        .timeline();
+        assertThat(timeline.nodes().of("10.0.0.1:6379").log()).isEmpty();
+    }
+
+    @Test
     void order_of_a_sentinel_does_not_show_when_it_was_obeyed() {
         String replica = " slave 10.0.0.3:6379 10.0.0.3 6379 @ m 10.0.0.1 6379";
         String sentinel =

@@ -149,6 +149,7 @@ final class NodeIdentifier {
                                 DIVERGED,
                                 PARTIAL_SYNC_ACCEPTED,
                                 BACKLOG_EXCEEDED)
+                        .filter(answer -> !answer.log().equals(request.log()))
                         .filter(answer -> !Collections.disjoint(keys, Anchor.syncKeysOf(answer)))
                         .toList();
         Optional<NodeLog> master = only(answers.stream().map(Event::log));

@@ -177,6 +177,11 @@ record Promotion(Node winner, Event event, Optional<Node> former, Optional<Event
                                         event.millis(),
                                         DECLARES_FAILED,
                                         HEARS_FAILED));
-        return timeline.masterAt(promoted).or(() -> failed.map(timeline::subjectOf).findFirst());
+        List<Node> candidates = failed.map(timeline::subjectOf).distinct().toList();
+        return timeline.masterAt(promoted)
+                .or(() ->
+                        candidates.size() == 1
+                                ? Optional.of(candidates.getFirst())
+                                : Optional.empty());
     }
 }

@@ -78,11 +78,14 @@ final class SilentMasters {
     private Finding describe(Node master, ClusterOutage outage, Optional<Event> suspicion) {
         Statement statement =
                 Statement.cannotTell(
-                                "The master %s may have stalled, been cut off or been removed: it logged nothing when %s found the cluster down at %s."
+                                "The master %s may have stalled or been cut off: it logged nothing when %s found the cluster down at %s.%s"
                                         .formatted(
                                                 master,
                                                 timeline.writerOf(outage.start()),
-                                                Times.of(outage.start())),
+                                                Times.of(outage.start()),
+                                                suspicion.isPresent()
+                                                        ? ""
+                                                        : " A command that removes a node or its slots looks the same."),
                                 outage.start())
                         .adding(
                                 suspicion,
