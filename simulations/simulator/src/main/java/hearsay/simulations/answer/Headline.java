@@ -59,9 +59,7 @@ public record Headline(Tone tone, String label, String reason) {
                         Tone.CAUTION,
                         hasCriteria ? "PASSED WITH A WARNING" : "NO LIMIT SET",
                         reason)
-                .plus(
-                        "Read the warning below (%s) before you rely on this."
-                                .formatted(namesOf(warnings)));
+                .plus("But read the warning below (%s).".formatted(namesOf(warnings)));
     }
 
     /// Labels an answer whose exit code is not 0.

@@ -12,6 +12,7 @@ import hearsay.simulations.statistics.Sample;
 import hearsay.simulations.testbed.OperationState;
 import hearsay.simulations.text.Durations;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
@@ -37,6 +38,8 @@ public final class OutcomeReport {
 
     /// Further remedies are details, so that an answer fits on a screen.
     private static final int MAX_REMEDIES = 2;
+
+    private static final int MAX_LISTED_GUARANTEES = 8;
 
     /// All runs. `runs` holds only the conclusive ones.
     private final List<RunSummary> all;
@@ -77,8 +80,8 @@ public final class OutcomeReport {
 
     private void reportServers() {
         reportAlarms();
-        new RecoveryFindings(all).sentences().forEach(this::addSentence);
-        reportGuarantees();
+        if (!recovery().areDetails()) recovery().sentences().forEach(this::addSentence);
+        guarantees().stream().filter(each -> !isMinor(each)).forEach(this::reportGuarantee);
         reportUpgrade();
         reportOperations();
         reportMissedFailovers();
@@ -101,7 +104,13 @@ public final class OutcomeReport {
         return runs.stream().anyMatch(run -> !run.alarms().isEmpty());
     }
 
+    private RecoveryFindings recovery() {
+        return new RecoveryFindings(all);
+    }
+
     private void reportDetails() {
+        if (recovery().areDetails()) recovery().sentences().forEach(this::addSentence);
+        guarantees().stream().filter(this::isMinor).forEach(this::reportGuarantee);
         if (hasAlarms()) reportOtherShards();
         runs.stream()
                 .filter(run -> run.lost().orElse(0) > 0 && run.emptyRestarts().isEmpty())
@@ -137,8 +146,9 @@ public final class OutcomeReport {
                 .reduce(MemoryFindings.NONE, MemoryFindings::max);
     }
 
-    /// Reports each guarantee. A run lacks those of sandboxed code that never started.
-    private void reportGuarantees() {
+    /// Returns the results of each guarantee. A run lacks those of sandboxed code that never
+    /// started.
+    private Collection<List<GuaranteeRun>> guarantees() {
         Map<String, List<GuaranteeRun>> byKey = new LinkedHashMap<>();
         for (RunSummary run : runs) {
             Map<String, Integer> counts = new LinkedHashMap<>();
@@ -150,7 +160,15 @@ public final class OutcomeReport {
                         .add(new GuaranteeRun(run, result));
             }
         }
-        byKey.values().forEach(this::reportGuarantee);
+        return byKey.values();
+    }
+
+    /// A long list of guarantees that were kept would bury those that were not.
+    private boolean isMinor(List<GuaranteeRun> results) {
+        return results.stream()
+                .allMatch(each ->
+                        each.result().isSatisfied()
+                                && each.run().guarantees().size() > MAX_LISTED_GUARANTEES);
     }
 
     private record GuaranteeRun(RunSummary run, GuaranteeResult result) {}

@@ -39,6 +39,12 @@ public final class RecoveryFindings {
         return sentences;
     }
 
+    /// Returns whether the sentences add little to the limit on the capacity, which is met.
+    boolean areDetails() {
+        return problem().isEmpty()
+                && summaries().allMatch(each -> each.required() && !each.backlog().remains());
+    }
+
     /// Describes the worst run, unless the service has recovered in all.
     public Optional<String> problem() {
         return runs.stream()

@@ -357,8 +357,7 @@ public record Verdict(
 
     /// Returns `9 invariants held; 14 were not exercised`.
     public String counts() {
-        return held.size()
-                + (held.size() == 1 ? " invariant held" : " invariants held")
+        return countHeld()
                 + count(violated().size(), "violated")
                 + count(undecided().size(), "undecided")
                 + count(notExercised.size(), "not exercised")
@@ -370,6 +369,10 @@ public record Verdict(
                 + (rejected.isEmpty()
                         ? ""
                         : "; warnings not accepted: " + String.join(", ", rejectedNames()));
+    }
+
+    public String countHeld() {
+        return held.size() + (held.size() == 1 ? " invariant held" : " invariants held");
     }
 
     private String countLimits(Outcome outcome, String result) {

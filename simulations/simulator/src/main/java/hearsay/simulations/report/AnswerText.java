@@ -10,6 +10,8 @@ import hearsay.simulations.scenario.Scenario;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Lays out an [Answer] for a terminal. Unless it shows all, it should fit in 24 lines of 100
 /// columns.
@@ -19,6 +21,8 @@ public final class AnswerText {
     private final boolean showsAll;
     private final List<Table> tables = new ArrayList<>();
     private final List<String> footer = new ArrayList<>();
+    private Optional<String> origin = Optional.empty();
+    private boolean countsInvariants;
     private String evidence = "";
     private List<String> remedy = List.of();
 
@@ -43,7 +47,7 @@ public final class AnswerText {
 
     private AnswerText invariantsOf(Scenario scenario) {
         if (showsAll) tables.addAll(answer.verdict().details());
-        footer(answer.verdict().counts() + ".");
+        countsInvariants = true;
         List<String> unchecked = scenario.uncheckedInvariants();
         return unchecked.isEmpty() || showsAll
                 ? this
@@ -76,10 +80,8 @@ public final class AnswerText {
 
     /// Adds the closing line of a command that has `--all`.
     public AnswerText origin(String whatRan) {
-        if (!showsAll)
-            footer.addFirst(
-                    (footer.isEmpty() ? "" : footer.removeFirst() + " ") + "Add --all for more.");
-        return footer(whatRan);
+        origin = Optional.of(whatRan);
+        return this;
     }
 
     public void print(PrintWriter out) {
@@ -98,7 +100,7 @@ public final class AnswerText {
         blocks.add(wrap(answer.warnings(), terminal));
         if (showsAll) blocks.add(wrap(answer.details(), terminal));
         tables.forEach(table -> blocks.add(table.format(terminal.columns())));
-        blocks.add(wrap(footer, terminal));
+        blocks.add(wrap(closingLines(), terminal));
         blocks.removeIf(String::isEmpty);
         return String.join("\n", blocks);
     }
@@ -106,6 +108,19 @@ public final class AnswerText {
     @Override
     public String toString() {
         return format(Terminal.NONE);
+    }
+
+    private List<String> closingLines() {
+        List<String> sentences = new ArrayList<>();
+        boolean isBrief = origin.isPresent() && !showsAll;
+        origin.ifPresent(whatRan -> sentences.add(whatRan + "."));
+        if (countsInvariants)
+            sentences.add(
+                    (isBrief ? answer.verdict().countHeld() : answer.verdict().counts()) + ".");
+        if (isBrief) sentences.add("Add --all for more.");
+        return Stream.concat(Stream.of(String.join(" ", sentences)), footer.stream())
+                .filter(line -> !line.isEmpty())
+                .toList();
     }
 
     private String formatHeadline(Terminal terminal) {

@@ -28,7 +28,7 @@ public final class BranchFormatter {
                                                 : original.headline().text())
                                         .indent(2)))
                 .footer(
-                        "Both runs are identical until %s: hash %s."
+                        "Both runs are identical until %s: hash %s"
                                 .formatted(at, branch.hashBeforeText()));
     }
 }

@@ -12,6 +12,7 @@ import java.util.Locale;
 /// command.
 public final class ViolationFormatter {
 
+    private static final int INDENT = 8;
     private static final int LINES_BEFORE = 16;
     private static final int LINES_AFTER = 4;
 
@@ -22,13 +23,13 @@ public final class ViolationFormatter {
 
     private ViolationFormatter() {}
 
-    /// Formats the first violated invariant of a run without the event log, and only the headings
-    /// of further ones.
+    /// Formats the first violated invariant of a run without its rule and the event log, and only
+    /// the headings of further ones.
     public static String formatBriefly(RunResult result) {
         List<String> reports = new ArrayList<>();
         for (InvariantResult verdict : result.verdicts())
             if (verdict instanceof InvariantResult.Violated violated)
-                reports.add(describe(result, violated));
+                reports.add(heading(result, violated) + finding(result, violated));
 
         if (reports.isEmpty()) return "";
         List<String> lines =
@@ -65,23 +66,27 @@ public final class ViolationFormatter {
         var excerpt =
                 Excerpt.around(
                         result.eventLog().entries(), violated.nanos(), LINES_BEFORE, LINES_AFTER);
-        return describe(result, violated)
+        return heading(result, violated)
+                + violated.invariant().description().indent(INDENT)
+                + finding(result, violated)
                 + transcript.of(excerpt)
                 + "\nreplay: "
                 + replayCommand
                 + "\n";
     }
 
-    private static String describe(RunResult result, InvariantResult.Violated violated) {
+    private static String heading(RunResult result, InvariantResult.Violated violated) {
         return String.format(
                 Locale.ROOT,
-                "VIOLATED %s, seed %s, at %.3f s, %s\n%s\n%s\n",
+                "VIOLATED %s, seed %s, at %.3f s, %s\n",
                 violated.invariant().name(),
                 result.seed(),
                 violated.nanos() / 1_000_000 / 1000.0,
-                violated.subject(),
-                indent(violated.invariant().description()),
-                indent(result.eventLog().names().replaceIds(violated.text())));
+                violated.subject());
+    }
+
+    private static String finding(RunResult result, InvariantResult.Violated violated) {
+        return indent(result.eventLog().names().replaceIds(violated.text())) + "\n";
     }
 
     public static String format(InvariantResult.Unknown unknown, long seed) {
@@ -90,6 +95,6 @@ public final class ViolationFormatter {
     }
 
     private static String indent(String text) {
-        return text.indent(8).stripTrailing();
+        return text.indent(INDENT).stripTrailing();
     }
 }

@@ -47,7 +47,10 @@ final class ScenarioFixture {
     static void assertFitsOnOneScreen(AnswerText answer, RunResult result) {
         String text =
                 answer.evidence(ViolationFormatter.formatBriefly(result))
-                        .origin(result.scenario().name())
+                        .origin(
+                                result.scenario().name()
+                                        + ", seed 1, on "
+                                        + result.scenario().world().describeServers())
                         .footer("hash")
                         .footer("replay")
                         .format(new Terminal(100, false));

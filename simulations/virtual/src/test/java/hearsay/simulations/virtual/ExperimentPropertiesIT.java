@@ -144,6 +144,6 @@ class ExperimentPropertiesIT {
         assertThat(List.of(saved.json(), resumed.json(), CommandOutput.readFigures(out)))
                 .containsOnly(plain.json());
         assertThat(resumed.text())
-                .contains("Reusing", plain.text().substring(0, plain.text().indexOf("Add --all")));
+                .contains("Reusing", plain.text().substring(0, plain.text().indexOf(" runs in ")));
     }
 }
