@@ -36,7 +36,7 @@ final class ExampleReport {
                         .orElseThrow()
                         .nanos();
         try (Browser browser = Browser.start()) {
-            browser.emulateScreen(1280, 640, 1.5);
+            browser.emulateScreen(1280, 720, 1.5);
             // One millisecond before the election, the votes are in flight.
             browser.open(
                     REPORT.toUri().resolve("#t=%.6f".formatted((electedNanos - 1_000_000) / 1e9)));

@@ -64,7 +64,7 @@ class FailureReportingIT {
         RunResult result = ScenarioRun.runRecorded(ScenarioCatalogue.scenario("lock"), 1);
 
         assertThat(AnswerText.of(result, false).toString())
-                .startsWith("SERIOUS HARM: two workers held the lock");
+                .startsWith("SERIOUS HARM: Two workers held the lock");
         List<KeyLifetime> expiredKeys =
                 result.history().workerRecords().keyLifetimes().stream()
                         .filter(KeyLifetime::hasExpired)
