@@ -1,5 +1,6 @@
 package hearsay.simulations.scenario;
 
+import hearsay.gossip.version.Difference;
 import hearsay.node.config.StockConfig;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.fault.Quantities;
@@ -149,6 +150,8 @@ final class SettingResolver {
         StockConfig stock = plan.stock();
         for (int node = 0; node < Math.min(copy.shown().size(), plan.nodeCount()); node++) {
             Map<String, String> settings = plan.settingsOf(plan.firstPort() + node);
+            if (plan.isCluster() && !stock.version().has(Difference.CLUSTER_DATABASES))
+                settings.put("databases", "1");
             stock.findMissing(copy.shown().get(node), settings).forEach(replaced::putIfAbsent);
         }
         copy.group()

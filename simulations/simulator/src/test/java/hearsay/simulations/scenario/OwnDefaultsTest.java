@@ -59,12 +59,12 @@ class OwnDefaultsTest {
 
     @Test
     void an_edited_timeout_of_a_saved_scenario_is_the_users() {
-        String saved = ScenarioFormatter.of(parse(""));
+        String saved = ScenarioFormatter.of(parse("")).replace("about = \"test\"", "");
 
         assertThat(parse(saved).world().originOf(WorldConfig.NODE_TIMEOUT))
                 .isEqualTo(Origin.HEARSAY);
         assertThat(
-                        parse(saved + "world.node-timeout = 3s")
+                        parse(saved.replace("node-timeout = 2s", "node-timeout = 3s"))
                                 .world()
                                 .originOf(WorldConfig.NODE_TIMEOUT))
                 .isEqualTo(Origin.USER);

@@ -79,9 +79,6 @@ public final class LikeClusterReader implements ClusterReader {
                         "The input lists no nodes, so only its data, its version and the settings that it shows are copied. Add the topology and your other settings to the scenario."));
         notes.addAll(notesOn(settings, shown));
         SortedMap<String, String> directives = settings.toDirectives(shown);
-        // One server's own role in a failover says nothing about the others.
-        for (Setting setting : Setting.values())
-            if (!setting.isUsuallyShared()) directives.remove(setting.directive());
         addVersion(version, shown);
         return new Model(
                 List.of(),

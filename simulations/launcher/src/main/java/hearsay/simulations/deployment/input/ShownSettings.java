@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -73,11 +74,10 @@ final class ShownSettings {
                                 input.linesByMember.containsKey(source) ? source : "",
                                 this::readMember));
         for (Setting setting : Setting.values())
-            if (setting.appliesTo(isCluster)
-                    && (server.settings().isKnown(setting)
-                            || values.containsKey(setting.directive())))
+            if (setting.appliesTo(isCluster) && server.settings().isKnown(setting))
                 values.put(setting.directive(), server.settings().get(setting));
-        if (isCluster) values.remove("cluster-enabled");
+        // The topology implies the first, and cluster mode overrides the second.
+        if (isCluster) values.keySet().removeAll(Set.of("cluster-enabled", "databases"));
         else if (server.isReplica()) values.remove(Setting.PRIORITY.directive());
         return values;
     }
@@ -105,6 +105,8 @@ final class ShownSettings {
         Optional<DirectiveRole> role = DirectiveRole.of(name);
         if (directive == null || role.isEmpty() || stock.normalize(name, value).isEmpty())
             return false;
+        // One server's own part in a failover says nothing about the others.
+        if (!Setting.findByName(name).map(Setting::isUsuallyShared).orElse(true)) return false;
         if (name.equals(SYNC_DELAY)) return Integer.parseInt(value) <= MAX_SYNC_DELAY_SECONDS;
         return switch (role.get().kind()) {
             case COPIED -> !name.equals(WorldConfig.NODE_TIMEOUT);
@@ -137,7 +139,11 @@ final class ShownSettings {
             else if (!name.equals("rename-command") || input.deploymentCount == 0)
                 unknown.add(name);
         });
-        input.configValues.forEach(value -> values.put(value.setting().directive(), value.value()));
+        for (var value : input.configValues)
+            if (value.setting().isUsuallyShared()
+                    || value.prompt().server().isEmpty()
+                    || input.deploymentCount == 0)
+                values.put(value.setting().directive(), value.value());
         values.keySet().removeIf(ShownSettings::isIdentity);
         return values;
     }

@@ -60,7 +60,7 @@ class SettingPrecedenceTest {
 
     @Test
     void another_built_in_scenario_warns_that_it_keeps_its_value() throws IOException {
-        var scenario = load("kill-master", NODES + "cluster-node-timeout 7000", Map.of());
+        var scenario = load("atomic-migration-race", NODES + "cluster-node-timeout 7000", Map.of());
 
         assertThat(subjects(scenario, Kind.REPLACED_SETTING))
                 .containsExactly("cluster-node-timeout");
