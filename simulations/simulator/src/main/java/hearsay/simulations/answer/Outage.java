@@ -87,7 +87,8 @@ public record Outage(int slot, long nanos, boolean isOngoing, List<LossCause> ca
 
     private static String describe(LossCause cause) {
         return switch (cause) {
-            case DOWN, PAUSED, CUT_OFF, IMPAIRED, UNREACHABLE, UNKNOWN -> "is " + cause.label();
+            case DOWN, PAUSED, CUT_OFF, IMPAIRED, UNREACHABLE, STALLED, UNKNOWN ->
+                    "is " + cause.label();
             case ORDERED -> "is handing over";
             case WRITES_PAUSED -> "holds them back";
             case CLUSTER_DOWN -> "has cluster_state:fail";

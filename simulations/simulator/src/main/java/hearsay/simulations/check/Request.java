@@ -1,5 +1,6 @@
 package hearsay.simulations.check;
 
+import hearsay.client.routing.RetryPolicy;
 import java.util.regex.Pattern;
 
 /// A request of the application, including its retries and its WAIT.
@@ -25,12 +26,35 @@ public record Request(
     private static final Pattern ERROR_CODE =
             Pattern.compile("(?:^|last error: |replied )([A-Z]{3,})\\b");
 
+    private static final Pattern GAVE_UP =
+            Pattern.compile("^timed out|\\(" + RetryPolicy.DEFAULT.attemptsMax() + " attempts");
+
+    private static final Pattern NO_REPLY =
+            Pattern.compile(
+                    "timed out; last error: (no reply \\(|MOVED|ASK).*may have been executed");
+
     public long sentNanos() {
         return operation.invokedNanos();
     }
 
     public boolean wasSent() {
         return sentNanos() != Operation.NEVER;
+    }
+
+    /// Returns whether its client was still busy when it was due.
+    public boolean wasHeldBack() {
+        return !wasSent() || sentNanos() > dueNanos;
+    }
+
+    /// Returns whether its client gave up while it was repeating it, as after CLUSTERDOWN or a
+    /// refused connection.
+    public boolean wasBeingRetried() {
+        return GAVE_UP.matcher(failureText()).find() && !timedOutInFlight();
+    }
+
+    /// Returns whether it was still waiting for a reply at its timeout.
+    public boolean timedOutInFlight() {
+        return NO_REPLY.matcher(failureText()).lookingAt();
     }
 
     public boolean writes() {
@@ -49,5 +73,13 @@ public record Request(
         if (!(outcome instanceof OperationOutcome.Refused(var text))) return "no reply";
         var code = ERROR_CODE.matcher(text);
         return code.find() ? code.group(1) : "no connection";
+    }
+
+    private String failureText() {
+        return switch (outcome) {
+            case OperationOutcome.Ok ok -> "";
+            case OperationOutcome.Refused(var text) -> text;
+            case OperationOutcome.Unknown(var text) -> text;
+        };
     }
 }

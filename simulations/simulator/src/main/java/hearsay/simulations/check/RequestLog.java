@@ -3,6 +3,7 @@ package hearsay.simulations.check;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ public final class RequestLog {
     private int sentCount;
     private final Map<Integer, OperationOutcome> waitFailures = new HashMap<>(); // never iterated
     private final List<Request> unsent = new ArrayList<>();
+    private final BitSet sharingClients = new BitSet();
 
     RequestLog(OperationColumns operations) {
         this.operations = operations;
@@ -45,6 +47,15 @@ public final class RequestLog {
 
     public void addUnsent(Request request) {
         unsent.add(request);
+    }
+
+    /// Records that a client sends all its requests to a node on one connection.
+    public void setSharesConnection(int client) {
+        sharingClients.set(client);
+    }
+
+    public boolean sharesConnection(int client) {
+        return sharingClients.get(client);
     }
 
     public int size() {

@@ -1,71 +1,121 @@
 package hearsay.simulations.shard;
 
+import hearsay.simulations.check.OperationOutcome;
 import hearsay.simulations.check.Request;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.function.Function;
 
-/// The times in which one client was not served although the master was serving, as on the wrong
-/// side of a partition.
+/// The times in which one client was not served by one range although its master was serving, as on
+/// the wrong side of a partition or on a dead connection.
 ///
 /// A client that waits for timeouts tests each range only now and then. So a failure counts from
 /// when it was due, and for half of the untested time in which other failures kept the client
 /// behind.
 final class ClientView {
+    private final ShardHistory shards;
+    private final Downtime downtime;
+    private final Spans behind;
+    private final Spans withoutReads = new Spans();
+    private final Spans withoutWrites = new Spans();
 
-    private final long endNanos;
-    private final Spans behind = new Spans();
-    private final Map<RangeHistory, Spans> withoutReads = new LinkedHashMap<>();
-    private final Map<RangeHistory, Spans> withoutWrites = new LinkedHashMap<>();
+    /// The times in which the client's connection took requests that it would never answer.
+    private final Spans losesReads = new Spans();
 
-    /// @param requests those that the client sent
-    ClientView(List<Request> requests, Function<Request, RangeHistory> rangeOf, long endNanos) {
-        this.endNanos = endNanos;
-        Set<RangeHistory> failing = new LinkedHashSet<>();
-        for (Request request : requests) {
-            if (request.outcome().isServed()) continue;
-            behind.add(request.dueNanos(), request.endNanos());
-            RangeHistory range = rangeOf.apply(request);
-            if (!range.downtime().isExplained(request)) failing.add(range);
-        }
-        for (RangeHistory range : failing) {
-            List<Request> own =
-                    requests.stream().filter(each -> rangeOf.apply(each) == range).toList();
-            withoutReads.put(range, findUnserved(range, own));
-            withoutWrites.put(
-                    range,
-                    findUnserved(
-                            range,
-                            own.stream()
-                                    .filter(each -> each.writes() || !each.outcome().isServed())
-                                    .toList()));
-        }
-    }
+    private final Spans losesWrites = new Spans();
 
-    /// Returns whether such requests failed from when this one was due until its deadline.
-    boolean blocks(Request request, RangeHistory range) {
-        Spans spans = (request.writes() ? withoutWrites : withoutReads).get(range);
-        return spans != null
-                && spans.covers(request.dueNanos(), Math.min(request.deadlineNanos(), endNanos));
-    }
+    /// The times in which slow WAITs held up all later requests on the client's connection.
+    private final Spans congested = new Spans();
 
-    private Spans findUnserved(RangeHistory range, List<Request> requests) {
-        var unserved = new Spans();
+    /// @param requests those that the client sent to the range
+    /// @param behind the times in which a request of the client was due that then failed
+    ClientView(
+            ShardHistory shards,
+            Downtime downtime,
+            List<Request> requests,
+            Spans behind,
+            boolean sharesConnection) {
+        this.shards = shards;
+        this.downtime = downtime;
+        this.behind = behind;
         for (Gap gap : Gap.among(requests)) {
-            List<Request> failures = gap.failures();
-            if (failures.stream().allMatch(range.downtime()::isExplained)) continue;
-            long earliestEnd = gap.waitedUntilNanos();
-            long latestEnd =
-                    Math.clamp(
-                            behind.lastEndAt(failures.getLast().endNanos()),
-                            earliestEnd,
-                            gap.untilNanos());
-            long from = Math.max(gap.servedNanos() + 1, failures.getFirst().dueNanos());
-            unserved.add(from, (earliestEnd + latestEnd) / 2);
+            addUnserved(gap, withoutReads);
+            if (sharesConnection) addDeadConnections(gap);
         }
-        return unserved;
+        List<Request> writesAndFailures =
+                requests.stream()
+                        .filter(each -> each.writes() || !each.outcome().isServed())
+                        .toList();
+        for (Gap gap : Gap.among(writesAndFailures)) addUnserved(gap, withoutWrites);
+        if (sharesConnection) addSlowWaits(writesAndFailures);
+    }
+
+    /// Returns whether a request that missed its deadline would also have missed it, had it been
+    /// sent when it was due.
+    boolean blocks(Request request) {
+        long due = request.dueNanos();
+        long until = Math.min(request.deadlineNanos(), shards.endNanos());
+        return (request.writes() ? withoutWrites : withoutReads).covers(due, until)
+                || congested.covers(due, until);
+    }
+
+    /// Returns whether a request would never have been answered, had it been sent when it was due.
+    boolean loses(Request request) {
+        return (request.writes() ? losesWrites : losesReads)
+                .covers(request.dueNanos(), request.dueNanos());
+    }
+
+    static boolean hasSlowWait(Request request) {
+        return request.operation().isOk()
+                && request.endNanos() - request.operation().completedNanos() >= Gap.MIN_NANOS;
+    }
+
+    private void addUnserved(Gap gap, Spans unserved) {
+        List<Request> failures = gap.failures();
+        if (failures.stream().allMatch(downtime::isExplained)) return;
+        long earliestEnd = gap.waitedUntilNanos();
+        long latestEnd =
+                Math.clamp(
+                        behind.lastEndAt(failures.getLast().endNanos()),
+                        earliestEnd,
+                        gap.untilNanos());
+        long from = Math.max(gap.servedNanos() + 1, failures.getFirst().dueNanos());
+        unserved.add(from, (earliestEnd + latestEnd) / 2);
+    }
+
+    /// Replies come in order, so no request overtakes an unanswered one. When the connection
+    /// breaks, the client repeats only its reads.
+    private void addDeadConnections(Gap gap) {
+        boolean wasOnlyDelayed = gap.untilNanos() - gap.resumedNanos() >= Gap.MIN_NANOS;
+        for (Request failure : gap.failures().reversed()) {
+            boolean isUnanswered = failure.outcome() instanceof OperationOutcome.Unknown;
+            if (!isUnanswered || failure.wasBeingRetried() || spansFailover(failure)) continue;
+            long end = failure.endNanos();
+            if (!failure.timedOutInFlight() || losesWrites.overlaps(end, end + Gap.MIN_NANOS)) {
+                losesWrites.add(failure.sentNanos(), end);
+            } else if (!wasOnlyDelayed && !downtime.isVacantAt(end)) {
+                losesWrites.add(failure.sentNanos(), end);
+                losesReads.add(failure.sentNanos(), end);
+            }
+        }
+    }
+
+    /// Later requests go to the successor, on another connection.
+    private boolean spansFailover(Request failure) {
+        return downtime.isExplained(failure)
+                && shards.failovers().stream()
+                        .mapToLong(ShardHistory.Failover::electedNanos)
+                        .anyMatch(
+                                nanos -> failure.sentNanos() < nanos && nanos < failure.endNanos());
+    }
+
+    private void addSlowWaits(List<Request> writes) {
+        long since = ShardHistory.OPEN;
+        for (Request write : writes) {
+            if (hasSlowWait(write)) since = Math.min(since, write.sentNanos());
+            else if (write.outcome().isServed()) {
+                congested.add(since, write.sentNanos());
+                since = ShardHistory.OPEN;
+            }
+        }
+        congested.add(since, ShardHistory.OPEN);
     }
 }

@@ -8,6 +8,7 @@ import hearsay.simulations.text.Durations;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 
 /// The times within the scenario in which a range of slots could not be served. Its master's
 /// vacancies show them without a request. The gaps among its requests add what only clients can
@@ -39,6 +40,7 @@ public final class Downtime {
     }
 
     private final ShardHistory shards;
+    private final Predicate<Request> isPicked;
     private final Spans vacant = new Spans();
     private final Spans certain = new Spans();
     private final Spans seen = new Spans();
@@ -51,13 +53,16 @@ public final class Downtime {
     private boolean mayBeOpen;
 
     /// @param requests either the writes or the reads that were sent to the range
+    /// @param isPicked see [SelectiveFaults#hasPicked]
     /// @param unobservedSinceNanos see [NodeObstacles#unobservedSinceNanos]
     Downtime(
             ShardHistory shards,
             List<Vacancy> vacancies,
             List<Request> requests,
+            Predicate<Request> isPicked,
             long unobservedSinceNanos) {
         this.shards = shards;
+        this.isPicked = isPicked;
         horizonNanos = shards.endNanos();
         for (Vacancy vacancy : vacancies)
             add(vacancy.fromNanos(), vacancy.untilNanos(), vacant, certain, seen, possible);
@@ -122,8 +127,12 @@ public final class Downtime {
         return until > request.deadlineNanos() || until >= horizonNanos;
     }
 
-    boolean isVacantAtEnd() {
-        return vacant.overlaps(shards.endNanos(), shards.endNanos());
+    boolean isVacantAt(long nanos) {
+        return vacant.overlaps(nanos, nanos);
+    }
+
+    OutageSamples sample(List<Request> requests) {
+        return new OutageSamples(seen, requests);
     }
 
     private void addGap(Gap gap, long usualWaitNanos) {
@@ -134,6 +143,8 @@ public final class Downtime {
         long until = Math.min(latest, gap.isLast() ? gap.waitedUntilNanos() : gap.untilNanos());
         boolean isExplained = vacant.overlaps(gap.servedNanos(), until);
         addTestedTimes(gap, Math.min(latest, tested));
+        if (!isOpen && !gap.failures().isEmpty() && gap.failures().stream().allMatch(isPicked))
+            return;
         if (isOpen) horizonNanos = Math.min(horizonNanos, until);
         if (isOpen || (!isExplained && !gap.isLast())) add(from, until, seen, possible);
         if (!endsWithUnexplainedFailure(gap)) return;

@@ -21,6 +21,8 @@ public enum LossCause {
     UNREACHABLE,
     /// It held back writes, as after CLIENT PAUSE or during a shutdown.
     WRITES_PAUSED,
+    /// A slow command or a call to its disk blocked its event loop.
+    STALLED,
     // It answered writes with the error of this name.
     NOREPLICAS,
     OOM,
@@ -51,6 +53,7 @@ public enum LossCause {
                     IMPAIRED,
                     CLUSTER_DOWN,
                     UNREACHABLE,
+                    STALLED,
                     LOADING,
                     BUSY,
                     UNKNOWN ->

@@ -54,7 +54,10 @@ final class NodeObstacles {
         if (world.platform().isStandalone() && port != world.firstPort())
             found.add(new Obstacle(LossCause.UNREACHABLE, 0, ShardHistory.OPEN));
         if (hosts.isEmpty()) return found;
-        for (var refusal : hosts.get(port - world.firstPort()).refusals().all())
+        var refusals = hosts.get(port - world.firstPort()).refusals();
+        for (var stall : refusals.stalls())
+            found.add(new Obstacle(LossCause.STALLED, stall.fromNanos(), stall.untilNanos()));
+        for (var refusal : refusals.all())
             found.add(
                     new Obstacle(
                             causeOf(refusal.condition()),

@@ -8,7 +8,9 @@ import hearsay.simulations.shard.ShardHistory.Vacancy;
 import hearsay.simulations.text.SlotText;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -21,27 +23,51 @@ public final class RangeHistory {
     private final List<Vacancy> vacancies = new ArrayList<>();
     private final Downtime downtime;
     private final Downtime readDowntime;
+    private final OutageSamples writeSamples;
+    private final OutageSamples readSamples;
+
+    /// The vacancies that no write survives, whatever its client does.
+    private final Spans fatal = new Spans();
+
+    private final Map<String, Spans> fatalByKey;
+
     private final SortedMap<String, Long> errors = new TreeMap<>();
 
     /// @param writes the writes that were sent to it, or its reads if the application never writes
+    /// @param troubled the requests to it that failed or were slow
     RangeHistory(
             ShardHistory shards,
             ShardHistory.Range range,
             List<Request> writes,
             List<Request> reads,
+            List<Request> troubled,
+            SelectiveFaults selective,
             long unobservedSinceNanos) {
         this.range = range;
         for (Vacancy vacancy : range.vacancies())
             vacancy.within(shards.startNanos(), shards.endNanos())
                     .flatMap(part -> confirm(part, writes))
                     .ifPresent(vacancies::add);
-        downtime = new Downtime(shards, vacancies, writes, unobservedSinceNanos);
+        List<Request> unexplained = unexplainedFailures(troubled);
+        fatalByKey = selective.findFatalTimesByKey(unexplained);
+        for (Vacancy suspected : selective.suspectVacancies(unexplained, shards))
+            if (stopsAll(suspected, writes)) vacancies.add(suspected);
+        vacancies.sort(Comparator.comparingLong(Vacancy::fromNanos));
+        for (Vacancy vacancy : vacancies)
+            if (isFatal(vacancy, shards)) fatal.add(vacancy.fromNanos(), vacancy.untilNanos());
+        downtime =
+                new Downtime(shards, vacancies, writes, selective::hasPicked, unobservedSinceNanos);
         List<Vacancy> withoutReads =
                 vacancies.stream()
                         .filter(each -> !each.cause().sparesReads())
                         .filter(each -> successesIn(each, reads).findFirst().isEmpty())
                         .toList();
-        readDowntime = new Downtime(shards, withoutReads, reads, ShardHistory.OPEN);
+        readDowntime =
+                new Downtime(shards, withoutReads, reads, selective::hasPicked, ShardHistory.OPEN);
+        writeSamples = downtime.sample(troubled.stream().filter(Request::writes).toList());
+        readSamples =
+                readDowntime.sample(
+                        troubled.stream().filter(RangeHistory::appliesToReads).toList());
     }
 
     public SlotSet slots() {
@@ -75,6 +101,15 @@ public final class RangeHistory {
         return (request.writes() ? downtime : readDowntime).blocks(request);
     }
 
+    /// Returns whether a request would not have survived the outage in which it was due.
+    boolean loses(Request request) {
+        long due = request.dueNanos();
+        if (!request.writes()) return readSamples.isFatalAt(due).orElse(false);
+        Spans ofKey = fatalByKey.get(request.operation().key());
+        return (ofKey != null && ofKey.covers(due, due))
+                || writeSamples.isFatalAt(due).orElse(fatal.covers(due, due));
+    }
+
     JsonObject toJson() {
         var counts = new JsonObject();
         errors.forEach(counts::put);
@@ -89,9 +124,42 @@ public final class RangeHistory {
                 .put("errors", counts);
     }
 
+    private List<Request> unexplainedFailures(List<Request> requests) {
+        var vacant = new Spans();
+        vacancies.forEach(each -> vacant.add(each.fromNanos(), each.untilNanos()));
+        return requests.stream()
+                .filter(each ->
+                        !each.outcome().isServed()
+                                && !vacant.overlaps(each.sentNanos(), each.endNanos()))
+                .toList();
+    }
+
+    /// A read is repeated when its connection breaks, but otherwise fares as a write does.
+    private static boolean appliesToReads(Request sample) {
+        return !sample.writes()
+                || sample.outcome().isServed()
+                || sample.timedOutInFlight()
+                || sample.wasBeingRetried();
+    }
+
+    private static boolean stopsAll(Vacancy vacancy, List<Request> requests) {
+        return successesIn(vacancy, requests).findFirst().isEmpty()
+                && endedIn(vacancy, requests).stream().anyMatch(each -> !each.outcome().isServed());
+    }
+
+    private static boolean isFatal(Vacancy vacancy, ShardHistory shards) {
+        return switch (vacancy.cause()) {
+            case NOREPLICAS, OOM, MISCONF, BUSY -> true;
+            case PAUSED, STALLED, CUT_OFF ->
+                    !shards.isMasterAt(vacancy.master(), vacancy.untilNanos());
+            default -> false;
+        };
+    }
+
     /// A log may lack the line that ends a vacancy, but a write that the master has acknowledged
     /// ends it too. Clients that cannot reach a new master may still be served by the old one.
     private static Optional<Vacancy> confirm(Vacancy vacancy, List<Request> writes) {
+        if (vacancy.cause() == LossCause.STALLED) return afterLastReply(vacancy, writes);
         return successesIn(vacancy, writes)
                 .filter(each -> each.call().writes())
                 .filter(each ->
@@ -102,16 +170,30 @@ public final class RangeHistory {
                 .orElse(Optional.of(vacancy));
     }
 
-    /// @param requests in the order of their ends
+    /// A slow disk stalls a node again and again, and the replies of one round arrive in the next.
+    private static Optional<Vacancy> afterLastReply(Vacancy stall, List<Request> writes) {
+        long lastReply =
+                endedIn(stall, writes).stream()
+                        .map(Request::operation)
+                        .filter(each -> each.isOk() && each.node().equals(stall.master()))
+                        .mapToLong(Operation::completedNanos)
+                        .max()
+                        .orElse(0);
+        return stall.within(lastReply + 1, ShardHistory.OPEN);
+    }
+
     private static Stream<Operation> successesIn(Vacancy vacancy, List<Request> requests) {
-        return requests
-                .subList(
-                        countEndedBefore(vacancy.fromNanos(), requests),
-                        countEndedBefore(vacancy.untilNanos(), requests))
-                .stream()
+        return endedIn(vacancy, requests).stream()
                 .map(Request::operation)
                 .filter(each ->
                         each.isOk() && each.invokedNanos() > vacancy.fromNanos() + Gap.MIN_NANOS);
+    }
+
+    /// @param requests in the order of their ends
+    private static List<Request> endedIn(Vacancy vacancy, List<Request> requests) {
+        return requests.subList(
+                countEndedBefore(vacancy.fromNanos(), requests),
+                countEndedBefore(vacancy.untilNanos(), requests));
     }
 
     private static int countEndedBefore(long nanos, List<Request> requests) {

@@ -1,6 +1,5 @@
 package hearsay.simulations.shard;
 
-import hearsay.gossip.routing.HashSlot;
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.Request;
 import hearsay.simulations.check.RequestLog;
@@ -14,16 +13,11 @@ import hearsay.simulations.world.WorldPlan;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.function.IntFunction;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /// The one record of a run's service, which metrics, answers and pages read in every runtime.
 ///
@@ -36,6 +30,7 @@ public final class ServiceHistory {
         SUCCEEDED,
         /// It was late or unsent only because its client was busy. Its slot was served in time.
         WAITED,
+        /// It failed, or would have failed had its client sent it when it was due.
         FAILED
     }
 
@@ -43,41 +38,40 @@ public final class ServiceHistory {
     private final ReplicaHistory replicas;
     private final boolean limitsThroughput;
     private final List<RangeHistory> ranges = new ArrayList<>();
-    private final Map<String, Integer> rangeIndices = new HashMap<>(); // never iterated
+
     private final List<Request> requests;
     private final Fate[] fates;
 
     private ServiceHistory(
-            ShardHistory shards, ReplicaHistory replicas, RequestLog log, NodeObstacles obstacles) {
+            ShardHistory shards,
+            ReplicaHistory replicas,
+            RequestLog log,
+            NodeObstacles obstacles,
+            SelectiveFaults selective) {
         this.shards = shards;
         this.replicas = replicas;
-        boolean hasSlowWait = false;
-        var due = IntStream.builder();
-        var writesByRange = new Groups(log);
-        var readsByRange = new Groups(log);
-        var byClient = new Groups(log);
-        for (int i = 0; i < log.size(); i++) {
-            Request request = log.get(i);
-            if (request.dueNanos() <= shards.endNanos()) due.add(i);
-            if (!request.wasSent()) continue;
-            // A WAIT blocks all later requests on its connection.
-            hasSlowWait |=
-                    request.outcome().isServed()
-                            && request.endNanos() - request.operation().completedNanos()
-                                    >= Gap.MIN_NANOS;
-            (request.writes() ? writesByRange : readsByRange).add(rangeIndexOf(request), i);
-            byClient.add(request.operation().client(), i);
-        }
-        limitsThroughput = hasSlowWait || obstacles.limitsThroughput();
+        limitsThroughput = obstacles.limitsThroughput();
+        var index = new RequestIndex(log, shards);
         long unobservedSince = obstacles.unobservedSinceNanos();
-        for (var range : shards.ranges()) {
-            List<Request> reads = readsByRange.take(ranges.size());
-            List<Request> writes =
-                    writesByRange.isEmpty() ? reads : writesByRange.take(ranges.size());
-            ranges.add(new RangeHistory(shards, range, writes, reads, unobservedSince));
+        for (int i = 0; i < shards.ranges().size(); i++) {
+            List<Request> reads = index.readsOf(i);
+            List<Request> writes = index.hasWrites() ? index.writesOf(i) : reads;
+            ranges.add(
+                    new RangeHistory(
+                            shards,
+                            shards.ranges().get(i),
+                            writes,
+                            reads,
+                            index.troubledOf(i),
+                            selective,
+                            unobservedSince));
         }
-        requests = log.select(due.build().toArray());
-        fates = judgeRequests(byClient);
+        int[] due = index.due();
+        requests = log.select(due);
+        fates = new Fate[due.length];
+        for (int i = 0; i < due.length; i++)
+            fates[i] =
+                    index.isPromptSuccess(due[i]) ? Fate.SUCCEEDED : judge(requests.get(i), index);
     }
 
     /// @param hosts the nodes of a simulated world; empty for real processes
@@ -92,7 +86,8 @@ public final class ServiceHistory {
                 ShardTracker.of(entries, world, obstacles, faults),
                 ReplicaHistory.of(entries),
                 history.requests(),
-                obstacles);
+                obstacles,
+                new SelectiveFaults(entries, faults));
     }
 
     /// Returns only the masters' part of a world's history so far.
@@ -152,36 +147,22 @@ public final class ServiceHistory {
                 .put("errors", errors);
     }
 
-    private Fate[] judgeRequests(Groups byClient) {
-        Map<Integer, ClientView> views = new HashMap<>(); // never iterated
-        Function<Integer, ClientView> newView =
-                client -> new ClientView(byClient.take(client), this::rangeOf, shards.endNanos());
-        IntFunction<ClientView> viewOf = client -> views.computeIfAbsent(client, newView);
-        var judged = new Fate[requests.size()];
-        for (int i = 0; i < judged.length; i++) {
-            Request request = requests.get(i);
-            judged[i] = judge(request, viewOf);
-            if (request.wasSent() && !request.outcome().isServed())
-                rangeOf(request).countError(request);
-        }
-        return judged;
-    }
-
-    private Fate judge(Request request, IntFunction<ClientView> viewOf) {
+    private Fate judge(Request request, RequestIndex index) {
+        RangeHistory range = ranges.get(index.rangeOf(request));
         boolean isServed = request.outcome().isServed();
+        if (!isServed && request.wasSent()) range.countError(request);
         if (!isServed && (request.wasSent() || !request.isUnfinished())) return Fate.FAILED;
+        if (request.wasHeldBack()
+                && (range.loses(request) || index.viewOf(request, range).loses(request)))
+            return Fate.FAILED;
         boolean isInTime = isServed && request.endNanos() <= request.deadlineNanos();
         if (isInTime && request.endNanos() <= shards.endNanos()) return Fate.SUCCEEDED;
-        if (rangeOf(request).blocks(request) || awaitedHealing(request)) return Fate.FAILED;
+        if (range.blocks(request) || awaitedHealing(request)) return Fate.FAILED;
         if (isInTime) return Fate.SUCCEEDED;
         boolean wasSlow =
                 request.endNanos() - request.sentNanos()
                         > request.deadlineNanos() - request.dueNanos();
-        return wasSlow
-                        || viewOf.apply(request.operation().client())
-                                .blocks(request, rangeOf(request))
-                ? Fate.FAILED
-                : Fate.WAITED;
+        return wasSlow || index.viewOf(request, range).blocks(request) ? Fate.FAILED : Fate.WAITED;
     }
 
     /// A request need not go to the master of its slot, as with PUBLISH or a read from a replica.
@@ -189,48 +170,6 @@ public final class ServiceHistory {
         long end = shards.endNanos();
         return request.sentNanos() < end - Gap.MIN_NANOS
                 && Gap.testedUntil(request) > end
-                && ranges.stream().anyMatch(range -> range.downtime().isVacantAtEnd());
-    }
-
-    private RangeHistory rangeOf(Request request) {
-        return ranges.get(rangeIndexOf(request));
-    }
-
-    private int rangeIndexOf(Request request) {
-        return rangeIndices.computeIfAbsent(request.operation().key(), this::findRange);
-    }
-
-    /// Clients without cluster mode use only the first shard.
-    private int findRange(String key) {
-        int slot = HashSlot.of(key);
-        return IntStream.range(0, shards.ranges().size())
-                .filter(i -> shards.ranges().get(i).slots().contains(slot))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    /// Numbered groups of requests. Each can be taken once.
-    private static final class Groups {
-        private final RequestLog log;
-        private final List<IntStream.Builder> indices = new ArrayList<>();
-
-        Groups(RequestLog log) {
-            this.log = log;
-        }
-
-        void add(int group, int request) {
-            while (indices.size() <= group) indices.add(IntStream.builder());
-            indices.get(group).add(request);
-        }
-
-        boolean isEmpty() {
-            return indices.isEmpty();
-        }
-
-        List<Request> take(int group) {
-            return group < indices.size()
-                    ? log.select(indices.get(group).build().toArray())
-                    : List.of();
-        }
+                && ranges.stream().anyMatch(range -> range.downtime().isVacantAt(end));
     }
 }

@@ -268,27 +268,15 @@ final class ShardTracker {
                                 change.failedNanos(),
                                 nanos,
                                 change.isNeedless())));
-        // Sentinels name the new master to clients only when they have seen its promotion.
-        shard.unconfirmed
-                .filter(change ->
-                        change.electedNanos() < nanos
-                                && wasVacantAt(shard, change.master(), change.electedNanos()))
-                .ifPresent(change ->
-                        shard.vacancies.add(
-                                new Vacancy(
-                                        change.shard(),
-                                        node.name,
-                                        change.cause(),
-                                        change.electedNanos(),
-                                        nanos,
-                                        true)));
+        // Clients go to the old master until the Sentinels or the service name the new one.
+        shard.unconfirmed.ifPresent(change ->
+                addVacancies(
+                        shard,
+                        Objects.requireNonNull(nodes.get(change.master())),
+                        change.electedNanos(),
+                        nanos,
+                        change.electedNanos()));
         shard.unconfirmed = Optional.empty();
-    }
-
-    private static boolean wasVacantAt(Shard shard, String master, long nanos) {
-        return shard.vacancies.stream()
-                .anyMatch(vacancy ->
-                        vacancy.master().equals(master) && vacancy.untilNanos() == nanos);
     }
 
     private void replace(Shard shard, Node successor, long nanos) {
@@ -337,15 +325,17 @@ final class ShardTracker {
                         onset.map(Onset::cause)));
         addVacancies(
                 shard,
+                shard.master,
+                shard.sinceNanos,
                 nanos,
                 onset.map(known -> known.nanos().orElse(nanos)).orElse(ShardHistory.OPEN));
     }
 
     /// @param onsetNanos when the cause of the master's replacement began
-    private void addVacancies(Shard shard, long untilNanos, long onsetNanos) {
-        Node master = shard.master;
+    private void addVacancies(
+            Shard shard, Node master, long fromNanos, long untilNanos, long onsetNanos) {
         var all = new ArrayList<>(obstacles.of(Integer.parseInt(master.name)));
-        for (var interval : master.timeline.since(shard.sinceNanos))
+        for (var interval : master.timeline.since(fromNanos))
             if (interval.stopsServing())
                 all.add(
                         new NodeObstacles.Obstacle(
@@ -358,7 +348,7 @@ final class ShardTracker {
                             each.fromNanos(),
                             each.untilNanos(),
                             each.untilNanos() > onsetNanos)
-                    .within(shard.sinceNanos, untilNanos)
+                    .within(fromNanos, untilNanos)
                     .ifPresent(shard.vacancies::add);
     }
 

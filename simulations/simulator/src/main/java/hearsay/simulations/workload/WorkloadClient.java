@@ -55,6 +55,7 @@ final class WorkloadClient extends AbstractClient {
         this.workload = workload;
         this.generator = generator;
         this.unsent = unsent;
+        if (workload.connection().isShared()) history.requests().setSharesConnection(number);
         timeLimitNanos = workload.timeLimitNanos();
         this.onSetupDone = onSetupDone;
         this.endNanos = endNanos;

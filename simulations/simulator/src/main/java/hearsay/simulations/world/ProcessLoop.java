@@ -31,6 +31,7 @@ final class ProcessLoop<M> implements ProcessDisk.Caller {
     private final ProcessDisk disk;
     private final NetworkEndpoint endpoint;
     private final ClientGate clientGate;
+    private final RefusalLog refusals;
 
     /// The timers that have become due while the loop was not running.
     private final List<Runnable> overdue = new ArrayList<>();
@@ -39,6 +40,7 @@ final class ProcessLoop<M> implements ProcessDisk.Caller {
     private boolean isPaused;
     private boolean isStopped;
     private int blockCount;
+    private long blockedSinceNanos;
     private long blockedUntilNanos;
 
     /// @param sender sends a message to the process
@@ -48,13 +50,15 @@ final class ProcessLoop<M> implements ProcessDisk.Caller {
             Consumer<M> sender,
             ProcessDisk disk,
             NetworkEndpoint endpoint,
-            ClientGate clientGate) {
+            ClientGate clientGate,
+            RefusalLog refusals) {
         this.eventQueue = eventQueue;
         this.mailbox = mailbox;
         this.sender = sender;
         this.disk = disk;
         this.endpoint = endpoint;
         this.clientGate = clientGate;
+        this.refusals = refusals;
         disk.setCaller(this);
         endpoint.useEventLoop();
     }
@@ -133,12 +137,14 @@ final class ProcessLoop<M> implements ProcessDisk.Caller {
     }
 
     private void block() {
-        blockCount++;
+        if (blockCount++ == 0) blockedSinceNanos = eventQueue.nanos();
         stop();
     }
 
     private void unblock() {
-        if (--blockCount > 0 || isPaused || disk.isKilled()) return;
+        if (--blockCount > 0 || disk.isKilled()) return;
+        refusals.onStall(blockedSinceNanos, eventQueue.nanos());
+        if (isPaused) return;
         proceed();
         if (!overdue.isEmpty()) eventQueue.after(0, this::runOverdue);
     }
@@ -166,6 +172,8 @@ final class ProcessLoop<M> implements ProcessDisk.Caller {
     }
 
     void kill(boolean abruptly) {
+        if (isBlocked() && !disk.isKilled())
+            refusals.onStall(blockedSinceNanos, eventQueue.nanos());
         mailbox.kill();
         disk.kill();
         endpoint.detach(abruptly);

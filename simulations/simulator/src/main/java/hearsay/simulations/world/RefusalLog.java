@@ -26,7 +26,14 @@ public final class RefusalLog {
     /// @param untilNanos `Long.MAX_VALUE` while it lasts
     public record Refusal(Condition condition, long fromNanos, long untilNanos) {}
 
+    /// A time in which the event loop was blocked.
+    public record Stall(long fromNanos, long untilNanos) {}
+
+    /// Shorter stalls are only slow replies.
+    private static final long MIN_STALL_NANOS = 50_000_000;
+
     private final EventQueue clock;
+    private final List<Stall> stalls = new ArrayList<>();
     private final List<Refusal> refusals = new ArrayList<>();
     private @Nullable Condition current;
 
@@ -38,12 +45,26 @@ public final class RefusalLog {
         return List.copyOf(refusals);
     }
 
+    public List<Stall> stalls() {
+        return List.copyOf(stalls);
+    }
+
     void onTurn(NodeComponents node) {
         change(findObstacle(node));
     }
 
+    /// Records a stall when its end is known, which may be in advance.
+    void onStall(long fromNanos, long untilNanos) {
+        if (untilNanos - fromNanos < MIN_STALL_NANOS) return;
+        // The node serves between two stalls, so they must not touch.
+        boolean touches = !stalls.isEmpty() && stalls.getLast().untilNanos == fromNanos;
+        stalls.add(new Stall(touches ? fromNanos + 1 : fromNanos, untilNanos));
+    }
+
     void onExit() {
         change(null);
+        stalls.replaceAll(
+                each -> new Stall(each.fromNanos, Math.min(each.untilNanos, clock.nanos())));
     }
 
     private static @Nullable Condition findObstacle(NodeComponents node) {

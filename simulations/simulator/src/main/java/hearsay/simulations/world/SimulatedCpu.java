@@ -46,6 +46,7 @@ final class SimulatedCpu implements CommandCosts, TimedLoop.Owner, TurnComponent
     private final ScriptRunner scripts;
     private final EventQueue eventQueue;
     private final CostLedger ledger;
+    private final RefusalLog refusals;
     private final Executor turn;
     private final TimedLoop loop;
     private final long requestNanos;
@@ -73,6 +74,7 @@ final class SimulatedCpu implements CommandCosts, TimedLoop.Owner, TurnComponent
             NodeComponents components,
             EventQueue eventQueue,
             CostLedger ledger,
+            RefusalLog refusals,
             Executor turn) {
         this.name = name;
         this.plan = plan;
@@ -81,6 +83,7 @@ final class SimulatedCpu implements CommandCosts, TimedLoop.Owner, TurnComponent
         scripts = components.scriptRunner();
         this.eventQueue = eventQueue;
         this.ledger = ledger;
+        this.refusals = refusals;
         this.turn = turn;
         loop = new TimedLoop(eventQueue, this);
         requestNanos = Math.round(1e9 / plan.commands().orElse(Double.POSITIVE_INFINITY));
@@ -185,7 +188,9 @@ final class SimulatedCpu implements CommandCosts, TimedLoop.Owner, TurnComponent
     }
 
     private void spendDuration() {
+        long fromNanos = eventQueue.nanos() + loop.remainingNanos();
         spend(durationNanos);
+        refusals.onStall(fromNanos, eventQueue.nanos() + loop.remainingNanos());
         durationNanos = 0;
         hasDuration = false;
         hasSingleDuration = false;

@@ -127,7 +127,8 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
                         this::send,
                         disk,
                         endpoint,
-                        clientGate);
+                        clientGate,
+                        host.refusals());
         loop.startCron(
                 NodeActor.Signal.CRON,
                 fastHeartbeats == null ? new SplittableRandom(rng.nextLong()) : null);
@@ -255,6 +256,7 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
                         components,
                         simulation.eventQueue(),
                         ledger,
+                        host.refusals(),
                         task -> send(new NodeActor.TaskCompleted(task)));
         components.server().setCosts(created);
         components.server().add(created);

@@ -121,7 +121,8 @@ final class SimulatedSentinel implements SimulatedProcess, SentinelListener {
                         actor::tell,
                         disk,
                         endpoint,
-                        clientGate);
+                        clientGate,
+                        host.refusals());
     }
 
     private static SentinelRules rulesOf(LoadedConfig config, ProtocolRules custom) {

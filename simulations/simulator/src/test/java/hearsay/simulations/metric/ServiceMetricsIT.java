@@ -37,6 +37,9 @@ class ServiceMetricsIT {
                 "world.redis-conf.cluster-allow-reads-when-down = yes, faults = [{ at = 1s, crash = master of slot 0 and its replicas }]",
                 "world.node-timeout = 15s, faults = [{ at = 1s, isolate = 7000, clients = both-sides, for = 10s }]",
                 "world.standalone = yes, faults = [{ at = 1s, send = 7000, command = CLIENT PAUSE 8000 }]",
+                "world.managed.down-after = 2s, faults = [{ at = 2s, pause = 7000, for = 3s }]",
+                "world.standalone = yes, faults = [{ at = 2s, pause = 7000, for = 2500ms }]",
+                "world.standalone = yes, lasts = 8s, faults = [{ at = 2s, power-cut = 7000, for = 1s }]",
                 "faults = [{ at = 1s, delay = 7000, latency = 200ms }]"
             })
     void waiting_clients_have_the_availability_of_independent_ones(String text) {
@@ -70,6 +73,7 @@ class ServiceMetricsIT {
                     WRITES_PAUSED | faults = [{ at = 2s, send = 7000, command = CLIENT PAUSE 3000 WRITE }]
                     UNREACHABLE   | faults = [{ at = 2s, silence = all, for = 3s }]
                     UNREACHABLE   | faults = [{ at = 2s, hold = 7000, for = 3s }]
+                    STALLED       | faults = [{ at = 2s, send = 7000, command = DBSIZE, takes = 3s }]
                     """)
     void outage_needs_no_request(LossCause cause, String text) {
         RunResult run =
@@ -79,6 +83,61 @@ class ServiceMetricsIT {
 
         assertThat(MetricId.OUTAGE.read(run.metrics()).low()).isBetween(2900.0, 4500.0);
         assertThat(run.shards().vacancies()).anyMatch(vacancy -> vacancy.cause() == cause);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "refuse-connections = all",
+                "drop-reply = all, then = keep-open, key = \"*:0\""
+            })
+    void write_that_was_held_back_does_not_escape_a_client_fault(String fault) {
+        String text =
+                "world.standalone = yes, lasts = 8s, faults = [{ at = 1s, %s, for = 3s }], workloads = [{ kind = counters, keys = 2, clients = 2, connection.mode = per-request, arrivals = %s }]";
+        double waiting = read(MetricId.AVAILABILITY, text.formatted(fault, "after-reply")).value();
+        double independent =
+                read(MetricId.AVAILABILITY, text.formatted(fault, "independent")).value();
+        assertThat(waiting).isCloseTo(independent, within(5.0));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    3000 | 3010 | error-reply = all, error = ERR planted, command = INCR, for = 3s
+                    0    | 100  | reset-connection = all, times = 1, for = 3s
+                    3000 | 3100 | slow-disk = 7000, sync = 3s, for = 1s
+                    200  | 500  | slow-disk = 7000, sync = 200ms, for = 6s
+                    """)
+    void outage_of_a_selective_fault_or_a_slow_disk_is_no_range(
+            double low, double high, String fault) {
+        String text =
+                "world { standalone = yes, redis-conf { appendonly = yes, appendfsync = always } }, workloads = [{ kind = counters, reads = 0, rate = 8 }], faults = [{ at = 2s, %s }]";
+        Reading outage = read(MetricId.OUTAGE, text.formatted(fault));
+        assertThat(outage.isExact()).as("%s", outage).isTrue();
+        assertThat(outage.value()).isBetween(low, high);
+    }
+
+    @Test
+    void old_master_that_serves_until_its_successor_is_announced_ends_the_outage() {
+        String text =
+                """
+                world { managed { down-after = 2s, endpoint = dns }, dns { ttl = 1s, delay = 100ms } }
+                faults = [{ at = 2s, crash = 7000, for = 1s }]
+                """;
+        RunResult run = run(text);
+        assertThat(run.shards().failovers().getFirst().durationNanos().orElseThrow())
+                .isGreaterThan(1_500_000_000L);
+        assertThat(
+                        run.service()
+                                .ranges()
+                                .getFirst()
+                                .downtime()
+                                .atLeast(500_000_000)
+                                .getFirst()
+                                .nanos())
+                .isLessThan(1_400_000_000L);
     }
 
     @Test
@@ -171,11 +230,11 @@ class ServiceMetricsIT {
     }
 
     @Test
-    void requests_behind_waits_that_time_out_are_not_known_to_be_available() {
+    void requests_behind_waits_that_time_out_have_failed() {
         String text =
                 "world.standalone = yes, workloads = [{ kind = counters, clients = 2, wait.replicas = 1 }], faults = [{ at = 1s, crash = 7001 }]";
 
-        assertThat(read(MetricId.AVAILABILITY, text).low()).isLessThan(20);
+        assertThat(read(MetricId.AVAILABILITY, text).high()).isLessThan(20);
     }
 
     private static Reading read(MetricId metric, String text) {

@@ -75,7 +75,9 @@ class DowntimeTest {
     }
 
     private Reading longest(long unobservedSinceNanos) {
-        return new Downtime(TWENTY_SECONDS, vacancies, requests, unobservedSinceNanos).longest();
+        return new Downtime(
+                        TWENTY_SECONDS, vacancies, requests, failure -> false, unobservedSinceNanos)
+                .longest();
     }
 
     private void add(long sentMillis, long endMillis, OperationOutcome outcome) {

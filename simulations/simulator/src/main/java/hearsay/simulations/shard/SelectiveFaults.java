@@ -1,0 +1,122 @@
+package hearsay.simulations.shard;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import hearsay.node.fault.ClientFaultRule;
+import hearsay.node.keyspace.Glob;
+import hearsay.simulations.check.Request;
+import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.fault.Fault;
+import hearsay.simulations.nemesis.FaultScheduler;
+import hearsay.simulations.shard.ShardHistory.Vacancy;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/// The client faults that hit only some commands or connections. Their times are known, but only
+/// the requests show whether they stop the application.
+final class SelectiveFaults {
+    /// @param nodesByHit the node of each hit, by its time
+    private record Window(
+            ClientFaultRule rule,
+            long fromNanos,
+            long untilNanos,
+            NavigableMap<Long, String> nodesByHit) {
+        void addIfOwn(EventLogEntry hit) {
+            if (fromNanos <= hit.nanos()
+                    && hit.nanos() <= untilNanos
+                    && nodesByHit.size() < rule.times()
+                    && hit.text().startsWith(rule.action().keyword()))
+                nodesByHit.put(hit.nanos(), hit.source());
+        }
+
+        Collection<String> findHitNodes(Request request) {
+            return nodesByHit.subMap(request.sentNanos(), true, request.endNanos(), true).values();
+        }
+
+        boolean hasHit(Request request) {
+            return !findHitNodes(request).isEmpty();
+        }
+
+        boolean selectsKey(String key) {
+            return Glob.matches(rule.filter().key().getBytes(UTF_8), key.getBytes(UTF_8));
+        }
+
+        boolean hitsEveryMatch() {
+            return rule.equals(new ClientFaultRule(rule.action(), rule.filter()));
+        }
+
+        boolean picksRequests() {
+            return rule.times() != ClientFaultRule.UNLIMITED
+                    || rule.probability() < 1
+                    || !rule.filter().key().isEmpty();
+        }
+    }
+
+    private final List<Window> windows = new ArrayList<>();
+
+    SelectiveFaults(List<EventLogEntry> entries, FaultScheduler faults) {
+        for (var attempt : faults.attempts())
+            if (attempt.injection().fault() instanceof Fault.Client(var rule))
+                windows.add(
+                        new Window(
+                                rule,
+                                attempt.nanos(),
+                                Math.min(faults.endNanosOf(attempt), faults.endNanos()),
+                                new TreeMap<>()));
+        if (windows.isEmpty()) return;
+        for (EventLogEntry entry : entries)
+            if (entry.is(WorldEvent.CLIENT_FAULT))
+                windows.forEach(window -> window.addIfOwn(entry));
+    }
+
+    /// Returns the whole time of each fault that has hit one of these failures on a master, and
+    /// that hits every such request.
+    List<Vacancy> suspectVacancies(List<Request> failures, ShardHistory shards) {
+        List<Vacancy> suspected = new ArrayList<>();
+        for (Window window : windows) {
+            if (!window.hitsEveryMatch()) continue;
+            var nodes =
+                    failures.stream()
+                            .flatMap(each -> window.findHitNodes(each).stream())
+                            .distinct()
+                            .toList();
+            for (var tenure : shards.tenures())
+                if (nodes.contains(tenure.master()))
+                    new Vacancy(
+                                    tenure.shard(),
+                                    tenure.master(),
+                                    LossCause.UNREACHABLE,
+                                    window.fromNanos,
+                                    window.untilNanos,
+                                    false)
+                            .within(tenure.fromNanos(), tenure.untilNanos())
+                            .ifPresent(suspected::add);
+        }
+        return suspected;
+    }
+
+    /// Returns the times of the faults that fail every write to some keys, as these failures show.
+    Map<String, Spans> findFatalTimesByKey(List<Request> failures) {
+        Map<String, Spans> times = new TreeMap<>();
+        for (Request failure : failures) {
+            if (!failure.writes() || failure.wasBeingRetried()) continue;
+            String key = failure.operation().key();
+            for (Window window : windows)
+                if (window.hitsEveryMatch() && window.selectsKey(key) && window.hasHit(failure))
+                    times.computeIfAbsent(key, unused -> new Spans())
+                            .add(window.fromNanos, window.untilNanos);
+        }
+        return times;
+    }
+
+    /// Returns whether a fault picked a request by its key, by a count or at random. Its failure
+    /// then says nothing about the time around it.
+    boolean hasPicked(Request failure) {
+        return windows.stream().anyMatch(each -> each.picksRequests() && each.hasHit(failure));
+    }
+}
