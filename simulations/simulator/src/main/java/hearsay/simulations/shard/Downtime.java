@@ -131,8 +131,9 @@ public final class Downtime {
         return vacant.overlaps(nanos, nanos);
     }
 
-    OutageSamples sample(List<Request> requests) {
-        return new OutageSamples(seen, requests);
+    /// Only a vacancy is the same for all clients and keys.
+    OutageSamples sample(List<Request> requests, SelectiveFaults faults) {
+        return new OutageSamples(vacant, requests, faults::isActiveAt);
     }
 
     private void addGap(Gap gap, long usualWaitNanos) {

@@ -1,11 +1,13 @@
 package hearsay.simulations.shard;
 
+import hearsay.simulations.check.OperationOutcome;
 import hearsay.simulations.check.Request;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 
 /// The requests that were sent in an outage. They show what would have become of those that a
 /// waiting client held back.
@@ -14,12 +16,15 @@ import java.util.TreeMap;
 /// gets an error such as OOM, or went to a hung master that is then replaced.
 final class OutageSamples {
     private final Spans outages;
+    private final LongPredicate hasClientFaultAt;
 
     /// For each time of sending, whether a later deadline would not have saved the request.
     private final NavigableMap<Long, Boolean> isFatalBySent = new TreeMap<>();
 
     /// @param requests at least those that were sent in the outages
-    OutageSamples(Spans outages, List<Request> requests) {
+    /// @param hasClientFaultAt whether a fault may break every new connection at some time
+    OutageSamples(Spans outages, List<Request> requests, LongPredicate hasClientFaultAt) {
+        this.hasClientFaultAt = hasClientFaultAt;
         this.outages = outages;
         var latestFirst = Comparator.comparingLong(Request::sentNanos).reversed();
         requests.stream()
@@ -39,6 +44,13 @@ final class OutageSamples {
 
     private void add(Request request) {
         long sent = request.sentNanos();
+        // A connection breaks only once. Later requests wait for a new one.
+        boolean broke =
+                request.outcome() instanceof OperationOutcome.Unknown
+                        && !request.timedOutInFlight()
+                        && !request.wasBeingRetried();
+        if (broke && !hasClientFaultAt.test(request.endNanos()))
+            isFatalBySent.putIfAbsent(request.endNanos(), false);
         boolean gaveUpEarly =
                 request.timedOutInFlight() && request.endNanos() < outages.lastEndAt(sent);
         if (gaveUpEarly) isNextFatal(sent).ifPresent(isFatal -> isFatalBySent.put(sent, isFatal));

@@ -64,10 +64,11 @@ public final class RangeHistory {
                         .toList();
         readDowntime =
                 new Downtime(shards, withoutReads, reads, selective::hasPicked, ShardHistory.OPEN);
-        writeSamples = downtime.sample(troubled.stream().filter(Request::writes).toList());
+        writeSamples =
+                downtime.sample(troubled.stream().filter(Request::writes).toList(), selective);
         readSamples =
                 readDowntime.sample(
-                        troubled.stream().filter(RangeHistory::appliesToReads).toList());
+                        troubled.stream().filter(RangeHistory::appliesToReads).toList(), selective);
     }
 
     public SlotSet slots() {

@@ -114,6 +114,14 @@ final class SelectiveFaults {
         return times;
     }
 
+    boolean isActiveAt(long nanos) {
+        return windows.stream()
+                .anyMatch(each ->
+                        each.hitsEveryMatch()
+                                && each.fromNanos <= nanos
+                                && nanos < each.untilNanos);
+    }
+
     /// Returns whether a fault picked a request by its key, by a count or at random. Its failure
     /// then says nothing about the time around it.
     boolean hasPicked(Request failure) {
