@@ -55,6 +55,7 @@ class EarlierPassesIT {
         if (!rest.isEmpty()) rest.removeIf(ReferenceRun.estimate(run, cli)::refutes);
         if (rest.stream().anyMatch(limit -> limit.metric().matches(LongerRun.METRICS)))
             rest.removeIf(LongerRun.estimate(run, cli)::refutes);
+        if (!rest.isEmpty()) rest.removeIf(ServiceEstimates.of(run, rest, cli)::refutes);
         return rest;
     }
 }
