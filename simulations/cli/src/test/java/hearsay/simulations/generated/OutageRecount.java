@@ -78,6 +78,7 @@ final class OutageRecount {
     /// Returns the longest time between successful writes to a key, if the keys cover all shards.
     private static double mostMillis(Run run) {
         var keys = writesByKey(run.requests());
+        boolean splitsClients = run.draft().has("clients = both-sides");
         if (keys.size() < 6 || run.draft().has("slots") || run.draft().mayEndEarly())
             return POSITIVE_INFINITY;
         double longest = 0;
@@ -86,12 +87,23 @@ final class OutageRecount {
             for (Call write : writes) {
                 // A late reply may have slipped through between two obstacles.
                 if (!write.isOk() || write.end() - write.start() > 0.1) continue;
+                if (splitsClients && isOnDeposedMaster(write, run)) continue;
                 longest = Math.max(longest, write.end() - previous);
                 previous = write.start();
             }
             longest = Math.max(longest, run.end() - previous);
         }
         return 1000 * (longest + CLIENT_DELAY_SECONDS);
+    }
+
+    /// A master that has been replaced will discard the write, and does not serve the other side.
+    private static boolean isOnDeposedMaster(Call write, Run run) {
+        return run.promotions().stream()
+                        .anyMatch(event ->
+                                event.time() < write.end() && !event.node().equals(write.node()))
+                && run.events("becomes-replica").stream()
+                        .anyMatch(event ->
+                                event.time() > write.end() && event.node().equals(write.node()));
     }
 
     /// Returns the longest time in which frequent writes to one key all failed.

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 public record FailedOperations(long total, SortedMap<String, Long> errors) {
 
     private static final String LATE = "late";
+    private static final String HELD_BACK = "held back";
     private static final String REFUSED = "refused";
 
     static FailedOperations of(ServiceHistory service) {
@@ -27,12 +28,16 @@ public record FailedOperations(long total, SortedMap<String, Long> errors) {
             Request request = service.requests().get(i);
             total += request.count();
             if (service.fateOf(i) == ServiceHistory.Fate.FAILED)
-                errors.merge(
-                        request.outcome().isServed() ? LATE : request.error(),
-                        request.count(),
-                        Long::sum);
+                errors.merge(errorOf(request), request.count(), Long::sum);
         }
         return new FailedOperations(total, errors);
+    }
+
+    private static String errorOf(Request request) {
+        if (!request.outcome().isServed()) return request.error();
+        return request.wasHeldBack() && request.endNanos() <= request.deadlineNanos()
+                ? HELD_BACK
+                : LATE;
     }
 
     /// The journals of 8fc7ff73a and earlier have two counts in place of the errors.
@@ -71,6 +76,7 @@ public record FailedOperations(long total, SortedMap<String, Long> errors) {
         return Unit.COUNT.format(count)
                 + switch (error) {
                     case LATE -> were + "served too late";
+                    case HELD_BACK -> " would have failed if sent when due";
                     case "unsent" -> were + "never sent";
                     case "dropped" -> were + "dropped by the client";
                     case REFUSED -> were + REFUSED;

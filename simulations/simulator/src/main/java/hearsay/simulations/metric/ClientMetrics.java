@@ -24,6 +24,8 @@ public final class ClientMetrics {
 
     private final ServiceHistory service;
     private final long[] latenciesNanos;
+    private final long[] servedLatenciesNanos;
+    private int servedCount;
     private int sentCount;
     private int refusedCount;
     private int unansweredCount;
@@ -37,6 +39,7 @@ public final class ClientMetrics {
     private ClientMetrics(ServiceHistory service) {
         this.service = service;
         latenciesNanos = new long[service.requests().size()];
+        servedLatenciesNanos = new long[latenciesNanos.length];
         for (int i = 0; i < latenciesNanos.length; i++)
             add(service.requests().get(i), service.fateOf(i));
     }
@@ -63,8 +66,8 @@ public final class ClientMetrics {
         if (!isServed || wasOnlyHealed) cutOffCount += request.count();
         if (!request.wasSent()) return;
         latenciesNanos[sentCount++] = request.endNanos() - request.dueNanos();
-        if (isServed) return;
-        if (request.outcome() instanceof OperationOutcome.Refused) refusedCount++;
+        if (isServed) servedLatenciesNanos[servedCount++] = request.endNanos() - request.dueNanos();
+        else if (request.outcome() instanceof OperationOutcome.Refused) refusedCount++;
         else unansweredCount++;
     }
 
@@ -76,7 +79,7 @@ public final class ClientMetrics {
         metrics.add(MetricId.UNANSWERED_OPERATIONS.of(unansweredCount));
         metrics.add(MetricId.OUTAGE.of(longestOf(outages)));
         metrics.add(MetricId.AVAILABILITY.of(availability()));
-        if (refusedCount + unansweredCount < sentCount) {
+        if (servedCount > 0) {
             metrics.add(MetricId.MEDIAN_LATENCY.of(latency(50)));
             metrics.add(MetricId.P99_LATENCY.of(latency(99)));
             metrics.add(MetricId.MAX_LATENCY.of(latency(100)));
@@ -121,17 +124,29 @@ public final class ClientMetrics {
                 "waiting clients spared the nodes some of the load, so set arrivals = independent");
     }
 
+    /// A quick error must not improve a percentile, so its upper bound ranks all failures last.
     private Reading latency(int percent) {
-        double millis =
-                Sample.percentile(
-                                percent,
-                                sentCount,
-                                index -> QuickSelect.select((int) index, latenciesNanos, sentCount))
-                        / NANOS_PER_MILLI;
-        return 100 * cutOffCount > (100 - percent) * dueCount
-                ? Reading.atLeast(
-                        millis,
-                        "too many operations failed, and their latency ends with their error or timeout")
-                : Reading.exact(millis);
+        double millis = percentileMillis(percent, latenciesNanos, sentCount);
+        double high =
+                100 * cutOffCount > (100 - percent) * dueCount
+                        ? Double.POSITIVE_INFINITY
+                        : percentileMillis(percent, servedLatenciesNanos, servedCount);
+        return Reading.between(
+                millis,
+                millis,
+                high,
+                "too many operations failed, and their latency ends with their error or timeout");
+    }
+
+    /// Returns a percentile of all sent requests, of which only `count` have a finite latency.
+    private double percentileMillis(int percent, long[] nanos, int count) {
+        return Sample.percentile(
+                        percent,
+                        sentCount,
+                        index ->
+                                index < count
+                                        ? (double) QuickSelect.select((int) index, nanos, count)
+                                        : Double.POSITIVE_INFINITY)
+                / NANOS_PER_MILLI;
     }
 }

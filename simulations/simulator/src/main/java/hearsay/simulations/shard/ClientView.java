@@ -63,6 +63,13 @@ final class ClientView {
                 .covers(request.dueNanos(), request.dueNanos());
     }
 
+    /// Returns whether slow WAITs have held up a request from some time until the scenario's end,
+    /// and for longer than one that is merely in flight.
+    boolean isCongestedSince(long nanos) {
+        return shards.endNanos() - nanos >= Downtime.MIN_ONGOING_NANOS
+                && congested.covers(nanos, nanos);
+    }
+
     static boolean hasSlowWait(Request request) {
         return request.operation().isOk()
                 && request.endNanos() - request.operation().completedNanos() >= Gap.MIN_NANOS;
@@ -112,7 +119,7 @@ final class ClientView {
         for (Request write : writes) {
             if (hasSlowWait(write)) since = Math.min(since, write.sentNanos());
             else if (write.outcome().isServed()) {
-                congested.add(since, write.sentNanos());
+                congested.add(since, write.operation().completedNanos());
                 since = ShardHistory.OPEN;
             }
         }

@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 public final class Downtime {
 
     /// Clients that wait less long when they stop merely had a request in flight.
-    private static final long MIN_ONGOING_NANOS = 500_000_000;
+    static final long MIN_ONGOING_NANOS = 500_000_000;
 
     /// @param isOpen whether it lasted until the scenario ended or the clients stopped
     /// @param isOngoing whether it is open, and nothing suggests that it was about to end

@@ -157,19 +157,21 @@ public final class ServiceHistory {
             return Fate.FAILED;
         boolean isInTime = isServed && request.endNanos() <= request.deadlineNanos();
         if (isInTime && request.endNanos() <= shards.endNanos()) return Fate.SUCCEEDED;
-        if (range.blocks(request) || awaitedHealing(request)) return Fate.FAILED;
+        ClientView view = index.viewOf(request, range);
+        if (range.blocks(request) || awaitedHealing(request, view)) return Fate.FAILED;
         if (isInTime) return Fate.SUCCEEDED;
         boolean wasSlow =
                 request.endNanos() - request.sentNanos()
                         > request.deadlineNanos() - request.dueNanos();
-        return wasSlow || index.viewOf(request, range).blocks(request) ? Fate.FAILED : Fate.WAITED;
+        return wasSlow || view.blocks(request) ? Fate.FAILED : Fate.WAITED;
     }
 
     /// A request need not go to the master of its slot, as with PUBLISH or a read from a replica.
-    private boolean awaitedHealing(Request request) {
+    private boolean awaitedHealing(Request request, ClientView view) {
         long end = shards.endNanos();
         return request.sentNanos() < end - Gap.MIN_NANOS
                 && Gap.testedUntil(request) > end
-                && ranges.stream().anyMatch(range -> range.downtime().isVacantAt(end));
+                && (view.isCongestedSince(request.sentNanos())
+                        || ranges.stream().anyMatch(range -> range.downtime().isVacantAt(end)));
     }
 }

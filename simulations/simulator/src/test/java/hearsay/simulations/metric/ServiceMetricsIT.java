@@ -237,6 +237,26 @@ class ServiceMetricsIT {
         assertThat(read(MetricId.AVAILABILITY, text).high()).isLessThan(20);
     }
 
+    @Test
+    void quick_errors_do_not_improve_the_median_latency() {
+        String text =
+                """
+                world.standalone = yes, workloads = [{ kind = counters, rate = 20, arrivals = independent }]
+                faults = [{ at = 1s, error-reply = all, error = ERR planted, for = 5s }, { at = 7s, delay = 7000, latency = 200ms, for = 5s }]
+                """;
+        assertThat(read(MetricId.MEDIAN_LATENCY, text).high()).isBetween(200.0, 1000.0);
+    }
+
+    @Test
+    void backlog_behind_slow_waits_that_only_the_end_clears_has_failed() {
+        String text =
+                """
+                world.standalone = yes, lasts = 5s, faults = [{ at = 1s, pause = 7001 }]
+                workloads = [{ kind = counters, reads = 0, clients = 1, rate = 20, timeout = 20s, retry.attempts = 1, wait { replicas = 1, timeout = 200ms } }]
+                """;
+        assertThat(read(MetricId.AVAILABILITY, text).high()).isLessThan(70);
+    }
+
     private static Reading read(MetricId metric, String text) {
         return metric.read(run(text).metrics());
     }
