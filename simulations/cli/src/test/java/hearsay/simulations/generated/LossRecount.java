@@ -104,6 +104,13 @@ final class LossRecount {
     }
 
     private static int countStale(Run run, Set<Call> lost, Event takeover) {
+        // Sentinels can promote the old master again, without a change of its role.
+        double until =
+                run.events("sentinel-orders-promotion").stream()
+                        .mapToDouble(Event::time)
+                        .filter(time -> time > takeover.time())
+                        .min()
+                        .orElse(POSITIVE_INFINITY);
         var keys =
                 run.calls().stream()
                         .filter(call -> call.isFinalRead() && call.node().equals(takeover.node()))
@@ -114,6 +121,7 @@ final class LossRecount {
                         .filter(write ->
                                 keys.contains(write.key())
                                         && write.end() > takeover.time()
+                                        && write.end() < until
                                         && !write.node().equals(takeover.node()))
                         .count();
     }

@@ -134,10 +134,11 @@ final class AcknowledgedWrites extends InvariantCheck {
 
     /// Returns whether a master acknowledged a write after it had been replaced.
     private boolean isStale(Operation write, Incidents incidents) {
+        if (custody.findSuccession(write, incidents) != null) return true;
         var masterLoss = incidents.findMasterLoss(write, affectedShards);
-        return masterLoss == null || masterLoss.isTermination()
-                ? custody.findSuccession(write, incidents) != null
-                : incidents.replacementNanos(masterLoss, write.key(), affectedShards)
+        return masterLoss != null
+                && !masterLoss.isTermination()
+                && incidents.replacementNanos(masterLoss, write.key(), affectedShards)
                         < write.completedNanos();
     }
 
