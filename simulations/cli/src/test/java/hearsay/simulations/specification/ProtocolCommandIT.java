@@ -51,7 +51,9 @@ class ProtocolCommandIT {
                         server("valkey-9.1"));
 
         assertThat(exitCode).as(output.toString()).isZero();
-        assertThat(output.toString()).doesNotContain("despite mark");
+        assertThat(output.toString())
+                .startsWith("PASSED WITH KNOWN FAILURES: ")
+                .doesNotContain("despite mark", "protocol/election/majority ");
     }
 
     @Test

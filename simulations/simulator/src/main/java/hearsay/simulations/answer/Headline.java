@@ -59,7 +59,7 @@ public record Headline(Tone tone, String label, String reason) {
                         Tone.CAUTION,
                         hasCriteria ? "PASSED WITH A WARNING" : "NO LIMIT SET",
                         reason)
-                .plus("But read the warning below (%s).".formatted(namesOf(warnings)));
+                .plus("Read the warning below (%s).".formatted(namesOf(warnings)));
     }
 
     /// Labels an answer whose exit code is not 0.

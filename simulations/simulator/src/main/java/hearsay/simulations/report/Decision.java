@@ -64,10 +64,10 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
         List<String> sentences = new ArrayList<>();
         if (!verdict.violated().isEmpty())
             sentences.add("Some runs violate %s.".formatted(String.join(", ", verdict.violated())));
-        else if (verdict.outcome() == Outcome.INCONCLUSIVE)
-            sentences.add(verdict.gaps().getFirst());
+
         if (hasLimits()) sentences.addAll(isChoice() ? describeChoice() : List.of(describeCases()));
         describeHarm().ifPresent(sentences::add);
+        if (verdict.outcome() == Outcome.INCONCLUSIVE) sentences.add(verdict.gaps().getFirst());
         if (!hasLimits())
             sentences.add(
                     (isChoice()

@@ -48,9 +48,7 @@ record SweepAnswer(Decision decision, List<MetricId> metrics) {
                         .flatMap(List::stream)
                         .collect(Collectors.toCollection(ArrayList::new));
         List<String> happened =
-                Stream.of(describeCauses(), describeMargins(), describeRisk())
-                        .flatMap(List::stream)
-                        .toList();
+                Stream.of(describeCauses(), describeRisk()).flatMap(List::stream).toList();
         details.removeAll(happened);
         return new Answer(
                 headline(),
@@ -183,16 +181,6 @@ record SweepAnswer(Decision decision, List<MetricId> metrics) {
                                                 .computeIfAbsent(cause, unused -> new ArrayList<>())
                                                 .add(point.label())));
         return SweepFindings.toLines(labelsByCause).stream().limit(MAX_CAUSES).toList();
-    }
-
-    private List<String> describeMargins() {
-        return results().approved().stream()
-                .flatMap(each ->
-                        SweepFindings.recoveryOf(each.cases())
-                                .atOtherCapacities()
-                                .map(margin -> each.label() + ": " + margin)
-                                .stream())
-                .toList();
     }
 
     /// States what the seeds cannot rule out, by the weakest limit of any approved setting.

@@ -56,6 +56,12 @@ record RuleAnswer(RuleTable table, boolean showsAll) {
     private Headline headline() {
         Verdict verdict = table.verdict();
         boolean isComparison = table.servers().getFirst().isBaseline();
+        List<String> known = testsWith(cell -> cell.result().status().isKnownFailure());
+        if (verdict.outcome() == Outcome.PASSED && !isComparison && !known.isEmpty())
+            return new Headline(
+                    Tone.CAUTION,
+                    "PASSED WITH KNOWN FAILURES",
+                    describe(known, "showed a known bug or difference"));
         if (verdict.outcome() == Outcome.PASSED)
             return Headline.ofPass(
                     /* hasCriteria= */ true, List.of(), verdict, describePass(isComparison));
@@ -77,10 +83,7 @@ record RuleAnswer(RuleTable table, boolean showsAll) {
 
     private String describePass(boolean isComparison) {
         if (isComparison) return "No test does worse than on the baseline.";
-        List<String> known = testsWith(cell -> cell.result().status().isKnownFailure());
-        if (!known.isEmpty())
-            return "No test failed unexpectedly, but "
-                    + describe(known, "showed a known bug or difference");
+
         int passed = testsWith(cell -> cell.result().status() != Status.NOT_APPLICABLE).size();
         return "%s of %s tests passed%s."
                 .formatted(
