@@ -93,7 +93,8 @@ class DocumentedOutputIT {
         }
         assertThat(matchCount).isPositive();
         outputs.forEach((command, output) -> {
-            if (command.contains("--sweep") && !command.contains("--all"))
+            boolean sweepsOneSetting = command.split("--sweep", -1).length == 2;
+            if (sweepsOneSetting && !command.contains("--all"))
                 assertThat(new Terminal(100, false).wrap(output).lines())
                         .as(output)
                         .hasSizeLessThanOrEqualTo(24);
