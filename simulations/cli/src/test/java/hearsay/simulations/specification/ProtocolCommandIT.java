@@ -297,6 +297,8 @@ class ProtocolCommandIT {
                 directory.resolve("a.conf"),
                 HEAD
                         + "world.capacity.durations.keys = 9s, steps = [{ never = elected, for = 1s }]");
+        Files.writeString(
+                directory.resolve("b.conf"), HEAD + "steps = [{ never = elected, for = 1s }]");
 
         assertThat(check(directory)).isZero();
         assertThat(output.toString()).contains("The duration of 'keys' had no effect", "a.conf.");

@@ -137,12 +137,14 @@ class DoubtOutputsIT {
 
     /// Checks the text, the JSON and the page.
     private void assertShown(Doubt doubt, CommandOutput output) throws IOException {
-        // The verdict and the table of limits state what is undecided, in their own words.
-        if (doubt.level() == Level.UNDECIDED)
-            assertThat(output.text()).containsPattern("(?i)undecided|cannot tell");
-        else assertThat(output.text()).containsIgnoringCase(doubt.text());
-        assertThat(doubtsOf(output.json())).contains(doubt);
-        assertThat(doubtsOf(CommandOutput.readPage(page()))).isEqualTo(doubtsOf(output.json()));
+        JsonNode page = CommandOutput.readPage(page());
+        for (String shown : List.of(output.text(), page.path("overall").toString())) {
+            // The verdict and the table of limits state what is undecided, in their own words.
+            if (doubt.level() == Level.UNDECIDED)
+                assertThat(shown).containsPattern("(?i)undecided|cannot tell");
+            else assertThat(shown).containsIgnoringCase(doubt.text().replaceFirst("\\.$", ""));
+        }
+        assertThat(doubtsOf(output.json())).contains(doubt).isEqualTo(doubtsOf(page));
         Files.delete(page());
     }
 
