@@ -276,7 +276,7 @@ class ArchitectureIT {
                 .that()
                 .resideOutsideOfPackage("hearsay.simulations.limit")
                 .and()
-                .haveNameNotMatching(".*\\.(LimitCheck|SweepPlot|ClaimOutcome)")
+                .haveNameNotMatching(".*\\.(LimitCheck|SweepPlot|Question|ClaimOutcome)")
                 .should()
                 .accessTargetWhere(
                         DescribedPredicate.describe(

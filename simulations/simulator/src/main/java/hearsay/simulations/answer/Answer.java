@@ -27,7 +27,7 @@ public record Answer(Headline headline, List<Row> table, Findings findings, Verd
 
     public static Answer of(RunResult result) {
         RunSummary run = RunSummary.of(result);
-        return of(Verdict.of(result, run), List.of(run), List.of(RunRow.of(result, run)));
+        return of(Verdict.of(result, run), List.of(run), List.of(run.toRow(result.metrics())));
     }
 
     /// Returns the answer to the runs of one scenario.
@@ -39,13 +39,23 @@ public record Answer(Headline headline, List<Row> table, Findings findings, Verd
         List<Row> limits =
                 verdict.limits().stream()
                         .sorted(Comparator.comparing(LimitResult::outcome).reversed())
-                        .map(limit -> limit.toRow(deciding.equals(Optional.of(limit))))
+                        .map(limit -> rowOf(limit, deciding.equals(Optional.of(limit))))
                         .toList();
         return new Answer(
                 Headline.of(verdict, runs, rows),
                 limits,
                 OutcomeReport.findings(runs, rows),
                 verdict);
+    }
+
+    /// @param isInHeadline whether the answer starts with this limit's reason
+    private static Row rowOf(LimitResult limit, boolean isInHeadline) {
+        String shown = isInHeadline && !limit.isExceededByValue() ? "" : limit.detail();
+        return new Row(
+                List.of(
+                        Cell.plain(limit.limit()),
+                        new Cell(limit.word(), Tone.of(limit.outcome())),
+                        Cell.plain(shown)));
     }
 
     /// Returns the doubts that a reader must see, apart from those in the headline and the table.

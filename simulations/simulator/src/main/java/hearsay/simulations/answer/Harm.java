@@ -96,12 +96,7 @@ public record Harm(Kind kind, String clause, double size) {
         };
     }
 
-    /// Returns the worst harm of each kind in these runs, the most serious first.
-    public static List<Harm> worstIn(List<RunSummary> runs) {
-        return worstOfEachKind(runs.stream().flatMap(run -> run.harms().stream()));
-    }
-
-    private static List<Harm> worstOfEachKind(Stream<Harm> harms) {
+    static List<Harm> worstOfEachKind(Stream<Harm> harms) {
         Map<Kind, Harm> worst = new EnumMap<>(Kind.class);
         harms.forEach(harm ->
                 worst.merge(
@@ -109,31 +104,6 @@ public record Harm(Kind kind, String clause, double size) {
         // Beside serious harm, such a mechanism is only its cause.
         if (worst.size() > 1) worst.remove(Kind.OTHER);
         return List.copyOf(worst.values());
-    }
-
-    public long countIn(List<RunSummary> runs) {
-        return runs.stream()
-                .filter(run -> run.harms().stream().anyMatch(harm -> harm.kind == kind))
-                .count();
-    }
-
-    /// Returns the clause for the worst of these runs.
-    public String describeWorstOf(List<RunSummary> runs) {
-        return (size > 1 && countIn(runs) > 1 ? "up to " : "") + clause;
-    }
-
-    /// Describes all harm in these runs as one clause; "" if there is none.
-    public static String describe(List<RunSummary> runs) {
-        return join(
-                worstIn(runs).stream()
-                        .map(harm ->
-                                harm.describeWorstOf(runs)
-                                        + (runs.size() == 1
-                                                ? ""
-                                                : " in %s of %s runs"
-                                                        .formatted(
-                                                                harm.countIn(runs), runs.size())))
-                        .toList());
     }
 
     public static String join(List<String> clauses) {

@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 public record Headline(Tone tone, String label, String reason) {
 
     static Headline of(Verdict verdict, List<RunSummary> runs, List<RunRow> rows) {
-        List<Harm> harms = Harm.worstIn(runs);
-        String harm = Harm.describe(runs);
+        List<Harm> harms = Harms.worstIn(runs);
+        String harm = Harms.describe(runs);
         if (verdict.outcome() != Outcome.PASSED) {
             Headline failure = ofFailedRuns(verdict, rows);
             return harms.stream().anyMatch(each -> each.kind().isSerious())

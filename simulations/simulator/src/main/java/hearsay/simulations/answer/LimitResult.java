@@ -85,18 +85,8 @@ public record LimitResult(
                         : "the result is " + shown.formatted + ".");
     }
 
-    private boolean isExceededByValue() {
+    boolean isExceededByValue() {
         return outcome == Outcome.VIOLATED && evidence.isPresent();
-    }
-
-    /// @param isInHeadline whether the answer starts with [#explain]
-    Answer.Row toRow(boolean isInHeadline) {
-        String shown = isInHeadline && !isExceededByValue() ? "" : detail;
-        return new Answer.Row(
-                List.of(
-                        Answer.Cell.plain(limit),
-                        new Answer.Cell(word(), Tone.of(outcome)),
-                        Answer.Cell.plain(shown)));
     }
 
     /// Returns the outcome as a table shows it.

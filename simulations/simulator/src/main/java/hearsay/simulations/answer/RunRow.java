@@ -6,7 +6,6 @@ import hearsay.simulations.check.Readings;
 import hearsay.simulations.limit.Aggregate;
 import hearsay.simulations.recovery.RecoverySummary;
 import hearsay.simulations.scenario.OperationResult;
-import hearsay.simulations.scenario.RunResult;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,16 +19,6 @@ public record RunRow(
         Readings readings,
         Optional<OperationResult> incomplete,
         Optional<RecoverySummary> recovery) {
-
-    static RunRow of(RunResult result, RunSummary summary) {
-        Verdict verdict = summary.verdict();
-        return new RunRow(
-                result.seed(),
-                verdict.outcome(),
-                summary.readings(result.metrics()),
-                verdict.incompleteOperation(),
-                summary.recovery());
-    }
 
     /// An inconclusive run has measured something other than what was asked.
     public Reading reading(MetricId metric) {

@@ -100,6 +100,15 @@ public record RunSummary(
         return new Readings(metrics, evidence, verdict::breaches);
     }
 
+    RunRow toRow(List<Metric> metrics) {
+        return new RunRow(
+                seed,
+                verdict.outcome(),
+                readings(metrics),
+                verdict.incompleteOperation(),
+                recovery);
+    }
+
     public static RunSummary of(RunResult result) {
         List<Outage> outages = Outage.of(result.service());
         OptionalDouble takeover = MetricId.FAILOVER.find(result.metrics());

@@ -74,7 +74,7 @@ public record Verdict(
     static Verdict of(RunResult result, RunSummary summary) {
         return ofRuns(
                 List.of(summary.verdict()),
-                List.of(RunRow.of(result, summary)),
+                List.of(summary.toRow(result.metrics())),
                 1,
                 result.scenario());
     }

@@ -1,6 +1,7 @@
 package hearsay.simulations.report;
 
 import hearsay.simulations.answer.Harm;
+import hearsay.simulations.answer.Harms;
 import hearsay.simulations.answer.ImpliedLimit;
 import hearsay.simulations.answer.LimitResult;
 import hearsay.simulations.answer.Outcome;
@@ -129,10 +130,10 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
         List<Row> rows = rows();
         List<RunSummary> runs = new Candidate(results.variants()).summaries();
         Map<String, List<String>> clausesByRows = new LinkedHashMap<>();
-        for (Harm harm : Harm.worstIn(runs)) {
+        for (Harm harm : Harms.worstIn(runs)) {
             List<String> labels =
                     rows.stream()
-                            .filter(row -> harm.countIn(row.candidate.summaries()) > 0)
+                            .filter(row -> Harms.count(harm, row.candidate.summaries()) > 0)
                             .map(Row::label)
                             .toList();
             String where =
@@ -141,7 +142,7 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
                             : String.join(" or ", labels);
             clausesByRows
                     .computeIfAbsent(where, unused -> new ArrayList<>())
-                    .add(harm.describeWorstOf(runs));
+                    .add(Harms.describeWorst(harm, runs));
         }
         return clausesByRows.entrySet().stream()
                 .map(entry -> "With %s, %s.".formatted(entry.getKey(), Harm.join(entry.getValue())))

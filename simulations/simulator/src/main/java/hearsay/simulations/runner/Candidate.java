@@ -1,6 +1,7 @@
 package hearsay.simulations.runner;
 
 import hearsay.simulations.answer.Harm;
+import hearsay.simulations.answer.Harms;
 import hearsay.simulations.answer.RunRow;
 import hearsay.simulations.answer.RunSummary;
 import hearsay.simulations.answer.Verdict;
@@ -39,6 +40,6 @@ public record Candidate(List<VariantResults> cases) {
     }
 
     public List<Harm> harms() {
-        return Harm.worstIn(summaries());
+        return Harms.worstIn(summaries());
     }
 }
