@@ -212,6 +212,14 @@ class EvidenceTest {
     }
 
     @Test
+    void cluster_outage_has_the_length_of_its_longest_report_and_not_of_its_last() {
+        String down = "Cluster state changed: fail";
+        String up = "Cluster state changed: ok";
+        assertThat(textOf(explain(at("1:S", 0, down) + at("1:S", 2, up), at("2:S", 3, down, up))))
+                .contains("from 10:00:00.000 for 2.0 s");
+    }
+
+    @Test
     void order_of_a_sentinel_does_not_show_when_it_was_obeyed() {
         String replica = " slave 10.0.0.3:6379 10.0.0.3 6379 @ m 10.0.0.1 6379";
         String sentinel =

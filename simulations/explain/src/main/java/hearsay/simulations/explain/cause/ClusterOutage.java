@@ -57,8 +57,16 @@ record ClusterOutage(Event start, Event end, boolean isLasting, int nodeCount) {
     }
 
     private ClusterOutage combine(ClusterOutage other) {
-        ClusterOutage longer = other.end.millis() > end.millis() ? other : this;
+        ClusterOutage later = other.end.millis() > end.millis() ? other : this;
+        // A node that has stalled may be the last to log the outage, and its end at the same
+        // moment.
+        ClusterOutage longer = other.lengthMillis() > lengthMillis() ? other : this;
+        if (later.isLasting) longer = later;
         return new ClusterOutage(longer.start, longer.end, longer.isLasting, nodeCount + 1);
+    }
+
+    private long lengthMillis() {
+        return Math.max(0, end.millis() - start.millis());
     }
 
     /// Returns whether a master's failure accounts for all of it.
@@ -71,7 +79,7 @@ record ClusterOutage(Event start, Event end, boolean isLasting, int nodeCount) {
     }
 
     Statement describe(Timeline timeline) {
-        String length = Times.duration(Math.max(0, end.millis() - start.millis()));
+        String length = Times.duration(lengthMillis());
         String rest =
                 end.is(Signal.CLUSTER_OK)
                         ? " for " + length
