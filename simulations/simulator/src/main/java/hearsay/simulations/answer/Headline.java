@@ -59,7 +59,7 @@ public record Headline(Tone tone, String label, String reason) {
                         Tone.CAUTION,
                         hasCriteria ? "PASSED WITH A WARNING" : "NO LIMIT SET",
                         reason)
-                .plus("Read the warning below (%s).".formatted(namesOf(warnings)));
+                .plus(firstSentenceOf(warnings.getFirst().text()));
     }
 
     /// Labels an answer whose exit code is not 0.
@@ -137,6 +137,10 @@ public record Headline(Tone tone, String label, String reason) {
 
     private static String firstLineOf(String text) {
         return text.lines().findFirst().orElse("").replaceFirst("[.:]?$", ".");
+    }
+
+    private static String firstSentenceOf(String text) {
+        return firstLineOf(text.split("(?<=[^.])\\. (?=[A-Z])|; ", 2)[0]);
     }
 
     private static String namesOf(List<Doubt> doubts) {

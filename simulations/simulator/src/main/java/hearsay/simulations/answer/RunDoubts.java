@@ -35,7 +35,7 @@ final class RunDoubts {
         if (run.load().filter(load -> hasNarrowMargin(load.summary())).isPresent())
             doubts.add(
                     Kind.NARROW_MARGIN.of(
-                            "The service stays down at half its capacity. Choose a setting with more margin."));
+                            "The service would stay down if it had half its capacity. Choose a setting with more margin."));
         doubts.addAll(findUncheckedInvariants(run, !hiddenLosses.isEmpty()));
         return doubts;
     }

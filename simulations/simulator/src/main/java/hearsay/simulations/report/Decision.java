@@ -87,8 +87,17 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
         return !results.first().variant().choice().isEmpty();
     }
 
-    /// Returns the settings that meet all limits and do no harm.
+    /// Returns the settings that meet all limits and do no harm. Those without a warning are
+    /// preferred.
     List<Candidate> recommended() {
+        List<Candidate> clean =
+                harmless().stream()
+                        .filter(each -> each.verdict().doubts(Doubt.Level.WARNING).isEmpty())
+                        .toList();
+        return clean.isEmpty() ? harmless() : clean;
+    }
+
+    private List<Candidate> harmless() {
         return results.approved().stream()
                 .filter(each -> hasLimits() && each.harms().isEmpty())
                 .toList();
@@ -109,16 +118,20 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
     private List<String> describeChoice() {
         if (results.approved().isEmpty()) return List.of("No setting is shown to meet all limits.");
         List<String> sentences = new ArrayList<>();
-        Verdict verdict = results.verdict();
-        if (verdict.outcome() == Outcome.UNDECIDED && !verdict.rejected().isEmpty())
-            sentences.add("The sweep does not pass, because of its warnings.");
-        else if (verdict.outcome() != Outcome.PASSED)
-            sentences.add("The sweep does not pass, because of the runs with other settings.");
         sentences.add(
                 recommended().isEmpty()
                         ? "The limits are met only with harm, by %s."
                                 .formatted(labelsOf(results.approved()))
                         : "All limits are met by: %s.".formatted(labelsOf(recommended())));
+        List<Candidate> doubted = new ArrayList<>(harmless());
+        doubted.removeAll(recommended());
+        if (!doubted.isEmpty())
+            sentences.add("They are met only with a warning by: %s.".formatted(labelsOf(doubted)));
+        Verdict verdict = results.verdict();
+        if (verdict.outcome() == Outcome.UNDECIDED && !verdict.rejected().isEmpty())
+            sentences.add("The sweep does not pass, because of its warnings.");
+        else if (verdict.outcome() != Outcome.PASSED)
+            sentences.add("The sweep does not pass, because of the runs with other settings.");
         return sentences;
     }
 
