@@ -301,7 +301,8 @@ class ProtocolCommandIT {
                 directory.resolve("b.conf"), HEAD + "steps = [{ never = elected, for = 1s }]");
 
         assertThat(check(directory)).isZero();
-        assertThat(output.toString()).contains("The duration of 'keys' had no effect", "a.conf.");
+        assertThat(output.toString())
+                .contains("The duration of 'keys' had no effect", "PASSED WITH A WARNING");
     }
 
     @Test
