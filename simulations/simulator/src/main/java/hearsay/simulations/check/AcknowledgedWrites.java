@@ -211,7 +211,7 @@ final class AcknowledgedWrites extends InvariantCheck {
 
     /// Once a counter has fallen back, each later unanswered increment can pass for a lost one.
     private boolean mayBeRefilled(Operation write, Operation reply, List<Operation> operations) {
-        boolean hasFallenBack = WriteAccounting.sum(reply) <= WriteAccounting.sum(write);
+        boolean hasFallenBack = reply.sum() <= write.sum();
         long untilNanos = hasFallenBack ? Operation.NEVER : reply.completedNanos();
         long termNanos = hiddenLosses.lastChangeNanos(reply.node(), reply.completedNanos());
         return operations.stream()

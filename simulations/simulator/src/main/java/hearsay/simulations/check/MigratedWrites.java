@@ -64,7 +64,7 @@ final class MigratedWrites {
             case RPUSH, SADD -> crash.data.contains(write.key(), write.argument());
             case INCR ->
                     stored != null
-                            && stored >= WriteAccounting.sum(write)
+                            && stored >= write.sum()
                             && !wasCountedAgain(write, crash.incident, history);
             case SET, GETSET -> stored != null && !isOlderValue(stored, write, history);
             default -> StoredKeys.of(write).stream().anyMatch(crash.data::exists);
@@ -78,7 +78,7 @@ final class MigratedWrites {
                 .filter(later -> later.node().equals(crash.subject()))
                 .filter(later -> later.invokedNanos() >= write.completedNanos())
                 .filter(later -> later.completedNanos() <= crash.nanos())
-                .anyMatch(later -> WriteAccounting.sum(later) <= WriteAccounting.sum(write));
+                .anyMatch(later -> later.sum() <= write.sum());
     }
 
     private static boolean isOlderValue(long value, Operation write, History history) {

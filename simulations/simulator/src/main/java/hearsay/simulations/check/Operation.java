@@ -50,4 +50,9 @@ public record Operation(
                         })
                 .toString();
     }
+
+    /// Returns the sum that an increment got as its reply; 0 if it got none.
+    long sum() {
+        return outcome instanceof OperationOutcome.Ok(RedisReply.Number(long sum)) ? sum : 0;
+    }
 }

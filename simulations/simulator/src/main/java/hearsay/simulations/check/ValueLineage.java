@@ -147,7 +147,7 @@ public final class ValueLineage {
     }
 
     private static long effectOf(Operation write) {
-        return write.call() == ClientCall.INCR ? WriteAccounting.sum(write) : write.argument();
+        return write.call() == ClientCall.INCR ? write.sum() : write.argument();
     }
 
     /// Groups the versions of a write's key by what its client knows of them: the new value, or the

@@ -286,7 +286,7 @@ final class WriteAccounting {
 
         long later = unanswered;
         for (var write : List.of(inExecutionOrder(included)).reversed()) {
-            if (sum(write) + later < last) evictedOrLost.add(write);
+            if (write.sum() + later < last) evictedOrLost.add(write);
             later += write.argument();
         }
     }
@@ -297,16 +297,15 @@ final class WriteAccounting {
         if (isStrictlyIncreasing(writes, last)) return List.of();
         var ordered = inExecutionOrder(writes);
         var kept =
-                longestIncreasing(
-                        Arrays.stream(ordered).mapToLong(WriteAccounting::sum).toArray(), last);
+                longestIncreasing(Arrays.stream(ordered).mapToLong(Operation::sum).toArray(), last);
         Map<Long, Operation> keptBySum = new HashMap<>(); // never iterated
         for (int i = 0; i < kept.length; i++)
-            if (kept[i]) keptBySum.put(sum(ordered[i]), ordered[i]);
+            if (kept[i]) keptBySum.put(ordered[i].sum(), ordered[i]);
         List<Operation> missing = new ArrayList<>();
         for (int i = 0; i < kept.length; i++) {
             if (kept[i]) continue;
             missing.add(ordered[i]);
-            var duplicate = keptBySum.get(sum(ordered[i]));
+            var duplicate = keptBySum.get(ordered[i].sum());
             if (duplicate != null) duplicates.putIfAbsent(ordered[i], duplicate);
         }
         return missing;
@@ -331,8 +330,8 @@ final class WriteAccounting {
     private static boolean isStrictlyIncreasing(List<Operation> writes, long last) {
         long previous = Long.MIN_VALUE;
         for (var write : writes) {
-            if (sum(write) <= previous) return false;
-            previous = sum(write);
+            if (write.sum() <= previous) return false;
+            previous = write.sum();
         }
         return previous <= last;
     }
@@ -343,15 +342,11 @@ final class WriteAccounting {
         int at = from;
         while (at > 0
                 && ordered[at - 1].completedNanos() > write.invokedNanos()
-                && sum(ordered[at - 1]) > sum(write)) {
+                && ordered[at - 1].sum() > write.sum()) {
             ordered[at] = ordered[at - 1];
             at--;
         }
         ordered[at] = write;
-    }
-
-    static long sum(Operation write) {
-        return write.outcome() instanceof OperationOutcome.Ok(Number(long sum)) ? sum : 0;
     }
 
     /// Marks the longest increasing subsequence that does not exceed `last`. Scans backwards, so
