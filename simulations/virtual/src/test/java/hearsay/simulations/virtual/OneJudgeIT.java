@@ -185,7 +185,7 @@ class OneJudgeIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 2, needs at least 2 seeds", "2, 0, Limit met"})
+    @CsvSource({"1, 2, needs at least 2 seeds", "2, 0, All limits are met"})
     void capacity_needs_the_seeds_of_its_confidence(int seeds, int exitCode, String words)
             throws IOException {
         var output =
