@@ -51,7 +51,9 @@ class ProtocolCommandIT {
                         server("valkey-9.1"));
 
         assertThat(exitCode).as(output.toString()).isZero();
-        assertThat(output.toString()).doesNotContain("despite mark");
+        assertThat(output.toString())
+                .startsWith("PASSED WITH KNOWN FAILURES: ")
+                .doesNotContain("despite mark", "protocol/election/majority ");
     }
 
     @Test
@@ -295,9 +297,12 @@ class ProtocolCommandIT {
                 directory.resolve("a.conf"),
                 HEAD
                         + "world.capacity.durations.keys = 9s, steps = [{ never = elected, for = 1s }]");
+        Files.writeString(
+                directory.resolve("b.conf"), HEAD + "steps = [{ never = elected, for = 1s }]");
 
         assertThat(check(directory)).isZero();
-        assertThat(output.toString()).contains("The duration of 'keys' had no effect", "a.conf.");
+        assertThat(output.toString())
+                .contains("The duration of 'keys' had no effect", "PASSED WITH A WARNING");
     }
 
     @Test

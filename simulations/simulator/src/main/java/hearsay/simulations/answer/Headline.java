@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 public record Headline(Tone tone, String label, String reason) {
 
     static Headline of(Verdict verdict, List<RunSummary> runs, List<RunRow> rows) {
-        List<Harm> harms = Harm.worstIn(runs);
-        String harm = Harm.describe(runs);
+        List<Harm> harms = Harms.worstIn(runs);
+        String harm = Harms.describe(runs);
         if (verdict.outcome() != Outcome.PASSED) {
             Headline failure = ofFailedRuns(verdict, rows);
             return harms.stream().anyMatch(each -> each.kind().isSerious())
@@ -59,7 +59,7 @@ public record Headline(Tone tone, String label, String reason) {
                         Tone.CAUTION,
                         hasCriteria ? "PASSED WITH A WARNING" : "NO LIMIT SET",
                         reason)
-                .plus("But read the warning below (%s).".formatted(namesOf(warnings)));
+                .plus(firstSentenceOf(warnings.getFirst().text()));
     }
 
     /// Labels an answer whose exit code is not 0.
@@ -137,6 +137,10 @@ public record Headline(Tone tone, String label, String reason) {
 
     private static String firstLineOf(String text) {
         return text.lines().findFirst().orElse("").replaceFirst("[.:]?$", ".");
+    }
+
+    private static String firstSentenceOf(String text) {
+        return firstLineOf(text.split("(?<=[^.])\\. (?=[A-Z])|; ", 2)[0]);
     }
 
     private static String namesOf(List<Doubt> doubts) {

@@ -134,10 +134,11 @@ final class AcknowledgedWrites extends InvariantCheck {
 
     /// Returns whether a master acknowledged a write after it had been replaced.
     private boolean isStale(Operation write, Incidents incidents) {
+        if (custody.findSuccession(write, incidents) != null) return true;
         var masterLoss = incidents.findMasterLoss(write, affectedShards);
-        return masterLoss == null || masterLoss.isTermination()
-                ? custody.findSuccession(write, incidents) != null
-                : incidents.replacementNanos(masterLoss, write.key(), affectedShards)
+        return masterLoss != null
+                && !masterLoss.isTermination()
+                && incidents.replacementNanos(masterLoss, write.key(), affectedShards)
                         < write.completedNanos();
     }
 
@@ -210,7 +211,7 @@ final class AcknowledgedWrites extends InvariantCheck {
 
     /// Once a counter has fallen back, each later unanswered increment can pass for a lost one.
     private boolean mayBeRefilled(Operation write, Operation reply, List<Operation> operations) {
-        boolean hasFallenBack = WriteAccounting.sum(reply) <= WriteAccounting.sum(write);
+        boolean hasFallenBack = reply.sum() <= write.sum();
         long untilNanos = hasFallenBack ? Operation.NEVER : reply.completedNanos();
         long termNanos = hiddenLosses.lastChangeNanos(reply.node(), reply.completedNanos());
         return operations.stream()

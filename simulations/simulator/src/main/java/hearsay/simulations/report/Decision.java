@@ -1,6 +1,7 @@
 package hearsay.simulations.report;
 
 import hearsay.simulations.answer.Harm;
+import hearsay.simulations.answer.Harms;
 import hearsay.simulations.answer.ImpliedLimit;
 import hearsay.simulations.answer.LimitResult;
 import hearsay.simulations.answer.Outcome;
@@ -64,10 +65,10 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
         List<String> sentences = new ArrayList<>();
         if (!verdict.violated().isEmpty())
             sentences.add("Some runs violate %s.".formatted(String.join(", ", verdict.violated())));
-        else if (verdict.outcome() == Outcome.INCONCLUSIVE)
-            sentences.add(verdict.gaps().getFirst());
+
         if (hasLimits()) sentences.addAll(isChoice() ? describeChoice() : List.of(describeCases()));
         describeHarm().ifPresent(sentences::add);
+        if (verdict.outcome() == Outcome.INCONCLUSIVE) sentences.add(verdict.gaps().getFirst());
         if (!hasLimits())
             sentences.add(
                     (isChoice()
@@ -86,8 +87,17 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
         return !results.first().variant().choice().isEmpty();
     }
 
-    /// Returns the settings that meet all limits and do no harm.
+    /// Returns the settings that meet all limits and do no harm. Those without a warning are
+    /// preferred.
     List<Candidate> recommended() {
+        List<Candidate> clean =
+                harmless().stream()
+                        .filter(each -> each.verdict().doubts(Doubt.Level.WARNING).isEmpty())
+                        .toList();
+        return clean.isEmpty() ? harmless() : clean;
+    }
+
+    private List<Candidate> harmless() {
         return results.approved().stream()
                 .filter(each -> hasLimits() && each.harms().isEmpty())
                 .toList();
@@ -108,16 +118,20 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
     private List<String> describeChoice() {
         if (results.approved().isEmpty()) return List.of("No setting is shown to meet all limits.");
         List<String> sentences = new ArrayList<>();
-        Verdict verdict = results.verdict();
-        if (verdict.outcome() == Outcome.UNDECIDED && !verdict.rejected().isEmpty())
-            sentences.add("The sweep does not pass, because of its warnings.");
-        else if (verdict.outcome() != Outcome.PASSED)
-            sentences.add("The sweep does not pass, because of the runs with other settings.");
         sentences.add(
                 recommended().isEmpty()
                         ? "The limits are met only with harm, by %s."
                                 .formatted(labelsOf(results.approved()))
                         : "All limits are met by: %s.".formatted(labelsOf(recommended())));
+        List<Candidate> doubted = new ArrayList<>(harmless());
+        doubted.removeAll(recommended());
+        if (!doubted.isEmpty())
+            sentences.add("They are met only with a warning by: %s.".formatted(labelsOf(doubted)));
+        Verdict verdict = results.verdict();
+        if (verdict.outcome() == Outcome.UNDECIDED && !verdict.rejected().isEmpty())
+            sentences.add("The sweep does not pass, because of its warnings.");
+        else if (verdict.outcome() != Outcome.PASSED)
+            sentences.add("The sweep does not pass, because of the runs with other settings.");
         return sentences;
     }
 
@@ -129,10 +143,10 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
         List<Row> rows = rows();
         List<RunSummary> runs = new Candidate(results.variants()).summaries();
         Map<String, List<String>> clausesByRows = new LinkedHashMap<>();
-        for (Harm harm : Harm.worstIn(runs)) {
+        for (Harm harm : Harms.worstIn(runs)) {
             List<String> labels =
                     rows.stream()
-                            .filter(row -> harm.countIn(row.candidate.summaries()) > 0)
+                            .filter(row -> Harms.count(harm, row.candidate.summaries()) > 0)
                             .map(Row::label)
                             .toList();
             String where =
@@ -141,7 +155,7 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
                             : String.join(" or ", labels);
             clausesByRows
                     .computeIfAbsent(where, unused -> new ArrayList<>())
-                    .add(harm.describeWorstOf(runs));
+                    .add(Harms.describeWorst(harm, runs));
         }
         return clausesByRows.entrySet().stream()
                 .map(entry -> "With %s, %s.".formatted(entry.getKey(), Harm.join(entry.getValue())))
