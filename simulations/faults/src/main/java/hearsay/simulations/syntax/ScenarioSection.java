@@ -226,15 +226,14 @@ public final class ScenarioSection {
     }
 
     /// Reads one duration, or a range of two in brackets.
-    public List<Duration> range(String key) {
+    public List<Duration> range(String key, Function<String, Duration> parser) {
         ConfigValue value = value(key);
         if (value == null) return List.of();
         if (!(value instanceof ConfigList list))
-            return List.of(parseValue(key, value, Duration.ZERO, Quantities::parseDuration));
+            return List.of(parseValue(key, value, Duration.ZERO, parser));
         if (list.size() == 2)
             return list.stream()
-                    .map(element ->
-                            parseValue(key, element, Duration.ZERO, Quantities::parseDuration))
+                    .map(element -> parseValue(key, element, Duration.ZERO, parser))
                     .toList();
         reportExpected(key, value, "two durations, as in [5s, 30s]");
         return List.of();

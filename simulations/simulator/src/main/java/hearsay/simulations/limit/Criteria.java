@@ -130,6 +130,28 @@ public record Criteria(
                 isReplay || other.isReplay);
     }
 
+    /// Adds each limit of other criteria, unless one of these bounds the same side of its metric.
+    public Criteria withDefaults(Criteria defaults) {
+        List<Limit> all = new ArrayList<>(limits);
+        defaults.limits.stream().filter(limit -> !replaces(limit)).forEach(all::add);
+        Criteria options = defaults.with(this);
+        return new Criteria(
+                all,
+                options.confidence,
+                options.strict,
+                options.accepted,
+                options.conclusive,
+                options.isReplay);
+    }
+
+    private boolean replaces(Limit other) {
+        return limits.stream()
+                .anyMatch(limit ->
+                        limit.metric().equals(other.metric())
+                                && limit.bound().excludesHighValues()
+                                        == other.bound().excludesHighValues());
+    }
+
     public Criteria atLeast(StrictLevel level) {
         return new Criteria(limits, confidence, strict.max(level), accepted, conclusive, isReplay);
     }

@@ -50,6 +50,7 @@ final class FaultReader {
     private final Duration scenarioDuration;
     private final Collection<String> events;
     private final EachTarget each;
+    private final WorldTimes times;
 
     /// @param scenarioDuration the duration of the scenario
     /// @param events the event names that can trigger a fault
@@ -59,6 +60,7 @@ final class FaultReader {
             Collection<String> events,
             EachTarget each) {
         this.each = each;
+        times = new WorldTimes(world);
         this.world = world;
         this.scenarioDuration = scenarioDuration;
         this.events = events;
@@ -92,7 +94,8 @@ final class FaultReader {
                             Optional.empty()));
         }
         Optional<TargetedFault> targeted = fault(section, hasPreviousTarget);
-        Optional<Duration> duration = section.duration("for");
+        Optional<Duration> duration =
+                section.read("for", Optional.empty(), text -> Optional.of(times.parse(text)));
         section.close();
         return section.build(() -> {
             TargetedFault found = targeted.orElseThrow(IllegalArgumentException::new);
@@ -109,7 +112,7 @@ final class FaultReader {
     private Optional<Fault.Random.Choice> readChoice(
             ScenarioSection section, boolean hasPreviousTarget) {
         double weight = section.number("weight", 1);
-        List<Duration> duration = section.range("for");
+        List<Duration> duration = section.range("for", times::parse);
         Optional<TargetedFault> targeted = fault(section, hasPreviousTarget);
         section.close();
         return section.build(() -> {
@@ -307,7 +310,7 @@ final class FaultReader {
     }
 
     private Optional<When> readBetween(ScenarioSection section) {
-        List<Duration> range = section.range("between");
+        List<Duration> range = section.range("between", times::parse);
         Duration mean = section.duration("mean", Duration.ZERO);
         return section.build(() -> {
             if (range.size() != 2)
@@ -328,14 +331,14 @@ final class FaultReader {
         int nth = section.integer("nth", 1);
         // In a client fault, `times` counts the commands to hit, as it does everywhere else.
         boolean isClientFault = !section.presentKeys(ClientFaultSyntax.keywords()).isEmpty();
-        int times = isClientFault ? 1 : section.integer("times", 1);
+        int count = isClientFault ? 1 : section.integer("times", 1);
         Duration from =
                 requireWithinScenario(section, "from", section.duration("from", Duration.ZERO));
-        return section.build(() -> new When.On(event, after, nth, times, from));
+        return section.build(() -> new When.On(event, after, nth, count, from));
     }
 
-    private static Duration readTime(ScenarioSection section, String key) {
-        return section.duration(key, Duration.ofSeconds(1));
+    private Duration readTime(ScenarioSection section, String key) {
+        return section.read(key, Duration.ofSeconds(1), times::parse);
     }
 
     private Duration requireWithinScenario(ScenarioSection section, String key, Duration time) {

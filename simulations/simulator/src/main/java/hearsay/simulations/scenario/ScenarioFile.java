@@ -150,7 +150,11 @@ public final class ScenarioFile {
         List<Step> steps = StepReader.read(root, world, each);
         Duration stepsTime =
                 steps.stream().map(Step::timeLimit).reduce(Duration.ZERO, Duration::plus);
-        Duration duration = root.duration("lasts", Duration.ofSeconds(60).plus(stepsTime));
+        Duration duration =
+                root.read(
+                        "lasts",
+                        Duration.ofSeconds(60).plus(stepsTime),
+                        new WorldTimes(world)::parse);
         Duration settleTime = root.duration("settles", defaultSettleTime(world));
 
         OptionalLong seed = root.read("seed", OptionalLong.empty(), ScenarioFile::parseSeed);
@@ -162,7 +166,9 @@ public final class ScenarioFile {
             else WorkloadReader.read(section, world, duration).ifPresent(workloads::add);
         }
         List<ScheduledFault> faults = new ArrayList<>();
-        var reader = new FaultReader(world, duration, EventNames.triggers(), each);
+        Optional<Study> study = Study.find(nameOf(file), description);
+        Duration horizon = study.isPresent() ? WorldTimes.MAX : duration;
+        var reader = new FaultReader(world, horizon, EventNames.triggers(), each);
         boolean isFirst = true;
         for (ScenarioSection section : root.sections("faults")) {
             reader.read(section, isFirst).ifPresent(faults::add);
@@ -206,6 +212,7 @@ public final class ScenarioFile {
         errors.throwIfAny();
         Scenario written =
                 scenario.orElseThrow().withNotes(Kind.MISSING_INCLUDE.ofEach(hocon.warnings()));
+        if (study.isPresent()) written = Study.fitToDuration(written);
         Scenario complete =
                 RealServers.findNamed(
                         hasFormat ? written : OldQuantifiers.convert(written, text, file), file);

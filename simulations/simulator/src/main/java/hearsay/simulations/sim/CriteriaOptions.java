@@ -75,7 +75,7 @@ public final class CriteriaOptions {
 
     /// Adds the options to the scenario, so that its saved copy is judged in the same way.
     public Scenario applyTo(Scenario scenario) {
-        return scenario.withCriteria(scenario.criteria().with(criteria()).withRequestedLevel());
+        return scenario.withCriteria(scenario.criteriaWith(criteria()).withRequestedLevel());
     }
 
     /// Takes a level only after `=`, so that `--strict FILE` leaves the file to the command.

@@ -98,7 +98,7 @@ record PlannedExperiment(Plan plan) {
             throw new IllegalArgumentException(
                     "Experiment cannot run workloads with kind = class. Use VirtualTime.check, or hearsay sim --class-path.");
         return scenario.withCriteria(
-                Criteria.ALL_CONCLUSIVE.with(scenario.criteria()).with(criteria()));
+                Criteria.ALL_CONCLUSIVE.with(scenario.criteriaWith(criteria())));
     }
 
     private ExperimentAnswer runProtocolTest(Sweep sweep) throws IOException, InterruptedException {
