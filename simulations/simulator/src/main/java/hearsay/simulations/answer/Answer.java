@@ -3,6 +3,7 @@ package hearsay.simulations.answer;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.testbed.OwnDefaults;
+import hearsay.simulations.scenario.Scenario;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -28,24 +29,33 @@ public record Answer(Headline headline, List<Row> table, Findings findings, Verd
 
     public static Answer of(RunResult result) {
         RunSummary run = RunSummary.of(result);
-        return of(Verdict.of(result, run), List.of(run), List.of(run.toRow(result.metrics())));
+        return of(
+                result.scenario(),
+                Verdict.of(result, run),
+                List.of(run),
+                List.of(run.toRow(result.metrics())));
     }
 
     /// Returns the answer to the runs of one scenario.
     ///
     /// @param runs those that reached their end
     /// @param rows all runs
-    public static Answer of(Verdict verdict, List<RunSummary> runs, List<RunRow> rows) {
+    public static Answer of(
+            Scenario scenario, Verdict verdict, List<RunSummary> runs, List<RunRow> rows) {
         Optional<LimitResult> deciding = Headline.decidingLimit(verdict);
         List<Row> limits =
                 verdict.limits().stream()
                         .sorted(Comparator.comparing(LimitResult::outcome).reversed())
                         .map(limit -> rowOf(limit, deciding.equals(Optional.of(limit))))
                         .toList();
+        List<String> conclusion =
+                StudyConclusion.of(scenario, runs, rows)
+                        .map(study -> study.describe("these settings", verdict.outcome()))
+                        .orElse(List.of());
         return new Answer(
                 Headline.of(verdict, runs, rows),
                 limits,
-                OutcomeReport.findings(runs, rows),
+                OutcomeReport.findings(runs, rows).withAdvice(conclusion),
                 verdict);
     }
 

@@ -12,6 +12,11 @@ import java.util.stream.Stream;
 public record Findings(
         List<String> happened, List<String> clients, List<String> advice, List<String> details) {
 
+    Findings withAdvice(List<String> more) {
+        return new Findings(
+                happened, clients, Stream.concat(advice.stream(), more.stream()).toList(), details);
+    }
+
     /// Returns the sentences that are always shown, in their order.
     public List<String> main() {
         return Stream.of(happened, clients, advice).flatMap(List::stream).toList();

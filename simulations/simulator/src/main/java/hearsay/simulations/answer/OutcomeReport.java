@@ -63,7 +63,7 @@ public final class OutcomeReport {
     }
 
     /// Describes one or more runs of a scenario with different seeds.
-    static Findings findings(List<RunSummary> runs, List<RunRow> rows) {
+    public static Findings findings(List<RunSummary> runs, List<RunRow> rows) {
         var report = new OutcomeReport(List.copyOf(runs), rows);
         return new Findings(
                 report.collect(report::reportServers),

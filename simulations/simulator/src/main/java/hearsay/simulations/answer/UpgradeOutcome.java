@@ -7,6 +7,7 @@ import hearsay.simulations.eventlog.LogLine;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.scenario.OperationResult;
 import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.serverlog.ServerEvent;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,8 @@ import java.util.TreeSet;
 ///
 /// @param description the outcome, as a sentence that starts in lower case
 /// @param aborted true if the upgraded nodes did not work with the others
-record UpgradeOutcome(String description, boolean aborted) {
+/// @param nanos its duration; 0 if it was aborted, and in the journals of 8fc7ff73a and earlier
+record UpgradeOutcome(String description, boolean aborted, long nanos) {
 
     static Optional<UpgradeOutcome> of(RunResult result) {
         var upgraded = new TreeSet<String>();
@@ -42,7 +44,29 @@ record UpgradeOutcome(String description, boolean aborted) {
         String nodes = upgraded.size() == 1 ? " node runs" : " nodes run";
         return Optional.of(
                 new UpgradeOutcome(
-                        prefix + upgraded.size() + nodes + " " + version + " now.", false));
+                        prefix + upgraded.size() + nodes + " " + version + " now.",
+                        false,
+                        durationNanos(result.eventLog().entries())));
+    }
+
+    /// Measures from the first step until the last node is back, and in sync if it has a peer.
+    private static long durationNanos(List<EventLogEntry> entries) {
+        long startNanos = Long.MAX_VALUE;
+        long endNanos = 0;
+        boolean awaitsSync = false;
+        for (EventLogEntry entry : entries) {
+            boolean isStart = entry.is(WorldEvent.START) || entry.is(WorldEvent.RESTART);
+            boolean isSynced =
+                    entry.serverEvent() == ServerEvent.FULL_SYNC_LOADED
+                            || entry.serverEvent() == ServerEvent.PARTIAL_SYNC_ACCEPTED;
+            if (entry.is(WorldEvent.UPGRADE) || NodeStatuses.isExit(entry))
+                startNanos = Math.min(startNanos, entry.nanos());
+            if (isStart || (awaitsSync && isSynced)) {
+                endNanos = entry.nanos();
+                awaitsSync = isStart;
+            }
+        }
+        return endNanos - startNanos;
     }
 
     private static UpgradeOutcome abortedOutcome(
@@ -72,7 +96,8 @@ record UpgradeOutcome(String description, boolean aborted) {
                                         .getOrDefault(
                                                 "hearsay-version", ServerVersion.DEFAULT.id()),
                                 log),
-                true);
+                true,
+                0);
     }
 
     private static int nodeCount(RunResult result) {

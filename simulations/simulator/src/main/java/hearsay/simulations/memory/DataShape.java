@@ -50,6 +50,20 @@ public record DataShape(
                     "%s must be from %s to %s, but was %s".formatted(key, min, max, value));
     }
 
+    /// Returns the shape of data that has grown by a factor. Hot keys stay as they are.
+    public DataShape times(double factor) {
+        return new DataShape(
+                scale(keys, factor),
+                writtenKeys,
+                writeRate,
+                fragmentation,
+                scale(copyOnWrite, factor));
+    }
+
+    private static OptionalLong scale(OptionalLong value, double factor) {
+        return value.stream().map(each -> (long) (each * factor)).findFirst();
+    }
+
     /// Returns the stated or assumed number of keys in data of this size.
     public long keysIn(long size) {
         return keys.orElse(Math.max(Math.ceilDiv(size, DEFAULT_KEY_BYTES), writtenKeys.orElse(0)));

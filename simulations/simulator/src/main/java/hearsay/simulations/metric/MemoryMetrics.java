@@ -19,7 +19,8 @@ public final class MemoryMetrics {
     private MemoryMetrics() {}
 
     /// @param others the run's metrics of full syncs
-    public static List<Metric> of(MemoryReport memory, List<Metric> others) {
+    /// @param growth the factor by which the data would grow if it had room, or else 1
+    public static List<Metric> of(MemoryReport memory, List<Metric> others, double growth) {
         if (memory.nodes().isEmpty()) return List.of();
         boolean lacksSync = hasOnlyFailedSyncs(others);
         List<Metric> metrics = new ArrayList<>();
@@ -30,14 +31,15 @@ public final class MemoryMetrics {
         metrics.add(MetricId.PEAK_MEMORY_SHARE.of(peak(peakPercent, lacksSync)));
         double needPercent =
                 memory.kills().stream()
-                        .mapToDouble(kill ->
-                                kill.need().isPresent()
-                                        ? 100.0 * kill.need().orElseThrow() / kill.limit()
-                                        : Double.POSITIVE_INFINITY)
-                        .max()
-                        .orElse(peakPercent);
+                                .mapToDouble(kill ->
+                                        kill.need().isPresent()
+                                                ? 100.0 * kill.need().orElseThrow() / kill.limit()
+                                                : Double.POSITIVE_INFINITY)
+                                .max()
+                                .orElse(peakPercent)
+                        * growth;
         metrics.add(MetricId.OOM_KILLS.of(kills(memory, needPercent, lacksSync)));
-        if (!memory.kills().isEmpty() && Double.isFinite(needPercent))
+        if ((growth > 1 || !memory.kills().isEmpty()) && Double.isFinite(needPercent))
             metrics.add(MetricId.MEMORY_NEED.of(needPercent));
         return metrics;
     }
@@ -50,10 +52,14 @@ public final class MemoryMetrics {
         return run.valueOf(MetricId.OOM_KILLS) > 0;
     }
 
+    /// Returns whether a node needs more than its peak, because its limit has stopped it.
+    public static boolean isShort(Readings run) {
+        return hasKills(run) || run.has(MetricId.MEMORY_NEED);
+    }
+
     /// Returns the largest share of its limit that a node needs; infinite if that is not known.
     public static double needPercent(Readings run) {
-        double need =
-                run.valueOf(hasKills(run) ? MetricId.MEMORY_NEED : MetricId.PEAK_MEMORY_SHARE);
+        double need = run.valueOf(isShort(run) ? MetricId.MEMORY_NEED : MetricId.PEAK_MEMORY_SHARE);
         return Double.isNaN(need) ? Double.POSITIVE_INFINITY : need;
     }
 

@@ -7,9 +7,11 @@ import hearsay.simulations.answer.LimitResult;
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.RunRow;
 import hearsay.simulations.answer.RunSummary;
+import hearsay.simulations.answer.StudyConclusion;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Reading;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.limit.Limit;
@@ -103,6 +105,20 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
                 .toList();
     }
 
+    /// Returns the setting with the best outcome and the least harm. Among equals, it is the first.
+    Candidate best() {
+        return Collections.min(
+                results.candidates(),
+                Comparator.comparing((Candidate each) -> each.verdict().outcome())
+                        .thenComparingInt(each -> each.harms().size())
+                        .thenComparingDouble(each -> worstOf(MetricId.LOST_WRITES, each))
+                        .thenComparingDouble(each -> worstOf(MetricId.NEEDLESS_FAILOVERS, each)));
+    }
+
+    private static double worstOf(MetricId metric, Candidate candidate) {
+        return RunRow.worst(metric, candidate.rows()).map(Reading::value).orElse(0.0);
+    }
+
     private String describeCases() {
         List<String> failing =
                 rows().stream()
@@ -181,8 +197,13 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
         return new JsonObject()
                 .put("label", row.label)
                 .put("cells", row.cells.stream().map(Cell::toJson).toList())
+                .put("configuration", configurationOf(row.candidate))
                 .put("worst", row.describeWorstRun())
                 .put("worstRun", commandOf.apply(row.worstCase.variant(), row.worstSeed));
+    }
+
+    private static Map<String, List<String>> configurationOf(Candidate candidate) {
+        return candidate.conclusion().map(StudyConclusion::lines).orElse(Map.of());
     }
 
     private List<String> headings() {

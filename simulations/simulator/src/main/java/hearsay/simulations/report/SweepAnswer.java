@@ -7,7 +7,9 @@ import hearsay.simulations.answer.Headline;
 import hearsay.simulations.answer.LimitResult;
 import hearsay.simulations.answer.MemoryFindings;
 import hearsay.simulations.answer.Outcome;
+import hearsay.simulations.answer.OutcomeReport;
 import hearsay.simulations.answer.RunRow;
+import hearsay.simulations.answer.StudyConclusion;
 import hearsay.simulations.answer.Tone;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.MetricId;
@@ -18,6 +20,7 @@ import hearsay.simulations.metric.MemoryMetrics;
 import hearsay.simulations.page.Question;
 import hearsay.simulations.runner.Candidate;
 import hearsay.simulations.runner.Results;
+import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.text.ByteSizes;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,6 +28,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -115,7 +119,7 @@ record SweepAnswer(Decision decision, List<MetricId> metrics) {
         OptionalDouble need =
                 candidate.rows().stream()
                         .map(RunRow::readings)
-                        .filter(MemoryMetrics::hasKills)
+                        .filter(MemoryMetrics::isShort)
                         .mapToDouble(MemoryMetrics::needPercent)
                         .max();
         List<OptionalDouble> limits =
@@ -203,11 +207,20 @@ record SweepAnswer(Decision decision, List<MetricId> metrics) {
 
     /// If no setting will do, the advice for the best one says what else to try.
     private List<String> advice() {
+        Candidate chosen = decision.best();
+        Optional<StudyConclusion> conclusion = chosen.conclusion();
+        if (conclusion.isPresent() && results().approved().contains(chosen))
+            return conclusion.get().describe(chosen.label(), results().verdict().outcome());
         if (!decision.hasLimits() || !decision.recommended().isEmpty()) return List.of();
         Decision.Row best =
                 Collections.min(
                         decision.rows(),
                         Comparator.comparing(row -> row.candidate().verdict().outcome()));
-        return best.worstCase().answer().findings().advice();
+        VariantResults worst = best.worstCase();
+        List<String> advice =
+                new ArrayList<>(OutcomeReport.findings(worst.summaries(), worst.rows()).advice());
+        conclusion.ifPresent(study ->
+                advice.addAll(study.describe(chosen.label(), results().verdict().outcome())));
+        return advice;
     }
 }

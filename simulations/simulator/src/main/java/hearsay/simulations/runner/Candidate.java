@@ -4,9 +4,11 @@ import hearsay.simulations.answer.Harm;
 import hearsay.simulations.answer.Harms;
 import hearsay.simulations.answer.RunRow;
 import hearsay.simulations.answer.RunSummary;
+import hearsay.simulations.answer.StudyConclusion;
 import hearsay.simulations.answer.Verdict;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// A candidate configuration: a combination of settings that the user could choose. It meets a
@@ -37,6 +39,10 @@ public record Candidate(List<VariantResults> cases) {
 
     public List<RunRow> rows() {
         return cases.stream().flatMap(each -> each.rows().stream()).toList();
+    }
+
+    public Optional<StudyConclusion> conclusion() {
+        return StudyConclusion.of(cases.getFirst().scenario(), summaries(), rows());
     }
 
     public List<Harm> harms() {

@@ -89,7 +89,7 @@ public final class VariantResults {
     }
 
     public Answer answer() {
-        return Answer.of(verdict, summaries(), rows);
+        return Answer.of(scenario(), verdict, summaries(), rows);
     }
 
     /// Returns the first run that violated an invariant, or else one that left one undecided.

@@ -96,7 +96,7 @@ public record RunResult(
         metrics.addAll(ClientMetrics.of(service, history, scenario.world()));
         metrics.addAll(PlatformMetrics.of(world, service));
         MemoryReport memory = world.memoryReport();
-        metrics.addAll(MemoryMetrics.of(memory, metrics));
+        metrics.addAll(MemoryMetrics.of(memory, metrics, FullCache.remainingGrowth(scenario)));
         load.map(LoadMetrics::of).ifPresent(metrics::addAll);
         metrics.addAll(findings.metrics());
         var hits = testbed.clientFaultHits().values();

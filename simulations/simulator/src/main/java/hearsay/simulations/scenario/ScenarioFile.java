@@ -144,8 +144,13 @@ public final class ScenarioFile {
         root.has("claim"); // Read by the claims command.
         String description = root.required("about", "", String::strip);
 
-        WorldPlan world =
+        WorldPlan stated =
                 WorldReader.read(root.section("world"), worldFile, origin, this::readCluster);
+        Optional<Study> study = Study.find(nameOf(file), description);
+        WorldPlan world =
+                study.equals(Optional.of(Study.MEMORY)) && errors.count() == 0
+                        ? FullCache.grow(stated, settings.keySet())
+                        : stated;
         var each = new EachTarget(world, root.text(Schedule.EACH, "").strip());
         List<Step> steps = StepReader.read(root, world, each);
         Duration stepsTime =
@@ -166,7 +171,7 @@ public final class ScenarioFile {
             else WorkloadReader.read(section, world, duration).ifPresent(workloads::add);
         }
         List<ScheduledFault> faults = new ArrayList<>();
-        Optional<Study> study = Study.find(nameOf(file), description);
+
         Duration horizon = study.isPresent() ? WorldTimes.MAX : duration;
         var reader = new FaultReader(world, horizon, EventNames.triggers(), each);
         boolean isFirst = true;

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// run, which can be saved, branched and replayed like any other.
 public enum Study {
     NODE_TIMEOUT("cluster-node-timeout"),
-    DOWN_AFTER,
+    DOWN_AFTER("down-after-milliseconds", "failover-timeout"),
     MIN_REPLICAS("min-replicas-to-write", "min-replicas-max-lag"),
     MEMORY("client-output-buffer-limit"),
     RETRIES,
@@ -41,7 +41,7 @@ public enum Study {
                 .findFirst();
     }
 
-    /// Returns the directives of redis.conf that the study is about.
+    /// Returns the directives of redis.conf or sentinel.conf that the study is about.
     public List<String> directives() {
         return directives;
     }

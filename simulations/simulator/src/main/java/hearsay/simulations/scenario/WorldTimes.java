@@ -2,6 +2,7 @@ package hearsay.simulations.scenario;
 
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.world.DataPlan;
+import hearsay.simulations.world.FullSyncTime;
 import hearsay.simulations.world.WorldPlan;
 import java.time.Duration;
 import java.util.regex.Matcher;
@@ -45,15 +46,14 @@ record WorldTimes(WorldPlan world) {
                 Math.round(unit.toMillis() * Double.parseDouble(multiple.group(1))));
     }
 
-    /// Allows a replaced master to load its own files, to be demoted, and to sync through the disk.
+    /// Allows a replaced master to load its own files, to be demoted, and to sync.
     private Duration rejoinTime() {
         DataPlan data = world.platform().data().orElse(DataPlan.EMPTY);
         return data.loadTime()
                 .plus(world.isCluster() ? CLUSTER_DEMOTION : SENTINEL_DEMOTION)
                 .plus(longest("repl-diskless-sync-delay", 5))
-                .plus(data.snapshotTime())
-                .plus(data.fullSyncTime())
-                .plusSeconds(world.bandwidth() == 0 ? 0 : data.size() / world.bandwidth());
+                .plus(data.forkTime())
+                .plus(FullSyncTime.of(world));
     }
 
     private Duration longest(String directive, int stockSeconds) {

@@ -20,7 +20,7 @@ public record DataPlan(long size, long writes, DataRates rates, DataShape shape)
     private static final long MIN_KEY_BYTES = 24;
 
     /// Keeps every duration within the range of the world's clock, even at the lowest rate.
-    private static final long MAX_BYTES = 1L << 40;
+    public static final long MAX_BYTES = 1L << 40;
 
     public DataPlan {
         if (size < 0 || size > MAX_BYTES || writes < 0 || writes > MAX_BYTES)
@@ -57,6 +57,11 @@ public record DataPlan(long size, long writes, DataRates rates, DataShape shape)
 
     public DataPlan(long size, long writes, DataRates rates) {
         this(size, writes, rates, DataShape.UNKNOWN);
+    }
+
+    /// Returns more data of the same kind, with the same traffic.
+    public DataPlan scaledTo(long newSize) {
+        return new DataPlan(newSize, writes, rates, shape.times((double) newSize / size));
     }
 
     public long keys() {

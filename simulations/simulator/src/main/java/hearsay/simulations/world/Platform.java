@@ -73,6 +73,19 @@ public record Platform(
                 data, kubernetes, dns, loopback, servers, original, rules, newMemory, capacity);
     }
 
+    Platform withData(DataPlan newData) {
+        return new Platform(
+                Optional.of(newData),
+                kubernetes,
+                dns,
+                loopback,
+                servers,
+                original,
+                rules,
+                memory,
+                capacity);
+    }
+
     public Platform withCapacity(CapacityPlan newCapacity) {
         return new Platform(
                 data, kubernetes, dns, loopback, servers, original, rules, memory, newCapacity);

@@ -458,6 +458,10 @@ public record WorldPlan(
         return withPlatform(platform.withRules(rules));
     }
 
+    public WorldPlan withData(DataPlan data) {
+        return withPlatform(platform.withData(data));
+    }
+
     public WorldPlan withNotes(List<Doubt> moreNotes) {
         Original old = platform.original();
         List<Doubt> notes = Stream.concat(old.notes().stream(), moreNotes.stream()).toList();

@@ -1,0 +1,184 @@
+package hearsay.simulations.answer;
+
+import hearsay.node.config.Directive;
+import hearsay.node.config.Directives;
+import hearsay.node.config.StockConfig;
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.memory.MemoryModel;
+import hearsay.simulations.metric.MemoryMetrics;
+import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.Study;
+import hearsay.simulations.text.ByteSizes;
+import hearsay.simulations.text.Durations;
+import hearsay.simulations.world.Origin;
+import hearsay.simulations.world.SentinelPlan;
+import hearsay.simulations.world.WorldConfig;
+import hearsay.simulations.world.WorldPlan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The end of a study's answer about one setting: the figure that an operator plans with, and the
+/// lines to apply.
+public record StudyConclusion(
+        Study study, Scenario scenario, List<RunSummary> runs, List<RunRow> rows) {
+
+    private static final double MB = 1 << 20;
+    private static final double GB = 1 << 30;
+
+    public static Optional<StudyConclusion> of(
+            Scenario scenario, List<RunSummary> runs, List<RunRow> rows) {
+        return Study.of(scenario)
+                .filter(study -> !runs.isEmpty())
+                .map(study -> new StudyConclusion(study, scenario, runs, rows));
+    }
+
+    /// Only a setting that has passed gets its lines.
+    ///
+    /// @param setting names the setting in a sentence
+    public List<String> describe(String setting, Outcome outcome) {
+        boolean hasPassed = outcome == Outcome.PASSED;
+        Optional<String> figure =
+                switch (study) {
+                    case MEMORY -> describeMemory();
+                    case UPGRADE -> describeUpgrade();
+                    case NODE_TIMEOUT, DOWN_AFTER -> describeRestartDelay();
+                    case RETRIES -> Optional.of(describeRetries()).filter(unused -> hasPassed);
+                    case MIN_REPLICAS ->
+                            RunRow.worst(MetricId.OUTAGE, rows)
+                                    .filter(outage -> !outage.isNever())
+                                    .map(outage ->
+                                            "the partition stops writes for "
+                                                    + MetricId.OUTAGE.format(outage));
+                };
+        List<String> text = new ArrayList<>();
+        figure.ifPresent(clause -> text.add("With %s, %s.".formatted(setting, clause)));
+        if (hasPassed)
+            lines().forEach((file, lines) -> {
+                text.add(
+                        figure.isPresent()
+                                ? "In " + file + ":"
+                                : "For %s, in %s:".formatted(setting, file));
+                lines.forEach(line -> text.add("  " + line));
+            });
+        return text;
+    }
+
+    /// Returns the whole lines of the study's subject and of all that the user has set, by the name
+    /// of their file.
+    public Map<String, List<String>> lines() {
+        Map<String, List<String>> files =
+                new TreeMap<>(Map.of("redis.conf", redisLines(), "sentinel.conf", sentinelLines()));
+        files.values().removeIf(List::isEmpty);
+        return files;
+    }
+
+    private List<String> redisLines() {
+        WorldPlan world = scenario.world();
+        var values = new TreeMap<>(world.directivesOf(world.firstPort()));
+        if (world.isCluster())
+            values.put(WorldConfig.NODE_TIMEOUT, Long.toString(world.nodeTimeout().toMillis()));
+        List<String> lines = new ArrayList<>();
+        values.forEach((name, value) -> {
+            boolean isShared =
+                    name.equals(WorldConfig.NODE_TIMEOUT) || world.directives().containsKey(name);
+            if (study.directives().contains(name)
+                    || (isShared && isSetByUser(name) && isPrintable(name)))
+                (value.isEmpty() ? "\"\"" : value)
+                        .lines()
+                        .forEach(line -> lines.add(name + " " + line));
+        });
+        return lines;
+    }
+
+    private List<String> sentinelLines() {
+        WorldPlan world = scenario.world();
+        if (world.sentinelPlan().isNone()) return List.of();
+        String master = world.platform().original().masterName().orElse(SentinelPlan.MASTER_NAME);
+        List<String> lines = new ArrayList<>();
+        world.sentinelPlan()
+                .settings()
+                .forEach((name, value) -> {
+                    if (study.directives().contains(name) || isSetByUser(name))
+                        lines.add(
+                                name.equals(WorldConfig.QUORUM)
+                                        ? "sentinel monitor %s HOST PORT %s"
+                                                .formatted(master, value)
+                                        : "sentinel %s %s %s".formatted(name, master, value));
+                });
+        return lines;
+    }
+
+    private boolean isSetByUser(String name) {
+        return scenario.world().originOf(StockConfig.canonicalName(name)) == Origin.USER;
+    }
+
+    private static boolean isPrintable(String name) {
+        var directive = Directives.find(name);
+        return !name.startsWith("hearsay-")
+                && (directive == null || !directive.is(Directive.Trait.SENSITIVE));
+    }
+
+    private Optional<String> describeMemory() {
+        double bytes = rows.stream().mapToDouble(this::neededBytes).max().orElseThrow();
+        if (!Double.isFinite(bytes)) return Optional.empty();
+        double step = bytes < GB ? 10 * MB : bytes < 10 * GB ? GB / 10 : GB;
+        String size = ByteSizes.format(Math.ceil(bytes / step) * step);
+        return Optional.of(
+                rows.stream().anyMatch(StudyConclusion::ranShort)
+                        ? "memory is short: try %s for each node".formatted(size)
+                        : "each node needs %s, which includes the model's margin".formatted(size));
+    }
+
+    private double neededBytes(RunRow run) {
+        if (!ranShort(run)) return run.reading(MetricId.PEAK_MEMORY).high() * MB;
+        WorldPlan world = scenario.world();
+        double limit =
+                world.memoryLimitOf(world.firstPort()).stream()
+                        .asDoubleStream()
+                        .findFirst()
+                        .orElse(Double.NaN);
+        return limit * MemoryMetrics.needPercent(run.readings()) / 100 / (1 - MemoryModel.MARGIN);
+    }
+
+    private static boolean ranShort(RunRow run) {
+        return MemoryMetrics.isShort(run.readings());
+    }
+
+    private Optional<String> describeUpgrade() {
+        var durations =
+                runs.stream()
+                        .mapToLong(run -> run.upgrade().map(UpgradeOutcome::nanos).orElse(0L))
+                        .summaryStatistics();
+        return durations.getMin() == 0
+                ? Optional.empty()
+                : Optional.of(
+                        "the upgrade of all %s nodes takes %s"
+                                .formatted(
+                                        scenario.world().nodeCount(),
+                                        Durations.formatNanos(durations.getMax())));
+    }
+
+    /// No timeout protects the data from a master that is back before its replica has taken over.
+    private Optional<String> describeRestartDelay() {
+        if (runs.stream().anyMatch(RunSummary::lacksFailover)) return Optional.empty();
+        return rows.stream()
+                .flatMap(run ->
+                        Stream.of(MetricId.FAILOVER, MetricId.LONGEST_FAILOVER).map(run::valueOf))
+                .filter(Double::isFinite)
+                .max(Double::compare)
+                .map(millis ->
+                        "a master that has lost its data must stay down for more than "
+                                + Durations.formatMillis(millis));
+    }
+
+    private String describeRetries() {
+        return Stream.of("attempts", "timeout", "backoff", "jitter")
+                .map(name -> name + " " + scenario.parameters().get(name))
+                .collect(Collectors.joining(", ", "give the clients ", ""));
+    }
+}
