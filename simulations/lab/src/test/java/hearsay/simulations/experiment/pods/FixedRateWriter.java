@@ -85,7 +85,7 @@ final class FixedRateWriter {
         }
     }
 
-    private static <T> T at(int port, int timeoutMillis, Function<Jedis, T> command) {
+    static <T> T at(int port, int timeoutMillis, Function<Jedis, T> command) {
         var config =
                 DefaultJedisClientConfig.builder()
                         .timeoutMillis(timeoutMillis)

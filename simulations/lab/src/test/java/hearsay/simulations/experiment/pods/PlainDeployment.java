@@ -42,7 +42,8 @@ final class PlainDeployment implements AutoCloseable {
 
     void start() throws IOException, InterruptedException {
         for (int index = 0; index < 2 * setting.masters(); index++) startNode(index);
-        if (setting.topology() == Topology.CLUSTER) formCluster();
+        if (setting.topology() == Topology.CLUSTER)
+            formCluster(servers, setting.masters(), firstPort);
         for (int index = 0; index < setting.masters(); index++) {
             var replica = servers.get(setting.masters() + index);
             replica.await("sync", () -> replica.info("master_link_status").equals("up"));
@@ -81,8 +82,8 @@ final class PlainDeployment implements AutoCloseable {
         return server;
     }
 
-    private void formCluster() throws InterruptedException {
-        int masters = setting.masters();
+    static void formCluster(Map<Integer, ServerProcess> servers, int masters, int firstPort)
+            throws InterruptedException {
         for (int index = 0; index < masters; index++)
             servers.get(index)
                     .call(

@@ -128,7 +128,7 @@ final class PlainSync {
         long input = info("stats", "total_net_input_bytes") - inputBefore;
         return new Baseline(
                 info("memory", "used_memory"),
-                memory(),
+                memoryOf(pid),
                 input * setting.writeRate() / WARM_UP_WRITES);
     }
 
@@ -148,7 +148,7 @@ final class PlainSync {
         for (int step = 0; ; step++) {
             if (isRetry) LockSupport.parkNanos(RETRY_STEP_NANOS);
             write((int) ((step + 1) * writesPerStep) - (int) (step * writesPerStep));
-            peak = Math.max(peak, memory());
+            peak = Math.max(peak, memoryOf(pid));
             if (isDropped()) return false;
             for (long left = setting.snapshotBytes() / STEPS_PER_SNAPSHOT; left > 0; ) {
                 int passed = link.pass(left);
@@ -186,7 +186,7 @@ final class PlainSync {
 
     /// Reads the master first, so that a page which the child releases meanwhile cannot count
     /// twice.
-    private long memory() throws IOException {
+    static long memoryOf(String pid) throws IOException {
         long bytes = proportionalAnonymousBytes(pid);
         for (String child :
                 Files.readString(Path.of("/proc", pid, "task", pid, "children")).split(" ", -1)) {
