@@ -55,7 +55,7 @@ public record Answer(Headline headline, List<Row> table, Findings findings, Verd
         return new Answer(
                 Headline.of(verdict, runs, rows),
                 limits,
-                OutcomeReport.findings(runs, rows).withAdvice(conclusion),
+                OutcomeReport.findings(runs, rows).concludedBy(conclusion),
                 verdict);
     }
 

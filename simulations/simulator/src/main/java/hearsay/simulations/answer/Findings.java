@@ -12,9 +12,17 @@ import java.util.stream.Stream;
 public record Findings(
         List<String> happened, List<String> clients, List<String> advice, List<String> details) {
 
-    Findings withAdvice(List<String> more) {
+    /// Ends with the conclusion of a study. To make room, only the first sentences about the
+    /// servers and the clients stay out of the details.
+    Findings concludedBy(List<String> conclusion) {
+        if (conclusion.isEmpty()) return this;
         return new Findings(
-                happened, clients, Stream.concat(advice.stream(), more.stream()).toList(), details);
+                happened.stream().limit(2).toList(),
+                clients.stream().limit(1).toList(),
+                Stream.concat(advice.stream(), conclusion.stream()).toList(),
+                Stream.of(happened.stream().skip(2), clients.stream().skip(1), details.stream())
+                        .flatMap(part -> part)
+                        .toList());
     }
 
     /// Returns the sentences that are always shown, in their order.

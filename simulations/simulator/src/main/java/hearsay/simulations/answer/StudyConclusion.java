@@ -125,7 +125,15 @@ public record StudyConclusion(
 
     private Optional<String> describeMemory() {
         double bytes = rows.stream().mapToDouble(this::neededBytes).max().orElseThrow();
-        if (!Double.isFinite(bytes)) return Optional.empty();
+        if (!Double.isFinite(bytes))
+            return Harms.worstIn(runs).stream()
+                    .filter(harm -> harm.kind() == Harm.Kind.SYNC_LOOP)
+                    .findFirst()
+                    .map(loop ->
+                            "no sync ends at buffer=%s and soft-limit=%s"
+                                    .formatted(
+                                            scenario.parameters().get("buffer"),
+                                            scenario.parameters().get("soft-limit")));
         double step = bytes < GB ? 10 * MB : bytes < 10 * GB ? GB / 10 : GB;
         String size = ByteSizes.format(Math.ceil(bytes / step) * step);
         return Optional.of(

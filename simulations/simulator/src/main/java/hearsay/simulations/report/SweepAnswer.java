@@ -51,8 +51,7 @@ record SweepAnswer(Decision decision, List<MetricId> metrics) {
                 Stream.of(findings.problems(), decision.describeRisks(), findings.assumptions())
                         .flatMap(List::stream)
                         .collect(Collectors.toCollection(ArrayList::new));
-        List<String> happened =
-                Stream.of(describeCauses(), describeRisk()).flatMap(List::stream).toList();
+        List<String> happened = Stream.concat(explain().stream(), describeRisk().stream()).toList();
         details.removeAll(happened);
         return new Answer(
                 headline(),
@@ -172,6 +171,13 @@ record SweepAnswer(Decision decision, List<MetricId> metrics) {
 
     private static String formatWorst(MetricId metric, Decision.Row row) {
         return RunRow.worst(metric, row.candidate().rows()).map(metric::format).orElse("-");
+    }
+
+    /// The conclusion of a study takes the room of the causes, which remain in the details.
+    private List<String> explain() {
+        if (decision.best().conclusion().isEmpty())
+            return describeCauses();
+        return describeCauses().stream().limit(results().approved().isEmpty() ? 1 : 0).toList();
     }
 
     private List<String> describeCauses() {

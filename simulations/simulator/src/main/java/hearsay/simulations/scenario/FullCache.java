@@ -23,7 +23,7 @@ record FullCache(WorldPlan world, DataPlan data) {
     /// @param settings the names of the user's settings, whose size of the data is kept
     static WorldPlan grow(WorldPlan world, Set<String> settings) {
         if (SIZE_SETTINGS.stream().anyMatch(settings::contains)) return world;
-        return withRoom(world).map(FullCache::grow).orElse(world);
+        return withRoom(world.withoutNotesAbout("maxmemory")).map(FullCache::grow).orElse(world);
     }
 
     /// Returns the factor by which the cache would still grow if its nodes had the memory.

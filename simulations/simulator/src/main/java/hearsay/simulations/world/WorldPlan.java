@@ -462,6 +462,16 @@ public record WorldPlan(
         return withPlatform(platform.withData(data));
     }
 
+    public WorldPlan withoutNotesAbout(String subject) {
+        Original old = platform.original();
+        return withPlatform(
+                platform.copying(
+                        old.withNotes(
+                                old.notes().stream()
+                                        .filter(note -> !note.subject().equals(subject))
+                                        .toList())));
+    }
+
     public WorldPlan withNotes(List<Doubt> moreNotes) {
         Original old = platform.original();
         List<Doubt> notes = Stream.concat(old.notes().stream(), moreNotes.stream()).toList();

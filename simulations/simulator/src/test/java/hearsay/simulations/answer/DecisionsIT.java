@@ -128,7 +128,9 @@ class DecisionsIT {
         }
         assertThat(stopCount).isEqualTo(6);
         assertThat(run.operations()).singleElement().matches(OperationResult::isCompleted);
-        assertThat(Verdict.of(run).outcome()).isEqualTo(Outcome.PASSED);
+        assertThat(Verdict.of(run).violated()).isEmpty();
+        assertThat(Verdict.of(run).outcome())
+                .isEqualTo(failsOver.equals("yes") ? Outcome.PASSED : Outcome.VIOLATED);
     }
 
     @ParameterizedTest

@@ -89,7 +89,8 @@ public final class InfoDataReader {
                 .filter(limit -> limit > FULL_FACTOR * usedMemory(largest))
                 .ifPresent(limit ->
                         notes.add(
-                                Kind.MISSED_PEAK.of(
+                                Kind.MISSED_PEAK.about(
+                                        "maxmemory",
                                         "The data may grow to your maxmemory of %s. State that size to plan for a full instance."
                                                 .formatted(ByteSizes.format(limit)))));
         warnIfFull();

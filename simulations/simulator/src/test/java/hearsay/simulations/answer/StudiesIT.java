@@ -1,0 +1,161 @@
+package hearsay.simulations.answer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import hearsay.simulations.console.Terminal;
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.limit.Criteria;
+import hearsay.simulations.limit.Limit;
+import hearsay.simulations.report.SweepReport;
+import hearsay.simulations.runner.Candidate;
+import hearsay.simulations.runner.Experiment;
+import hearsay.simulations.runner.Results;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.Sweep;
+import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.ScenarioCatalogue;
+import hearsay.tiers.ComputeOnly;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+@ComputeOnly
+class StudiesIT {
+
+    @Test
+    void down_after_time_fires_even_if_it_is_longer_than_the_restart() throws Exception {
+        assertThat(sweepThatApproves("down-after=5s", "down-after", "5s,30s,90s"))
+                .containsPattern("down-after=30s .* met: 3\\d\\.\\d s +EXCEEDED")
+                .containsPattern("down-after=90s .* EXCEEDED: 9\\d\\.\\d s")
+                .contains(
+                        "sentinel down-after-milliseconds mymaster 5000\n",
+                        "sentinel failover-timeout mymaster 10000\n");
+    }
+
+    @Test
+    void node_timeout_must_replace_a_master_before_it_returns_empty() throws Exception {
+        assertThat(
+                        sweepThatApproves(
+                                "timeout=2s",
+                                "node-timeout",
+                                "2s,10s,15s",
+                                "restart=8s",
+                                "longest-pause=1s"))
+                .contains("must stay down for more than", "cluster-node-timeout 2000\n");
+    }
+
+    @Test
+    void lag_beyond_the_node_timeout_does_not_limit_the_loss() throws Exception {
+        assertThat(
+                        sweepThatApproves(
+                                "min-replicas-max-lag=1",
+                                "min-replicas",
+                                "1,10,30",
+                                "min-replicas-to-write=1"))
+                .contains("min-replicas-max-lag 1\n", "min-replicas-to-write 1\n");
+    }
+
+    @Test
+    void cache_needs_the_memory_of_its_maxmemory() throws Exception {
+        assertThat(
+                        sweepThatApproves(
+                                "memory=10gb",
+                                "memory",
+                                "4.5gb,6.5gb,10gb",
+                                "writes=100kb",
+                                "maxmemory=6gb",
+                                "maxmemory-policy=allkeys-lru"))
+                .containsPattern("memory=4.5gb +OUT OF MEMORY")
+                .containsPattern("each node needs [67]\\.\\d GB")
+                .contains("client-output-buffer-limit replica 1gb 64mb 60\n");
+    }
+
+    @Test
+    void data_that_is_stated_or_never_evicted_keeps_its_size() {
+        Scenario stated =
+                study("memory", "data=4gb", "maxmemory=6gb", "maxmemory-policy=allkeys-lru");
+        Scenario store = study("memory", "maxmemory=6gb");
+
+        assertThat(List.of(stated, store))
+                .allMatch(each -> each.world().platform().data().orElseThrow().size() == 4L << 30);
+        assertThat(store.world().platform().original().notes())
+                .extracting(Doubt::kind)
+                .contains(Doubt.Kind.MISSED_PEAK);
+    }
+
+    @Test
+    void retries_must_survive_a_stall_without_a_failover() throws Exception {
+        assertThat(sweepThatApproves("attempts=2", "retries", "2,3,4", "capacity=100", "rate=120"))
+                .contains("STAYS DOWN");
+    }
+
+    @Test
+    void upgrade_that_empties_a_shard_is_not_approved() throws Exception {
+        assertThat(
+                        sweepThatApproves(
+                                "failover-first=yes", "upgrade", "no,yes", "data=100mb", "save="))
+                .containsPattern("the upgrade of all 6 nodes takes [3-6]\\d\\.\\d s");
+    }
+
+    @Test
+    void users_limit_replaces_the_studys_limit_on_its_metric() {
+        var user =
+                new Criteria(
+                        List.of(Limit.parse("worst outage < 2m")),
+                        OptionalDouble.empty(),
+                        false,
+                        Optional.empty());
+
+        assertThat(study("down-after").criteriaWith(user).limits())
+                .extracting(Limit::text)
+                .containsExactly("worst outage < 2m", "worst lost by crash < 5");
+    }
+
+    @Test
+    void faults_that_do_not_fit_into_lasts_are_named() {
+        assertThat(study("down-after", "lasts=30s").world().platform().original().notes())
+                .anyMatch(note -> note.text().contains("only 1 of the study's 3 faults"));
+        assertThatThrownBy(() -> study("down-after", "lasts=1s"))
+                .hasMessageContaining("before the first fault");
+    }
+
+    /// Returns the answer, which must fit on one screen.
+    private static String sweepThatApproves(
+            String approved, String study, String values, String... fixed) throws Exception {
+        var axis = Sweep.Axis.parse(approved.replaceFirst("=.*", "=" + values));
+        var variants =
+                new Sweep(List.of(axis), parse(fixed))
+                        .variants(
+                                settings -> ScenarioCatalogue.scenario("choose-" + study, settings),
+                                SeedRange.of(1, 1),
+                                false);
+        Results results = new Experiment(variants).asChoice().run();
+        String text =
+                new SweepReport(results, (variant, seed) -> "", "")
+                        .text(false)
+                        .origin(study)
+                        .footer("See a run")
+                        .format(new Terminal(100, false));
+
+        assertThat(results.approved())
+                .as(text)
+                .extracting(Candidate::label)
+                .containsExactly(approved);
+        assertThat(text.lines()).as(text).hasSizeLessThanOrEqualTo(24);
+        return text;
+    }
+
+    private static Scenario study(String name, String... settings) {
+        return ScenarioCatalogue.scenario("choose-" + name, parse(settings));
+    }
+
+    private static TreeMap<String, String> parse(String... settings) {
+        var values = new TreeMap<String, String>();
+        for (String setting : settings)
+            values.put(setting.split("=", 2)[0], setting.split("=", 2)[1]);
+        return values;
+    }
+}
