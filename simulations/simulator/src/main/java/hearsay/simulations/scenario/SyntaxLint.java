@@ -310,7 +310,10 @@ final class SyntaxLint {
                     lastTokenStart = position;
                     readQuoted();
                 }
-                case '$' -> checkSubstitution();
+                case '$' -> {
+                    lastTokenStart = position;
+                    checkSubstitution();
+                }
                 case '=', ':' -> {
                     boolean isProse = next == ':' && !pieces.contains('"');
                     if (isNextField(pieces) && !isProse) return reportMissingComma(lastTokenStart);
