@@ -90,7 +90,11 @@ final class SimulatedData implements DeclaredData {
 
     @Override
     public void onEvicted() {
-        host.addDoubt(Kind.MODEL_DIFFERENCE.of(EVICTION_NOTICE));
+        var node = host.components();
+        boolean evictsAnyKey =
+                node != null && !node.server().settings().memory().policy().isVolatile();
+        host.addDoubt(
+                (evictsAnyKey ? Kind.MEMORY_MODEL : Kind.MODEL_DIFFERENCE).of(EVICTION_NOTICE));
     }
 
     @Override

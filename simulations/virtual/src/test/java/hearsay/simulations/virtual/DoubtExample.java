@@ -128,7 +128,7 @@ record DoubtExample(String text, int seeds, Optional<String> server, boolean isS
                     of(
                             PAIR
                                     + CLIENT
-                                    + "world { data = 100mb, redis-conf.maxmemory-policy = allkeys-lru }, faults = [{ at = 1s, send = 7000, command = CONFIG SET maxmemory 50mb }]");
+                                    + "world { data = 100mb, redis-conf.maxmemory-policy = volatile-lru }, faults = [{ at = 1s, send = 7000, command = CONFIG SET maxmemory 50mb }]");
             case MISSING_INCLUDE -> of(PAIR + "include file(\"absent.conf\")");
             case EARLIER_RELEASE -> of(PAIR + "world.notes = [\"The copy ignores open slots.\"]");
             case REAL_SERVERS -> onRealServer(PAIR);
