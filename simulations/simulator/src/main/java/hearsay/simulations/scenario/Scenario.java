@@ -289,13 +289,6 @@ public record Scenario(
         return withExpectations(new Expectations(expectations.steps(), criteria));
     }
 
-    /// Returns the scenario's criteria together with those of a command line or a test.
-    public Criteria criteriaWith(Criteria user) {
-        return Study.of(this)
-                .map(study -> study.combine(criteria(), user))
-                .orElseGet(() -> criteria().with(user));
-    }
-
     Scenario withSteps(List<Step> steps) {
         return withExpectations(new Expectations(steps, criteria()));
     }

@@ -1,5 +1,6 @@
 package hearsay.simulations.sim;
 
+import hearsay.simulations.scenario.Study;
 import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.doubt.StrictLevel;
 import hearsay.simulations.limit.Criteria;
@@ -75,7 +76,7 @@ public final class CriteriaOptions {
 
     /// Adds the options to the scenario, so that its saved copy is judged in the same way.
     public Scenario applyTo(Scenario scenario) {
-        return scenario.withCriteria(scenario.criteriaWith(criteria()).withRequestedLevel());
+        return scenario.withCriteria(Study.combine(scenario, criteria()).withRequestedLevel());
     }
 
     /// Takes a level only after `=`, so that `--strict FILE` leaves the file to the command.

@@ -3,6 +3,7 @@ package hearsay.simulations.answer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.simulations.scenario.Study;
 import hearsay.simulations.console.Terminal;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.limit.Criteria;
@@ -109,7 +110,7 @@ class StudiesIT {
                         false,
                         Optional.empty());
 
-        assertThat(study("down-after").criteriaWith(user).limits())
+        assertThat(Study.combine(study("down-after"), user).limits())
                 .extracting(Limit::text)
                 .containsExactly("worst outage < 2m", "worst lost by crash < 5");
     }

@@ -1,5 +1,6 @@
 package hearsay.simulations.virtual;
 
+import hearsay.simulations.scenario.Study;
 import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.doubt.StrictLevel;
@@ -98,7 +99,7 @@ record PlannedExperiment(Plan plan) {
             throw new IllegalArgumentException(
                     "Experiment cannot run workloads with kind = class. Use VirtualTime.check, or hearsay sim --class-path.");
         return scenario.withCriteria(
-                Criteria.ALL_CONCLUSIVE.with(scenario.criteriaWith(criteria())));
+                Criteria.ALL_CONCLUSIVE.with(Study.combine(scenario, criteria())));
     }
 
     private ExperimentAnswer runProtocolTest(Sweep sweep) throws IOException, InterruptedException {
