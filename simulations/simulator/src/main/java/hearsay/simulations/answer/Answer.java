@@ -2,8 +2,8 @@ package hearsay.simulations.answer;
 
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.testbed.OwnDefaults;
 import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.testbed.OwnDefaults;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -107,10 +107,12 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
 
     /// Returns the setting with the best outcome and the least harm. Among equals, it is the first.
     Candidate best() {
+        List<Candidate> recommended = recommended();
         return Collections.min(
                 results.candidates(),
                 Comparator.comparing((Candidate each) -> each.verdict().outcome())
                         .thenComparingInt(each -> each.harms().size())
+                        .thenComparing(each -> !recommended.contains(each))
                         .thenComparingDouble(each -> worstOf(MetricId.LOST_WRITES, each))
                         .thenComparingDouble(each -> worstOf(MetricId.NEEDLESS_FAILOVERS, each)));
     }

@@ -175,8 +175,7 @@ record SweepAnswer(Decision decision, List<MetricId> metrics) {
 
     /// The conclusion of a study takes the room of the causes, which remain in the details.
     private List<String> explain() {
-        if (decision.best().conclusion().isEmpty())
-            return describeCauses();
+        if (decision.best().conclusion().isEmpty()) return describeCauses();
         return describeCauses().stream().limit(results().approved().isEmpty() ? 1 : 0).toList();
     }
 

@@ -47,12 +47,14 @@ public enum Study {
     }
 
     /// Returns the criteria of any scenario together with those of a command line or a test.
-///
-/// The limits of the memory study only say that its sync took place. Those of the others are
+    ///
+    /// The limits of the memory study only say that its sync took place. Those of the others are
     /// defaults.
     public static Criteria combine(Scenario scenario, Criteria user) {
-boolean hasDefaults = of(scenario).filter(study -> study != MEMORY).isPresent();
-return hasDefaults ? user.withDefaults(scenario.criteria()) : scenario.criteria().with(user);
+        boolean hasDefaults = of(scenario).filter(study -> study != MEMORY).isPresent();
+        return hasDefaults
+                ? user.withDefaults(scenario.criteria())
+                : scenario.criteria().with(user);
     }
 
     /// Leaves out the faults for which the user's `lasts` has no room, and warns of that.

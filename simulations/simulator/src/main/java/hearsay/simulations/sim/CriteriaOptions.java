@@ -1,11 +1,11 @@
 package hearsay.simulations.sim;
 
-import hearsay.simulations.scenario.Study;
 import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.doubt.StrictLevel;
 import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.limit.Limit;
 import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.Study;
 import hearsay.simulations.story.BadStory;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,6 @@ package hearsay.simulations.answer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.simulations.scenario.Study;
 import hearsay.simulations.console.Terminal;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.limit.Criteria;
@@ -16,6 +15,7 @@ import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.runner.Sweep;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
+import hearsay.simulations.scenario.Study;
 import hearsay.tiers.ComputeOnly;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package hearsay.simulations.virtual;
 
-import hearsay.simulations.scenario.Study;
 import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.doubt.StrictLevel;
@@ -22,6 +21,7 @@ import hearsay.simulations.runner.WorldPool;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
+import hearsay.simulations.scenario.Study;
 import hearsay.simulations.sim.ServerOption;
 import hearsay.simulations.specification.ProtocolTest;
 import hearsay.simulations.specification.RuleRuns;
