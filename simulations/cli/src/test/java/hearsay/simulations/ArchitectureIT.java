@@ -276,7 +276,7 @@ class ArchitectureIT {
                 .that()
                 .resideOutsideOfPackage("hearsay.simulations.limit")
                 .and()
-                .haveNameNotMatching(".*\\.(LimitCheck|SweepPlot|Question|ClaimOutcome)")
+                .haveNameNotMatching(".*\\.(LimitCheck|Question|ClaimOutcome)")
                 .should()
                 .accessTargetWhere(
                         DescribedPredicate.describe(

@@ -9,6 +9,7 @@ import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.fault.Topology;
 import hearsay.simulations.testbed.Cut;
 import hearsay.simulations.testbed.Effect;
+import hearsay.simulations.testbed.Fact;
 import hearsay.simulations.testbed.FaultEvent;
 import hearsay.simulations.testbed.LinkCondition;
 import hearsay.simulations.testbed.Network;
@@ -55,12 +56,15 @@ final class NetworkFaults {
                     case MUTE -> "messages from " + isolated + " are dropped";
                     case DEAF -> "messages to " + isolated + " are dropped";
                 };
-        log(FaultEvent.Type.PARTITION, "cut off: " + text, cut.isolated());
+        String start = "cut off: " + text;
+        log(FaultEvent.Type.PARTITION, start, cut.isolated());
         Effect onClients = cutOffClients(cut);
         Effect effect = Effect.all(List.of(network.cut(cut), onClients));
         return effect.withUndo(() -> {
             effect.undo().run();
-            log(FaultEvent.Type.HEAL, "healed: " + text, cut.isolated());
+            testbed.log(
+                    FaultEvent.ofWorld(FaultEvent.Type.HEAL, "healed: " + text, cut.isolated())
+                            .with(new Fact.FaultEnded(start)));
         });
     }
 
@@ -203,7 +207,9 @@ final class NetworkFaults {
         log(FaultEvent.Type.FAULT, text, target.all());
         return effect.withUndo(() -> {
             effect.undo().run();
-            log(FaultEvent.Type.FAULT, "over: " + text, target.all());
+            testbed.log(
+                    FaultEvent.ofWorld(FaultEvent.Type.FAULT, "over: " + text, target.all())
+                            .with(new Fact.FaultEnded(text)));
         });
     }
 

@@ -29,6 +29,11 @@ public sealed interface Fact {
         LOAD_FAILED
     }
 
+    /// A partition, or a fault of the network or of clients' connections, is over.
+    ///
+    /// @param start the text of the event with which it began
+    record FaultEnded(String start) implements Fact {}
+
     /// The node has accepted CLUSTER FORGET.
     record NodeForgotten(NodeId id) implements Fact {}
 

@@ -10,6 +10,7 @@ import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.fault.ClientFaultSyntax;
 import hearsay.simulations.program.RespConnection;
 import hearsay.simulations.testbed.Effect;
+import hearsay.simulations.testbed.Fact;
 import hearsay.simulations.testbed.Target;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -85,13 +86,16 @@ final class RealClientFaults {
                         + (target.isEverywhere() ? ", everywhere" : ", " + target.names());
         var added = target.ports().stream().map(port -> new NodeRule(port, rule)).toList();
         rules.addAll(added);
-        log(text, target);
+        log(text, target, Fact.Kind.NONE);
         target.ports().forEach(this::update);
         return new Effect(
                 () -> {
                     added.forEach(each -> each.isActive = false);
                     target.ports().forEach(this::update);
-                    log("over: %s; hits: %s".formatted(text, hitsOf(added)), target);
+                    log(
+                            "over: %s; hits: %s".formatted(text, hitsOf(added)),
+                            target,
+                            new Fact.FaultEnded(text));
                 },
                 () -> hitsOf(added),
                 "no command matched it");
@@ -179,10 +183,11 @@ final class RealClientFaults {
         return rules.stream().filter(rule -> rule.port == port).toList();
     }
 
-    private void log(String text, Target target) {
+    private void log(String text, Target target, Fact fact) {
         eventLog.note(
                 EventLogEntry.WORLD,
                 WorldEvent.of(WorldEvent.FAULT, text)
+                        .with(fact)
                         .withDetail(WorldEvent.NODES, target.names())
                         .withDetail(WorldEvent.CLIENTS_ONLY, true));
     }

@@ -170,20 +170,21 @@ final class ShardTracker {
         }
     }
 
-    /// The entry for the end of a fault repeats the text of its start, after another prefix.
     private void onNetworkEvent(EventLogEntry entry) {
-        boolean isPartition = entry.is(WorldEvent.PARTITION) || entry.is(WorldEvent.HEAL);
+        if (entry.fact() instanceof Fact.FaultEnded(String start)) {
+            for (Node node : nodes.values()) node.timeline.end(start, entry.nanos());
+            return;
+        }
+        boolean isPartition = entry.is(WorldEvent.PARTITION);
         if (!isPartition && !entry.is(WorldEvent.FAULT)) return;
         List<String> targets =
                 PlatformEvents.detail(entry, WorldEvent.NODES, String.class)
                         .map(names -> List.of(names.split(" ")))
                         .orElse(List.of());
-        String key = entry.text().replaceFirst("^(cut off|healed|over): ", "");
-        boolean isEnd = entry.is(WorldEvent.HEAL) || entry.text().startsWith("over: ");
+        String key = entry.text();
         for (Node node : nodes.values()) {
             boolean isTarget = targets.contains(node.name);
-            if (isEnd) node.timeline.end(key, entry.nanos());
-            else if (isPartition && isTarget)
+            if (isPartition && isTarget)
                 node.timeline.begin(key, LossCause.CUT_OFF, false, entry.nanos());
             else if (isPartition) node.timeline.beginPartitionOfOthers(key, entry.nanos());
             else if (isTarget) node.timeline.begin(key, LossCause.IMPAIRED, false, entry.nanos());

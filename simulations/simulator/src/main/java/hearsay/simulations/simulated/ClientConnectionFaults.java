@@ -6,6 +6,7 @@ import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.fault.ClientFaultSyntax;
 import hearsay.simulations.testbed.Effect;
+import hearsay.simulations.testbed.Fact;
 import hearsay.simulations.testbed.Target;
 import hearsay.simulations.world.World;
 import java.util.LinkedHashMap;
@@ -49,7 +50,7 @@ final class ClientConnectionFaults {
                         + (target.isEverywhere() ? ", everywhere" : ", " + target.names());
         if (!makeRoom()) {
             rejectedCount++;
-            log("too many client faults are active for " + text, target);
+            log("too many client faults are active for " + text, target, Fact.Kind.NONE);
             return Effect.none("too many client faults were active");
         }
         var ports = new TreeSet<>(target.ports());
@@ -57,11 +58,14 @@ final class ClientConnectionFaults {
         var injection = new Rule(rule);
         active.put(id, injection);
         hitsByRule.putIfAbsent(rule, 0L);
-        log(text, target);
+        log(text, target, Fact.Kind.NONE);
         return new Effect(
                 () -> {
                     remove(id);
-                    log("over: %s; hits: %s".formatted(text, injection.hits), target);
+                    log(
+                            "over: %s; hits: %s".formatted(text, injection.hits),
+                            target,
+                            new Fact.FaultEnded(text));
                 },
                 () -> injection.hits,
                 "no command matched it");
@@ -113,11 +117,12 @@ final class ClientConnectionFaults {
                 .note(Integer.toString(hit.node()), WorldEvent.of(WorldEvent.CLIENT_FAULT, text));
     }
 
-    private void log(String text, Target target) {
+    private void log(String text, Target target, Fact fact) {
         world.eventLog()
                 .note(
                         EventLogEntry.WORLD,
                         WorldEvent.of(WorldEvent.FAULT, text)
+                                .with(fact)
                                 .withDetail(WorldEvent.NODES, target.names())
                                 .withDetail(WorldEvent.CLIENTS_ONLY, true));
     }

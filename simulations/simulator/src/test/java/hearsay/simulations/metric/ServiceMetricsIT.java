@@ -63,6 +63,18 @@ class ServiceMetricsIT {
         assertThat(read(MetricId.AVAILABILITY, text).high()).isCloseTo(67, within(3.0));
     }
 
+    @Test
+    void client_fault_that_has_ended_is_not_the_start_of_a_failover() {
+        String text =
+                """
+                faults = [{ at = 1s, loss = 7000, probability = 100%, for = 8s }, { at = 2s, delay-reply = 7000, by = 1ms, for = 100ms }]
+                """;
+        var shards = run(text).shards();
+
+        assertThat(shards.failovers().getFirst().failedNanos())
+                .hasValue(shards.startNanos() + 1_000_000_000);
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
