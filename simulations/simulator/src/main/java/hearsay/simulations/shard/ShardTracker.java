@@ -38,6 +38,7 @@ final class ShardTracker {
     private static final String DOWN = "down";
     private static final String PAUSED = "paused";
     private static final String LOADING = "loading";
+    private static final String MOVED = "moved";
     private static final String HANDOVER = "handover";
     private static final String CLUSTER_DOWN = "cluster down";
 
@@ -165,9 +166,24 @@ final class ShardTracker {
                     timeline.begin(CLUSTER_DOWN, LossCause.CLUSTER_DOWN, true, nanos);
             case EventNames.STATE_OK -> timeline.end(CLUSTER_DOWN, nanos);
             case EventNames.HANDS_OVER -> timeline.begin(HANDOVER, LossCause.ORDERED, true, nanos);
-            case EventNames.GIVES_UP, WorldEvent.BECOMES_REPLICA -> timeline.end(HANDOVER, nanos);
+            case EventNames.GIVES_UP -> timeline.end(HANDOVER, nanos);
+            case WorldEvent.BECOMES_REPLICA -> {
+                timeline.end(HANDOVER, nanos);
+                timeline.end(MOVED, nanos);
+            }
+            case PlatformEvents.POD_CREATED -> {
+                if (isLostToSentinels(entry))
+                    timeline.begin(MOVED, LossCause.UNREACHABLE, true, nanos);
+            }
             default -> {}
         }
+    }
+
+    /// Sentinels learn a node's new IP address only from its master, when it has become a replica.
+    private boolean isLostToSentinels(EventLogEntry podCreated) {
+        return world.sentinelPlan().sentinels() > 0
+                && PlatformEvents.has(podCreated, PlatformEvents.HAS_NEW_ADDRESS, true)
+                && !world.platform().kubernetes().orElseThrow().announcesHostnames();
     }
 
     private void onNetworkEvent(EventLogEntry entry) {

@@ -269,6 +269,16 @@ class ServiceMetricsIT {
         assertThat(read(MetricId.AVAILABILITY, text).high()).isLessThan(70);
     }
 
+    @Test
+    void master_at_an_address_that_the_sentinels_do_not_know_is_not_serving() {
+        String text =
+                """
+                world { masters = 1, sentinels { count = 3, down-after = 2s }, kubernetes.start-delay = 1s }
+                faults = [{ at = 1s, delete-pod = 7000 }], workloads = [{ kind = counters, rate = 5, from = 10s }]
+                """;
+        assertThat(read(MetricId.OUTAGE, text).low()).isBetween(2000.0, 5000.0);
+    }
+
     private static Reading read(MetricId metric, String text) {
         return metric.read(run(text).metrics());
     }
