@@ -28,6 +28,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 
@@ -132,6 +134,7 @@ final class ClaimExperiment {
         long startSeed = seed.orElse(scenario.seed().orElse(1));
         int seedCount = Math.max(claim.minSeedCount(), Math.min(scale.seeds(), claim.seeds()));
         Map<Long, RunMetrics> runs = new ConcurrentSkipListMap<>();
+        Set<Long> inconclusive = ConcurrentHashMap.newKeySet();
         progress.accept(label);
         Variant variant =
                 Variant.of(scenario, SeedRange.of(startSeed, seedCount))
@@ -139,7 +142,10 @@ final class ClaimExperiment {
                             RunResult run = ScenarioRun.of(scenario, runSeed);
                             if (runSeed == startSeed) recordFirstRun(run);
                             SeedResult result = SeedResult.of(run);
-                            runs.put(runSeed, RunMetrics.of(run, result, claim.collectors()));
+                            if (result.isInconclusive()) inconclusive.add(runSeed);
+                            runs.put(
+                                    runSeed,
+                                    RunMetrics.of(run, result.readings(), claim.collectors()));
                             progress.accept(
                                     "%s: %s of %s runs".formatted(label, runs.size(), seedCount));
                             return result;
@@ -149,6 +155,8 @@ final class ClaimExperiment {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        // The verdict says whether enough runs are left. If none is, it fails the claim.
+        if (inconclusive.size() < runs.size()) runs.keySet().removeAll(inconclusive);
         return List.copyOf(runs.values());
     }
 

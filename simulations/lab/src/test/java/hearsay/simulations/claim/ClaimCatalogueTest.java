@@ -7,10 +7,8 @@ import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.claim.metric.MetricCollector;
-import hearsay.simulations.claim.metric.MetricQuery;
 import hearsay.simulations.claim.metric.RunMetrics;
 import hearsay.simulations.console.CommandFailedException;
-import hearsay.simulations.limit.Aggregate;
 import hearsay.simulations.story.BadStory;
 import java.util.List;
 import java.util.Map;
@@ -165,14 +163,5 @@ class ClaimCatalogueTest {
 
     private static Claim read(String text) {
         return ClaimParser.parse(text, "R99.conf");
-    }
-
-    @Test
-    void an_inconclusive_run_has_measured_nothing() {
-        var run = new RunMetrics(List.of(MetricId.FAILOVER.of(3000)), List.of());
-        var inconclusive = new RunMetrics(run.measurements(), List.of(), run.standard(), false);
-        var query = new MetricQuery(Aggregate.MAXIMUM, MetricId.FAILOVER, false);
-
-        assertThat(query.measuredCount(List.of(run, inconclusive))).isOne();
     }
 }

@@ -98,7 +98,7 @@ class OneJudgeIT {
                         .json()
                         .get("limits")
                         .elements();
-        var runs = List.of(RunMetrics.of(run, SeedResult.of(run), List.of()));
+        var runs = List.of(RunMetrics.of(run, readings, List.of()));
         var claims = new MetricResolver(List.of(), runs);
         expected.forEach((words, judgement) -> {
             assertThat(limits.next().get("outcome").asText())

@@ -8,7 +8,6 @@ import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Readings;
 import hearsay.simulations.check.StandardMetrics;
 import hearsay.simulations.pattern.SessionLine;
-import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.scenario.RunResult;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,14 +22,11 @@ import java.util.stream.Stream;
 ///   a failover
 /// @param tallies metrics of events, which are 0 in a run that lacks them, such as `MOVED errors`
 /// @param standard the readings of the metrics that a limit can name
-/// @param isConclusive false if the run has not answered its question, so that none of its metrics
-///   counts
-public record RunMetrics(
-        List<Metric> measurements, List<Metric> tallies, Readings standard, boolean isConclusive) {
+public record RunMetrics(List<Metric> measurements, List<Metric> tallies, Readings standard) {
 
     /// Creates the metrics of a direct measurement, which lacks no evidence.
     public RunMetrics(List<Metric> measurements, List<Metric> tallies) {
-        this(measurements, tallies, new Readings(measurements, List.of(Evidence.values())), true);
+        this(measurements, tallies, new Readings(measurements, List.of(Evidence.values())));
     }
 
     /// The kind of entry that a worker [records][hearsay.client.demonstration.Worker#notes] to add
@@ -38,7 +34,7 @@ public record RunMetrics(
     public static final String COUNTER_ENTRY = "counts";
 
     public static RunMetrics of(
-            RunResult run, SeedResult result, List<MetricCollector> collectors) {
+            RunResult run, Readings standard, List<MetricCollector> collectors) {
         List<Metric> measurements = new ArrayList<>(run.metrics());
         List<Metric> tallies = new ArrayList<>(counters(run));
         Map<MetricId, Integer> events = new LinkedHashMap<>();
@@ -54,7 +50,7 @@ public record RunMetrics(
         for (MetricCollector collector : collectors)
             (collector == MetricCollector.VIOLATIONS ? tallies : measurements)
                     .addAll(collector.collect(run));
-        return new RunMetrics(measurements, tallies, result.readings(), !result.isInconclusive());
+        return new RunMetrics(measurements, tallies, standard);
     }
 
     /// Returns the totals of the workers' counters; see [#COUNTER_ENTRY].
@@ -72,7 +68,6 @@ public record RunMetrics(
     /// because a violation is reported as a duration in runs where it had one, and as a count in
     /// the others. Is empty if the run lacks a metric that the claim defines for itself.
     Optional<Reading> find(MetricId id) {
-        if (!isConclusive) return Optional.of(Reading.unmeasured());
         List<Metric> found =
                 Stream.concat(measurements.stream(), tallies.stream())
                         .filter(metric -> metric.name().equals(id.name()))
