@@ -11,8 +11,10 @@ import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.shard.LossCause;
+import hearsay.simulations.shard.ServiceHistory.Fate;
 import hearsay.tiers.ComputeOnly;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -263,10 +265,16 @@ class ServiceMetricsIT {
     void backlog_behind_slow_waits_that_only_the_end_clears_has_failed() {
         String text =
                 """
-                world.standalone = yes, lasts = 5s, faults = [{ at = 1s, pause = 7001 }]
-                workloads = [{ kind = counters, reads = 0, clients = 1, rate = 20, timeout = 20s, retry.attempts = 1, wait { replicas = 1, timeout = 200ms } }]
+                world { masters = 1, sentinels { count = 3, down-after = 2s } }, settles = 10s, faults = [{ at = 2s, crash = master }]
+                workloads = [{ kind = transfers, clients = 2, rate = 40, timeout = 500ms, retry { attempts = 8, backoff = 100ms }, wait { replicas = 1, timeout = 50ms } }]
                 """;
-        assertThat(read(MetricId.AVAILABILITY, text).high()).isLessThan(70);
+        var service = run(text).service();
+        long end = service.shards().endNanos();
+        var backlog =
+                IntStream.range(0, service.requests().size())
+                        .filter(i -> service.requests().get(i).sentNanos() < end - 1_000_000_000)
+                        .filter(i -> service.requests().get(i).operation().completedNanos() > end);
+        assertThat(backlog.mapToObj(service::fateOf)).containsOnly(Fate.FAILED);
     }
 
     @Test
