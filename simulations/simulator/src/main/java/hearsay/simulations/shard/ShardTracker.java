@@ -38,6 +38,7 @@ final class ShardTracker {
     private static final String DOWN = "down";
     private static final String PAUSED = "paused";
     private static final String LOADING = "loading";
+    private static final String MOVED = "moved";
     private static final String HANDOVER = "handover";
     private static final String CLUSTER_DOWN = "cluster down";
 
@@ -165,25 +166,41 @@ final class ShardTracker {
                     timeline.begin(CLUSTER_DOWN, LossCause.CLUSTER_DOWN, true, nanos);
             case EventNames.STATE_OK -> timeline.end(CLUSTER_DOWN, nanos);
             case EventNames.HANDS_OVER -> timeline.begin(HANDOVER, LossCause.ORDERED, true, nanos);
-            case EventNames.GIVES_UP, WorldEvent.BECOMES_REPLICA -> timeline.end(HANDOVER, nanos);
+            case EventNames.GIVES_UP -> timeline.end(HANDOVER, nanos);
+            case WorldEvent.BECOMES_REPLICA -> {
+                timeline.end(HANDOVER, nanos);
+                timeline.end(MOVED, nanos);
+            }
+            case PlatformEvents.POD_CREATED -> {
+                if (isLostToSentinels(entry))
+                    timeline.begin(MOVED, LossCause.UNREACHABLE, true, nanos);
+            }
             default -> {}
         }
     }
 
-    /// The entry for the end of a fault repeats the text of its start, after another prefix.
+    /// Sentinels learn a node's new IP address only from its master, when it has become a replica.
+    private boolean isLostToSentinels(EventLogEntry podCreated) {
+        return world.sentinelPlan().sentinels() > 0
+                && PlatformEvents.has(podCreated, PlatformEvents.HAS_NEW_ADDRESS, true)
+                && !world.platform().kubernetes().orElseThrow().announcesHostnames();
+    }
+
     private void onNetworkEvent(EventLogEntry entry) {
-        boolean isPartition = entry.is(WorldEvent.PARTITION) || entry.is(WorldEvent.HEAL);
+        if (entry.fact() instanceof Fact.FaultEnded(String start)) {
+            for (Node node : nodes.values()) node.timeline.end(start, entry.nanos());
+            return;
+        }
+        boolean isPartition = entry.is(WorldEvent.PARTITION);
         if (!isPartition && !entry.is(WorldEvent.FAULT)) return;
         List<String> targets =
                 PlatformEvents.detail(entry, WorldEvent.NODES, String.class)
                         .map(names -> List.of(names.split(" ")))
                         .orElse(List.of());
-        String key = entry.text().replaceFirst("^(cut off|healed|over): ", "");
-        boolean isEnd = entry.is(WorldEvent.HEAL) || entry.text().startsWith("over: ");
+        String key = entry.text();
         for (Node node : nodes.values()) {
             boolean isTarget = targets.contains(node.name);
-            if (isEnd) node.timeline.end(key, entry.nanos());
-            else if (isPartition && isTarget)
+            if (isPartition && isTarget)
                 node.timeline.begin(key, LossCause.CUT_OFF, false, entry.nanos());
             else if (isPartition) node.timeline.beginPartitionOfOthers(key, entry.nanos());
             else if (isTarget) node.timeline.begin(key, LossCause.IMPAIRED, false, entry.nanos());
