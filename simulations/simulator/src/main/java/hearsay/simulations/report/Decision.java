@@ -97,6 +97,13 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
         return clean.isEmpty() ? harmless() : clean;
     }
 
+    /// Returns the settings that only a warning keeps from being recommended.
+    List<Candidate> doubted() {
+        List<Candidate> doubted = new ArrayList<>(harmless());
+        doubted.removeAll(recommended());
+        return doubted;
+    }
+
     private List<Candidate> harmless() {
         return results.approved().stream()
                 .filter(each -> hasLimits() && each.harms().isEmpty())
@@ -123,8 +130,7 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
                         ? "The limits are met only with harm, by %s."
                                 .formatted(labelsOf(results.approved()))
                         : "All limits are met by: %s.".formatted(labelsOf(recommended())));
-        List<Candidate> doubted = new ArrayList<>(harmless());
-        doubted.removeAll(recommended());
+        List<Candidate> doubted = doubted();
         if (!doubted.isEmpty())
             sentences.add("They are met only with a warning by: %s.".formatted(labelsOf(doubted)));
         Verdict verdict = results.verdict();

@@ -69,7 +69,11 @@ record SweepAnswer(Decision decision, List<MetricId> metrics) {
                 decision.recommended().isEmpty()
                         ? new Candidate(results().variants()).harms()
                         : List.of();
-        return Headline.ofPass(decision.hasLimits(), harms, verdict, decision.headline());
+        Headline pass = Headline.ofPass(decision.hasLimits(), harms, verdict, decision.headline());
+        // The warning's own words would seem to be about the recommended settings.
+        return decision.doubted().isEmpty()
+                ? pass
+                : new Headline(pass.tone(), pass.label(), decision.headline());
     }
 
     private List<Answer.Row> table() {
