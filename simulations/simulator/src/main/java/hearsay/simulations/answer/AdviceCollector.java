@@ -1,5 +1,6 @@
 package hearsay.simulations.answer;
 
+import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.recovery.RecoverySummary;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.shard.LossCause;
@@ -22,11 +23,14 @@ final class AdviceCollector {
     private final List<String> suggestions = new ArrayList<>();
     private final List<Failover> failovers;
     private final List<Mechanism> mechanisms;
+    private final boolean hasBusyNode;
     private boolean canBeReplaced = true;
 
     /// The remedies of known mechanisms come first, and replace the general advice.
     AdviceCollector(RunResult result, List<Mechanism> mechanisms) {
         this.mechanisms = mechanisms;
+        hasBusyNode =
+                result.doubts().stream().anyMatch(each -> each.kind() == Doubt.Kind.BUSY_NODE);
         world = result.scenario().world();
         failovers = result.shards().failovers();
         mechanisms.stream()
@@ -56,7 +60,8 @@ final class AdviceCollector {
     }
 
     /// Suggests a longer timeout if the replaced masters were only paused for a while, and
-    /// otherwise a shorter one if it took most of the longest failover.
+    /// otherwise a shorter one if it took most of the longest failover and no busy node came near
+    /// it.
     void onFailovers() {
         if (failovers.isEmpty() || world.managed().isPresent() || !mechanisms.isEmpty()) return;
         String setting = world.isCluster() ? "cluster-node-timeout" : "down-after";
@@ -72,7 +77,9 @@ final class AdviceCollector {
         if (failovers.stream()
                 .allMatch(each -> each.cause() == LossCause.PAUSED && each.isNeedless()))
             suggestions.add("a " + setting + " that is longer than the pause" + price);
-        else if (longestNanos > timeoutNanos / 2 && longestNanos < MAX_TIMEOUTS * timeoutNanos)
+        else if (!hasBusyNode
+                && longestNanos > timeoutNanos / 2
+                && longestNanos < MAX_TIMEOUTS * timeoutNanos)
             suggestions.add(
                     "a %s below %s%s"
                             .formatted(setting, Durations.formatNanos(timeoutNanos), price));
