@@ -48,6 +48,12 @@ final class ShardTracker {
         Node master;
         long sinceNanos;
 
+        /// Clients go to the old master until the Sentinels or the service name the new one.
+        Node announced;
+
+        /// The vacancies are complete up to this time.
+        long recordedNanos;
+
         /// A change of master that the protocol has not yet reported as a failover.
         Optional<Failover> unconfirmed = Optional.empty();
 
@@ -57,6 +63,7 @@ final class ShardTracker {
         Shard(SlotSet slots, Node master) {
 
             this.master = master;
+            announced = master;
             firstSlot = slots.next(0);
         }
     }
@@ -285,14 +292,8 @@ final class ShardTracker {
                                 change.failedNanos(),
                                 nanos,
                                 change.isNeedless())));
-        // Clients go to the old master until the Sentinels or the service name the new one.
-        shard.unconfirmed.ifPresent(change ->
-                addVacancies(
-                        shard,
-                        Objects.requireNonNull(nodes.get(change.master())),
-                        change.electedNanos(),
-                        nanos,
-                        change.electedNanos()));
+        shard.unconfirmed.ifPresent(change -> addVacancies(shard, nanos, change.electedNanos()));
+        shard.announced = node;
         shard.unconfirmed = Optional.empty();
     }
 
@@ -314,6 +315,9 @@ final class ShardTracker {
                                 onset.nanos(),
                                 nanos,
                                 isNeedless));
+        boolean needsAnnouncement =
+                world.managed().isPresent() || world.sentinelPlan().sentinels() > 0;
+        if (nanos <= 0 || !needsAnnouncement) shard.announced = successor;
         shard.master = successor;
         shard.sinceNanos = nanos;
         shard.order = Optional.empty();
@@ -342,15 +346,15 @@ final class ShardTracker {
                         onset.map(Onset::cause)));
         addVacancies(
                 shard,
-                shard.master,
-                shard.sinceNanos,
                 nanos,
                 onset.map(known -> known.nanos().orElse(nanos)).orElse(ShardHistory.OPEN));
     }
 
     /// @param onsetNanos when the cause of the master's replacement began
-    private void addVacancies(
-            Shard shard, Node master, long fromNanos, long untilNanos, long onsetNanos) {
+    private void addVacancies(Shard shard, long untilNanos, long onsetNanos) {
+        Node master = shard.announced;
+        long fromNanos = shard.recordedNanos;
+        shard.recordedNanos = untilNanos;
         var all = new ArrayList<>(obstacles.of(Integer.parseInt(master.name)));
         for (var interval : master.timeline.since(fromNanos))
             if (interval.stopsServing())
