@@ -1,5 +1,6 @@
 package hearsay.simulations.generated;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,8 +25,7 @@ final class EventRecount {
         WORDS_BY_METRIC.forEach((metric, words) ->
                 findings.checkValue(answer, count(metric, run.events(words), run)));
 
-        Range completed =
-                count("failovers", run.events("elected|promoted|sentinel-sees-promotion"), run);
+        Range completed = count("failovers", completedFailovers(run), run);
         // Sentinels can promote a former master that they have not demoted yet.
         double most = Math.max(completed.high(), run.events("becomes-master").size());
         findings.checkValue(answer, new Range("failovers", completed.low(), most));
@@ -46,6 +46,19 @@ final class EventRecount {
                         Math.max(0, syncs.low() - finished),
                         syncs.high()));
         findings.checkLimits(answer, Range.atLeast("longest full sync", longestSyncMillis(run)));
+    }
+
+    /// Two leaders of the Sentinels may promote the same replica, which replaces only one master.
+    private static List<Event> completedFailovers(Run run) {
+        List<Event> completed = new ArrayList<>();
+        String previous = "";
+        for (Event event : run.events("elected|promoted|sentinel-sees-promotion")) {
+            String result = event.text().replaceFirst(" in epoch .*", "");
+            if (!event.word().startsWith("sentinel") || !result.equals(previous))
+                completed.add(event);
+            previous = result;
+        }
+        return completed;
     }
 
     /// The cause of a failover is certain if the scenario has only one fault.

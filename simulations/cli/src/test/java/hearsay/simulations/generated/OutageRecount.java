@@ -21,10 +21,14 @@ final class OutageRecount {
     /// A write with a faster reply was served. This is the default timeout of a workload.
     private static final double SERVED_SECONDS = 2;
 
+    /// Matches the entries under which the writes to one key, or on one connection, may fail in a
+    /// row while their master serves others.
+    private static final String FAILS_BY_CHANCE = "probability|slow-reply|bandwidth|capacity";
+
     private OutageRecount() {}
 
     static void check(Run run, Findings findings) {
-        checkFailures(run.answer(), failingMillis(run, run.requests(), run.end()), findings);
+        checkFailures(run.answer(), run, run.requests(), run.end(), findings);
         findings.checkLimits(run.answer(), Range.atLeast("outage", absentMillis(run)));
         if (endsUnserved(run)) findings.addEstimate(Range.atLeast("outage", POSITIVE_INFINITY));
         double most = mostMillis(run);
@@ -34,8 +38,12 @@ final class OutageRecount {
                     run.answer().figure("outage") + ", but the oracle has at most " + most);
     }
 
-    static void checkFailures(Answer answer, double failingMillis, Findings findings) {
-        findings.addEstimate(Range.atLeast("outage", failingMillis));
+    static void checkFailures(
+            Answer answer, Run run, List<Call> requests, double lastStart, Findings findings) {
+        findings.addEstimate(
+                Range.atLeast("outage", failingMillis(run, requests, lastStart, List.of())));
+        List<Call> witnesses = run.draft().has(FAILS_BY_CHANCE) ? run.requests() : List.of();
+        double failingMillis = failingMillis(run, requests, lastStart, witnesses);
         findings.checkLimits(
                 answer, Range.atLeast("outage", failingMillis - 1000 * CLIENT_DELAY_SECONDS));
     }
@@ -109,7 +117,9 @@ final class OutageRecount {
     /// Returns the longest time in which frequent writes to one key all failed.
     ///
     /// @param lastStart outages that begin after this time are ignored
-    static double failingMillis(Run run, List<Call> requests, double lastStart) {
+    /// @param witnesses a successful write among these ends the outage of all keys of its node
+    private static double failingMillis(
+            Run run, List<Call> requests, double lastStart, List<Call> witnesses) {
         // A fault on the names of keys leaves the other keys of their slots served.
         if (run.draft().has(", key =")) return 0;
         double end = run.end();
@@ -117,6 +127,10 @@ final class OutageRecount {
         for (List<Call> writes : writesByKey(requests)) {
             var successes =
                     new TreeSet<>(writes.stream().filter(Call::isServed).map(Call::end).toList());
+            Set<String> nodes = writes.stream().map(Call::node).collect(Collectors.toSet());
+            for (Call other : witnesses)
+                if (other.isWrite() && other.isOk() && nodes.contains(other.node()))
+                    successes.add(other.end());
             double first = -1;
             double previous = -1;
             for (Call write : writes) {

@@ -82,8 +82,7 @@ final class ReferenceRun {
                         .filter(call -> !call.key().startsWith(probeKeys) && call.start() < end)
                         .toList();
 
-        OutageRecount.checkFailures(
-                answer, OutageRecount.failingMillis(reference, probes, end - 0.5), findings);
+        OutageRecount.checkFailures(answer, reference, probes, end - 0.5, findings);
         if (reference.requests().stream()
                         .allMatch(call -> call.isServed() && call.end() - call.start() < 0.1)
                 && reference.promotions().isEmpty()

@@ -93,9 +93,7 @@ final class Variations {
         if (draft.mayEndEarly() || draft.has("(at|until) = (9|1\\d)s|mean =")) return;
         Answer answer = cli.ask(draft.with("lasts = " + seconds + "s"), cli.ladder("outage"));
         OutageRecount.checkFailures(
-                answer,
-                OutageRecount.failingMillis(run, run.requests(), run.start() + seconds - 0.5),
-                findings);
+                answer, run, run.requests(), run.start() + seconds - 0.5, findings);
     }
 
     private void plantOutage() {
