@@ -51,6 +51,7 @@ public final class Downtime {
     private long horizonNanos;
 
     private boolean mayBeOpen;
+    private boolean isEndUntested;
 
     /// @param requests either the writes or the reads that were sent to the range
     /// @param isPicked see [SelectiveFaults#hasPicked]
@@ -112,6 +113,12 @@ public final class Downtime {
                     low,
                     Double.POSITIVE_INFINITY,
                     "the run ended in an outage, so raise lasts");
+        if (isEndUntested)
+            return Reading.between(
+                    millis,
+                    low,
+                    Double.POSITIVE_INFINITY,
+                    "no write tested a fault that may stop a master, so let a workload write during it");
         double high = possible.longestNanos() / 1e6;
         return Reading.between(
                 millis,
@@ -119,6 +126,12 @@ public final class Downtime {
                 high,
                 "the requests were too rare to rule out an outage of "
                         + Durations.formatMillis(high));
+    }
+
+    /// Adds a time in which a write might have failed, had one been sent.
+    void addUntested(long fromNanos, long untilNanos) {
+        add(fromNanos, untilNanos, possible);
+        isEndUntested |= untilNanos >= shards.endNanos();
     }
 
     /// Returns whether one outage lasted from when a request was due until its deadline.

@@ -66,6 +66,19 @@ final class NodeObstacles {
         return found;
     }
 
+    List<FullDisk> fullDisksOf(ShardHistory.Tenure tenure) {
+        int port = Integer.parseInt(tenure.master());
+        List<FullDisk> found = new ArrayList<>();
+        for (Attempt attempt : attempts) {
+            if (!(attempt.injection().fault() instanceof Fault.FullDisk)
+                    || !isTarget(port, attempt)) continue;
+            long until = Math.min(faults.endNanosOf(attempt), faults.endNanos());
+            FullDisk.of(attempt.nanos(), until, tenure, world.directivesOf(port))
+                    .ifPresent(found::add);
+        }
+        return found;
+    }
+
     /// Returns whether a fault without an end has taken a node from its peers by some time.
     boolean isLostForGood(int port, long nanos) {
         return attempts.stream()

@@ -42,7 +42,7 @@ public final class RangeHistory {
             List<Request> reads,
             List<Request> troubled,
             SelectiveFaults selective,
-            long unobservedSinceNanos) {
+            NodeObstacles obstacles) {
         this.range = range;
         for (Vacancy vacancy : range.vacancies())
             vacancy.within(shards.startNanos(), shards.endNanos())
@@ -56,7 +56,16 @@ public final class RangeHistory {
         for (Vacancy vacancy : vacancies)
             if (isFatal(vacancy, shards)) fatal.add(vacancy.fromNanos(), vacancy.untilNanos());
         downtime =
-                new Downtime(shards, vacancies, writes, selective::hasPicked, unobservedSinceNanos);
+                new Downtime(
+                        shards,
+                        vacancies,
+                        writes,
+                        selective::hasPicked,
+                        obstacles.unobservedSinceNanos());
+        for (var tenure : shards.tenures())
+            if (tenure.shard() >= 0 && range.slots().contains(tenure.shard()))
+                for (FullDisk disk : obstacles.fullDisksOf(tenure))
+                    disk.addUntestedTime(writes, downtime);
         List<Vacancy> withoutReads =
                 vacancies.stream()
                         .filter(each -> !each.cause().sparesReads())

@@ -52,7 +52,6 @@ public final class ServiceHistory {
         this.replicas = replicas;
         limitsThroughput = obstacles.limitsThroughput();
         var index = new RequestIndex(log, shards);
-        long unobservedSince = obstacles.unobservedSinceNanos();
         for (int i = 0; i < shards.ranges().size(); i++) {
             List<Request> reads = index.readsOf(i);
             List<Request> writes = index.hasWrites() ? index.writesOf(i) : reads;
@@ -64,7 +63,7 @@ public final class ServiceHistory {
                             reads,
                             index.troubledOf(i),
                             selective,
-                            unobservedSince));
+                            obstacles));
         }
         int[] due = index.due();
         requests = log.select(due);

@@ -287,6 +287,30 @@ class ServiceMetricsIT {
         assertThat(read(MetricId.OUTAGE, text).low()).isBetween(2000.0, 5000.0);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "appendonly = no, 0, 100",
+        "appendonly = yes, 2000, 2100",
+        "save = 1 1, 7000, 9000",
+        "'appendonly = yes, appendfsync = always', Infinity, Infinity"
+    })
+    void full_disk_that_no_write_tests_may_be_an_outage(
+            String directives, double low, double high) {
+        String text =
+                "world { standalone = yes, redis-conf { %s } }, workloads = [{ kind = pubsub, rate = 5 }], faults = [{ at = 2s, full-disk = 7000, for = 2s }]";
+        assertThat(read(MetricId.OUTAGE, text.formatted(directives)).high()).isBetween(low, high);
+    }
+
+    @Test
+    void successor_that_is_never_announced_causes_no_outage() {
+        String text =
+                """
+                world.managed { down-after = 2s, endpoint = dns }
+                faults = [{ at = 1s, crash = 7000, for = 1s }, { at = 1500ms, crash = 7001, for = 8s }]
+                """;
+        assertThat(read(MetricId.OUTAGE, text).high()).isBetween(1000.0, 2000.0);
+    }
+
     private static Reading read(MetricId metric, String text) {
         return metric.read(run(text).metrics());
     }
