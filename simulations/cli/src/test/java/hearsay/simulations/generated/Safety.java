@@ -44,13 +44,17 @@ final class Safety {
                 && answer.figure("unfinished full syncs") > 1;
     }
 
+    /// Real servers also deliver both copies of a PUBLISH that the bus has duplicated.
+    static boolean isAllowedWithoutFaults(String invariant, Draft draft) {
+        return invariant.equals("stream-groups")
+                && draft.has("duplication")
+                && draft.has("kind = pubsub");
+    }
+
     private static boolean isAllowed(String invariant, Run run) {
         // The patterns exist to show how faults break their promises.
         if (invariant.equals("kept-promises")) return true;
-        // Real servers also deliver both copies of a PUBLISH that the bus has duplicated.
-        if (invariant.equals("stream-groups")
-                && run.draft().has("duplication")
-                && run.draft().has("kind = pubsub")) return true;
+        if (isAllowedWithoutFaults(invariant, run.draft())) return true;
         // A client that resends applies writes twice, which these invariants exist to show.
         if (invariant.matches("nothing-twice|stream-groups"))
             return run.draft().has("resend = yes") && !run.draft().has("workload.retry");

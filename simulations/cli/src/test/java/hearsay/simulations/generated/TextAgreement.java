@@ -45,9 +45,9 @@ record TextAgreement(Answer answer, Findings findings) {
                         "warning in text and JSON",
                         text().contains(doubt.getString("text"))
                                 && !headline.group(1).equals("PASSED"));
-        // An inconclusive run has no sentences about its service.
-        if (answer.isInconclusive()) return;
         checkLosses();
+        // Of an inconclusive run, only the harm is described.
+        if (headline.group(1).equals("INCONCLUSIVE")) return;
         checkOutage();
         checkFailovers();
         checkRequests();
@@ -135,9 +135,14 @@ record TextAgreement(Answer answer, Findings findings) {
         }
         boolean isSeconds = time.group(2).equals("s");
         double millis = Double.parseDouble(time.group(1)) * (isSeconds ? 1000 : 1);
-        require(
-                metric + " in text and JSON",
-                Math.abs(millis - answer.figure(metric)) <= (isSeconds ? 51 : 1));
+        double expected =
+                time.group().contains("at least")
+                        ? answer.json()
+                                .getJSONObject("ranges")
+                                .getJSONObject(metric + " ms")
+                                .getDouble("low")
+                        : answer.figure(metric);
+        require(metric + " in text and JSON", Math.abs(millis - expected) <= (isSeconds ? 51 : 1));
     }
 
     /// Returns the text about the first run.

@@ -80,7 +80,12 @@ final class Variations {
 
     private void removeFaults() {
         Answer answer = cli.ask(healthy(), cli.ladder(Draw.MAIN_METRICS + "|failovers"));
-        findings.requireEqual("violations without faults", List.of(), answer.violatedInvariants());
+        findings.requireEqual(
+                "violations without faults",
+                List.of(),
+                answer.violatedInvariants().stream()
+                        .filter(invariant -> !Safety.isAllowedWithoutFaults(invariant, healthy()))
+                        .toList());
         findings.checkValue(answer, new Range("failovers", 0, 0));
         findings.checkValue(answer, new Range(LossRecount.LOST, 0, 0));
         findings.checkValue(answer, new Range("outage", 0, 900));

@@ -41,7 +41,8 @@ public final class OutcomeReport {
 
     private static final int MAX_LISTED_GUARANTEES = 8;
 
-    /// All runs. `runs` holds only the conclusive ones.
+    /// Harm counts in all runs, as in the headline. Only `runs`, the conclusive ones, can show its
+    /// absence or measure a time.
     private final List<RunSummary> all;
 
     private final List<RunSummary> runs;
@@ -53,7 +54,7 @@ public final class OutcomeReport {
 
     private OutcomeReport(List<RunSummary> all, List<RunRow> allRows) {
         this.all = all;
-        runs = all.stream().filter(run -> run.verdict().gaps().isEmpty()).toList();
+        runs = all.stream().filter(run -> run.verdict().outcome() != Outcome.INCONCLUSIVE).toList();
         rows = allRows.stream().filter(row -> row.outcome() != Outcome.INCONCLUSIVE).toList();
     }
 
@@ -101,7 +102,7 @@ public final class OutcomeReport {
 
     /// Beside an alarm, which names its own cause, lesser findings are details.
     private boolean hasAlarms() {
-        return runs.stream().anyMatch(run -> !run.alarms().isEmpty());
+        return all.stream().anyMatch(run -> !run.alarms().isEmpty());
     }
 
     private RecoveryFindings recovery() {
@@ -124,8 +125,7 @@ public final class OutcomeReport {
     }
 
     private void reportAlarms() {
-        List<RunSummary> alarmedRuns =
-                runs.stream().filter(run -> !run.alarms().isEmpty()).toList();
+        List<RunSummary> alarmedRuns = all.stream().filter(run -> !run.alarms().isEmpty()).toList();
         if (alarmedRuns.isEmpty()) return;
         RunSummary first = alarmedRuns.getFirst();
         if (all.size() == 1) first.alarms().forEach(this::addSentence);
@@ -150,7 +150,7 @@ public final class OutcomeReport {
     /// started.
     private Collection<List<GuaranteeRun>> guarantees() {
         Map<String, List<GuaranteeRun>> byKey = new LinkedHashMap<>();
-        for (RunSummary run : runs) {
+        for (RunSummary run : all) {
             Map<String, Integer> counts = new LinkedHashMap<>();
             for (GuaranteeResult result : run.guarantees()) {
                 String text = result.description();
@@ -160,7 +160,9 @@ public final class OutcomeReport {
                         .add(new GuaranteeRun(run, result));
             }
         }
-        return byKey.values();
+        return byKey.values().stream()
+                .filter(results -> results.stream().anyMatch(GuaranteeRun::isEvidence))
+                .toList();
     }
 
     /// A long list of guarantees that were kept would bury those that were not.
@@ -171,7 +173,11 @@ public final class OutcomeReport {
                                 && each.run().guarantees().size() > MAX_LISTED_GUARANTEES);
     }
 
-    private record GuaranteeRun(RunSummary run, GuaranteeResult result) {}
+    private record GuaranteeRun(RunSummary run, GuaranteeResult result) {
+        boolean isEvidence() {
+            return !result.isSatisfied() || run.verdict().outcome() != Outcome.INCONCLUSIVE;
+        }
+    }
 
     private void reportGuarantee(List<GuaranteeRun> results) {
         Map<RunSummary, GuaranteeResult> violations = new IdentityHashMap<>(); // never iterated
@@ -189,7 +195,7 @@ public final class OutcomeReport {
                 run -> Objects.requireNonNull(violations.get(run));
         RunSummary worst = worst(violatingRuns, run -> resultOf.apply(run).durationNanos());
         GuaranteeResult guarantee = resultOf.apply(worst);
-        if (runs.size() == 1) {
+        if (all.size() == 1) {
             addSentence(guarantee.violation() + guarantee.formatDetails("") + ".");
             return;
         }
@@ -199,7 +205,7 @@ public final class OutcomeReport {
                 "in %s of %s runs %s: at worst%s."
                         .formatted(
                                 violatingRuns.size(),
-                                runs.size(),
+                                all.size(),
                                 detail,
                                 guarantee.formatDetails(", with seed " + worst.seed())));
     }
@@ -229,22 +235,33 @@ public final class OutcomeReport {
         List<Outage> outages = recovered.stream().map(run -> run.outages().getFirst()).toList();
         boolean isOneShard = outages.stream().map(Outage::slot).distinct().count() == 1;
         boolean hasOneCause = outages.stream().map(Outage::causes).distinct().count() == 1;
-        boolean mayBeLonger =
-                rows.stream()
-                        .map(row -> row.reading(MetricId.OUTAGE))
-                        .anyMatch(outage -> !outage.isNever() && Double.isInfinite(outage.high()));
         addSentence(
-                "%s%s refuses writes for %s%s%s."
+                "%s%s refuses writes for %s%s."
                         .formatted(
                                 runCountPrefix(recovered.size()),
                                 isOneShard
                                         ? "the shard of slot " + outages.getFirst().slot()
                                         : "one shard",
-                                mayBeLonger ? "at least " : "",
-                                describe(recovered, run -> run.outages().getFirst().nanos()),
+                                describeOutages(recovered),
                                 hasOneCause && !hasAlarms()
                                         ? outages.getFirst().describeCause()
                                         : ""));
+    }
+
+    /// Of an outage without an upper bound, only the part that is certain is stated.
+    private String describeOutages(List<RunSummary> recovered) {
+        Map<Long, Double> minNanosBySeed = new LinkedHashMap<>();
+        for (RunRow row : rows) {
+            var outage = row.reading(MetricId.OUTAGE);
+            if (outage.isMeasured() && !outage.isNever() && Double.isInfinite(outage.high()))
+                minNanosBySeed.put(row.seed(), outage.low() * 1e6);
+        }
+        return (minNanosBySeed.isEmpty() ? "" : "at least ")
+                + describe(
+                        recovered,
+                        run ->
+                                minNanosBySeed.getOrDefault(
+                                        run.seed(), (double) run.outages().getFirst().nanos()));
     }
 
     private void reportOtherShards() {
@@ -386,14 +403,16 @@ public final class OutcomeReport {
     }
 
     private void reportLosses() {
-        List<RunSummary> measuredRuns =
-                runs.stream().filter(run -> run.lost().isPresent()).toList();
-        if (measuredRuns.stream().allMatch(run -> run.acknowledgedWrites().orElse(0) == 0)) return;
         ToDoubleFunction<RunSummary> lost = run -> run.lost().orElse(0);
         List<RunSummary> lossyRuns =
-                measuredRuns.stream().filter(run -> lost.applyAsDouble(run) > 0).toList();
+                all.stream().filter(run -> lost.applyAsDouble(run) > 0).toList();
         if (lossyRuns.isEmpty()) {
-            if (rows.stream().allMatch(OutcomeReport::hasLostNothing))
+            boolean wasEmptied =
+                    Harms.worstIn(all).stream()
+                            .anyMatch(harm -> harm.kind() == Harm.Kind.LOST_DATA_SET);
+            if (!wasEmptied
+                    && runs.stream().anyMatch(run -> run.acknowledgedWrites().orElse(0) > 0)
+                    && rows.stream().allMatch(OutcomeReport::hasLostNothing))
                 addSentence("Nothing that was acknowledged was lost.");
             return;
         }
@@ -404,10 +423,10 @@ public final class OutcomeReport {
                         "%,.0f of %,.0f acknowledged writes",
                         lost.applyAsDouble(worst),
                         worst.acknowledgedWrites().orElse(0));
-        if (runs.size() == 1) addSentence(writes + " were lost.");
+        if (all.size() == 1) addSentence(writes + " were lost.");
         else
             addSentence(
-                    runCountPrefix(lossyRuns.size())
+                    runCountPrefix(lossyRuns.size(), all.size())
                             + "acknowledged writes were lost: at worst "
                             + writes
                             + ", with seed "
@@ -497,7 +516,11 @@ public final class OutcomeReport {
     }
 
     private String runCountPrefix(int count) {
-        return count == runs.size() ? "" : "in %s of %s runs ".formatted(count, runs.size());
+        return runCountPrefix(count, runs.size());
+    }
+
+    private static String runCountPrefix(int count, int total) {
+        return count == total ? "" : "in %s of %s runs ".formatted(count, total);
     }
 
     private void addSentence(String sentence) {

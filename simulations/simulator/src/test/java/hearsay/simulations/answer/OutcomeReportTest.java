@@ -8,6 +8,7 @@ import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Reading;
+import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.metric.FailoverTimeline;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioCatalogue;
@@ -30,6 +31,11 @@ class OutcomeReportTest {
             "10 clients, which send 500 requests per second and time out after 2.0 s";
 
     private static RunSummary run(long seed, double outageSeconds, double lost) {
+        return run(seed, outageSeconds, lost, Verdict.of(List.of(), List.of()), List.of());
+    }
+
+    private static RunSummary run(
+            long seed, double outageSeconds, double lost, Verdict verdict, List<String> alarms) {
         return new RunSummary(
                 seed,
                 List.of(),
@@ -56,8 +62,8 @@ class OutcomeReportTest {
                 Optional.empty(),
                 List.of(),
                 List.of(),
-                Verdict.of(List.of(), List.of()),
-                List.of(),
+                verdict,
+                alarms,
                 false,
                 List.of(Evidence.values()),
                 MemoryFindings.NONE,
@@ -239,6 +245,40 @@ class OutcomeReportTest {
                                 Metric.count("keys not linearizable", 0),
                                 List.of(new InvariantResult.Satisfied(invariant, 1))))
                 .isEmpty();
+    }
+
+    @Test
+    void violated_run_is_described_although_a_fault_is_missing() {
+        var violation = new InvariantResult.Violated(Invariants.STEPS, "", 0, "");
+
+        assertThat(describe(List.of(run(7, 8.7, 0, withMissingFault(violation), List.of()))))
+                .isEqualTo(describe(List.of(run(7, 8.7, 0))));
+    }
+
+    @Test
+    void harm_of_an_inconclusive_run_is_not_denied() {
+        var harmed = run(2, 0, 5, withMissingFault(), List.of("7003 loops."));
+
+        assertThat(describe(List.of(run(1, 0, 0), harmed)))
+                .contains(
+                        "1 of 2 runs went wrong. With seed 2: 7003 loops.",
+                        "In 1 of 2 runs acknowledged writes were lost: at worst 5 of 40,000 acknowledged writes, with seed 2.");
+        assertThat(describe(List.of(run(1, 0, 0, withMissingFault(), List.of())))).isEmpty();
+    }
+
+    @Test
+    void lower_bound_of_an_outage_is_its_certain_part() {
+        var run = run(7, 5, 0);
+        var outage = Reading.between(5000, 3700, Double.POSITIVE_INFINITY, "the run ended");
+        var row = run.toRow(List.of(MetricId.OUTAGE.of(outage)));
+
+        assertThat(OutcomeReport.findings(List.of(run), List.of(row)).main())
+                .contains("The shard of slot 0 refuses writes for at least 3.7 s.");
+    }
+
+    private static Verdict withMissingFault(InvariantResult... failures) {
+        return Verdict.of(
+                List.of(failures), List.of(Doubt.Kind.MISSING_FAULT.of("It hit no node.")));
     }
 
     private static List<String> describe(List<RunSummary> runs) {
