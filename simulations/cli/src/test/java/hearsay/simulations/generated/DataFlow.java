@@ -3,6 +3,7 @@ package hearsay.simulations.generated;
 import static java.lang.Double.POSITIVE_INFINITY;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +20,11 @@ final class DataFlow {
     private final List<Call> calls;
     private final Map<Event, Optional<Call>> firstUnsaved = new HashMap<>();
 
+    /// The links that are being followed. Replicas of each other form a circle, which adds no data.
+    private final Set<Link> path = new HashSet<>();
+
+    private record Link(Event synced, double time) {}
+
     DataFlow(Run run) {
         calls = run.calls();
         eventsByNode =
@@ -33,9 +39,12 @@ final class DataFlow {
         Event origin = last(node, time, event -> isStart(event) || isSynced(event)).orElse(null);
         if (origin == null || (node.equals(write.node()) && write.end() >= origin.time()))
             return true;
-        return isStart(origin)
-                ? mayHaveLoaded(origin, write)
-                : mayHaveReceived(origin, time, write);
+        if (isStart(origin)) return mayHaveLoaded(origin, write);
+        var link = new Link(origin, time);
+        if (!path.add(link)) return false;
+        boolean mayHold = mayHaveReceived(origin, time, write);
+        path.remove(link);
+        return mayHold;
     }
 
     private boolean mayHaveLoaded(Event start, Call write) {

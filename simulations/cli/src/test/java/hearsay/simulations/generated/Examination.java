@@ -23,7 +23,7 @@ record Examination(Draft draft, Optional<Run> run, Map<Oracle, Findings> finding
         for (Oracle oracle : oracles) {
             try {
                 findings.put(oracle, oracle.examine(run, cli));
-            } catch (RuntimeException | AssertionError e) {
+            } catch (RuntimeException | AssertionError | StackOverflowError e) {
                 findings.put(oracle, toFindings(e));
             }
         }

@@ -60,6 +60,8 @@ final class Safety {
             return run.draft().has("resend = yes") && !run.draft().has("workload.retry");
         // A real Redis 7.2 cannot load the snapshot of a newer master either.
         if (EVENTUAL.contains(invariant) && hasRefusedSnapshot(run)) return true;
+        if (invariant.matches("views-converge|replicas-equal-master")
+                && followsFormerAddress(invariant, run)) return true;
         // Real servers do not survive a power cut that tears nodes.conf or the AOF either.
         if (hasTornFile(run)
                 && invariant.matches(
@@ -89,6 +91,29 @@ final class Safety {
                         && !draft.has("announce = hostname|kubernetes.address = kept");
         boolean hasFullMaster = draft.has("maxmemory (= |1)") && !run.promotions().isEmpty();
         return draft.has("sentinels.count") && (hasMovedPod || hasFullMaster);
+    }
+
+    /// A replica of Redis that learns its master's new address from gossip, and not from the
+    /// master, keeps connecting to the old one. Valkey has fixed this:
+    /// https://github.com/valkey-io/valkey/pull/965.
+    private static boolean followsFormerAddress(String invariant, Run run) {
+        if (run.draft().has("world.version = valkey")) return false;
+        String violation = describe(invariant, run.answer());
+        Map<String, String> addresses = new TreeMap<>();
+        String target = "";
+        for (Event event : run.log()) {
+            String lastWord = event.text().substring(event.text().lastIndexOf(' ') + 1);
+            if (event.word().equals("pod-created"))
+                addresses.put(
+                        event.node(),
+                        event.text().replaceFirst(".* at ([0-9.]+).*", "$1:") + event.node());
+            if (!violation.contains("\"who\":\"" + event.node() + "\"")) continue;
+            if (event.text().startsWith("Connecting to MASTER")) target = lastWord;
+            if (event.word().equals("address")) addresses.values().removeIf(event.text()::contains);
+        }
+        String master = target.substring(target.lastIndexOf(':') + 1);
+        return !run.draft().has("sentinels|managed")
+                && !addresses.getOrDefault(master, target).equals(target);
     }
 
     private static boolean hasRefusedSnapshot(Run run) {
