@@ -62,7 +62,7 @@ class VerdictTest {
                 run(LISTS + "lasts = 2s, faults = [{ at = 1s, send = 7003, command = FLUSHALL }]");
 
         assertThat(Verdict.of(run).exitCode()).isZero();
-        assertThat(Answer.of(run).headline().reason()).contains("no-effect");
+        assertThat(Answer.of(run).headline().reason()).contains("had no effect");
         assertThat(Answer.of(run).warnings().getFirst())
                 .contains("FLUSHALL", "had no effect", "READONLY");
     }
