@@ -66,15 +66,20 @@ final class NodeObstacles {
         return found;
     }
 
-    List<FullDisk> fullDisksOf(ShardHistory.Tenure tenure) {
+    List<LatentOutage> findLatentOutages(ShardHistory.Tenure tenure, SelectiveFaults selective) {
         int port = Integer.parseInt(tenure.master());
-        List<FullDisk> found = new ArrayList<>();
+        List<LatentOutage> found = new ArrayList<>();
         for (Attempt attempt : attempts) {
-            if (!(attempt.injection().fault() instanceof Fault.FullDisk)
-                    || !isTarget(port, attempt)) continue;
-            long until = Math.min(faults.endNanosOf(attempt), faults.endNanos());
-            FullDisk.of(attempt.nanos(), until, tenure, world.directivesOf(port))
-                    .ifPresent(found::add);
+            Fault fault = attempt.injection().fault();
+            long from = Math.max(attempt.nanos(), tenure.fromNanos());
+            long end = Math.min(tenure.untilNanos(), faults.endNanos());
+            long until = Math.min(faults.endNanosOf(attempt), end);
+            if (from >= until || !isTarget(port, attempt)) continue;
+            if (fault instanceof Fault.OnDisks || fault instanceof Fault.FailedSync)
+                found.addAll(LatentOutage.ofDisk(fault, from, until, world.directivesOf(port)));
+            if (fault instanceof Fault.Client(var rule)
+                    && selective.awaitsAnyWrite(rule, attempt.nanos()))
+                found.add(LatentOutage.ofClients(rule.action(), from, until));
         }
         return found;
     }

@@ -64,8 +64,9 @@ public final class RangeHistory {
                         obstacles.unobservedSinceNanos());
         for (var tenure : shards.tenures())
             if (tenure.shard() >= 0 && range.slots().contains(tenure.shard()))
-                for (FullDisk disk : obstacles.fullDisksOf(tenure))
-                    disk.addUntestedTime(writes, downtime);
+                for (LatentOutage latent : obstacles.findLatentOutages(tenure, selective))
+                    if (writes.stream().noneMatch(latent::isTestedBy))
+                        downtime.addUntested(latent.fromNanos(), latent.untilNanos());
         List<Vacancy> withoutReads =
                 vacancies.stream()
                         .filter(each -> !each.cause().sparesReads())

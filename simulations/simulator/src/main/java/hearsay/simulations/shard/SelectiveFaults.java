@@ -3,6 +3,7 @@ package hearsay.simulations.shard;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import hearsay.node.fault.ClientFaultRule;
+import hearsay.node.fault.CommandFilter;
 import hearsay.node.keyspace.Glob;
 import hearsay.simulations.check.Request;
 import hearsay.simulations.eventlog.EventLogEntry;
@@ -48,6 +49,14 @@ final class SelectiveFaults {
 
         boolean hitsEveryMatch() {
             return rule.equals(new ClientFaultRule(rule.action(), rule.filter()));
+        }
+
+        boolean holdsUpEveryWrite() {
+            return hitsEveryMatch()
+                    && List.of(CommandFilter.ANY, CommandFilter.of("@write", ""))
+                            .contains(rule.filter())
+                    && !(rule.action() instanceof ClientFaultRule.RefuseConnections)
+                    && !(rule.action() instanceof ClientFaultRule.SlowReply);
         }
 
         boolean picksRequests() {
@@ -112,6 +121,13 @@ final class SelectiveFaults {
                             .add(window.fromNanos, window.untilNanos);
         }
         return times;
+    }
+
+    /// Returns whether a fault has hit nothing, although any write would have met it.
+    boolean awaitsAnyWrite(ClientFaultRule rule, long fromNanos) {
+        return windows.stream()
+                .filter(each -> each.fromNanos == fromNanos && each.rule.equals(rule))
+                .anyMatch(each -> each.nodesByHit.isEmpty() && each.holdsUpEveryWrite());
     }
 
     boolean isActiveAt(long nanos) {

@@ -301,6 +301,22 @@ class ServiceMetricsIT {
         assertThat(read(MetricId.OUTAGE, text.formatted(directives)).high()).isBetween(low, high);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "failed-sync = 7000",
+                "slow-disk = 7000, sync = 3s, for = 3s",
+                "delay-reply = all, by = 3s, for = 3s",
+                "drop-reply = all, command = \"@write\", for = 3s"
+            })
+    void fault_after_the_last_write_may_be_an_outage(String fault) {
+        String text =
+                "world { standalone = yes, redis-conf { appendonly = yes, appendfsync = always } }, workloads = [{ kind = counters, until = 1s }], faults = [{ at = 2s, %s }]";
+        Reading outage = read(MetricId.OUTAGE, text.formatted(fault));
+        assertThat(outage.low()).isLessThan(100);
+        assertThat(outage.high()).isGreaterThanOrEqualTo(3000);
+    }
+
     @Test
     void successor_that_is_never_announced_causes_no_outage() {
         String text =
