@@ -23,14 +23,12 @@ public record FailedOperations(long total, SortedMap<String, Long> errors) {
 
     static FailedOperations of(ServiceHistory service) {
         SortedMap<String, Long> errors = new TreeMap<>();
-        long total = 0;
         for (int i = 0; i < service.requests().size(); i++) {
+            if (service.fateOf(i) != ServiceHistory.Fate.FAILED) continue;
             Request request = service.requests().get(i);
-            total += request.count();
-            if (service.fateOf(i) == ServiceHistory.Fate.FAILED)
-                errors.merge(errorOf(request), request.count(), Long::sum);
+            errors.merge(errorOf(request), request.count(), Long::sum);
         }
-        return new FailedOperations(total, errors);
+        return new FailedOperations(service.dueCount(), errors);
     }
 
     private static String errorOf(Request request) {

@@ -1,6 +1,5 @@
 package hearsay.simulations.answer;
 
-import hearsay.simulations.check.Request;
 import hearsay.simulations.shard.Downtime;
 import hearsay.simulations.shard.LossCause;
 import hearsay.simulations.shard.RangeHistory;
@@ -94,17 +93,5 @@ public record Outage(int slot, long nanos, boolean isOngoing, List<LossCause> ca
             case CLUSTER_DOWN -> "has cluster_state:fail";
             case NOREPLICAS, OOM, MISCONF, READONLY, LOADING, BUSY -> "answers " + cause.name();
         };
-    }
-
-    /// Returns the latency of the slowest successful write, in nanoseconds.
-    static long slowestWriteNanos(ServiceHistory service) {
-        long slowest = 0;
-        for (Request request : service.requests())
-            if (request.writes() && request.operation().isOk())
-                slowest =
-                        Math.max(
-                                slowest,
-                                request.operation().completedNanos() - request.sentNanos());
-        return slowest;
     }
 }

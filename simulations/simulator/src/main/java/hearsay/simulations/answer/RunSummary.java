@@ -143,7 +143,7 @@ public record RunSummary(
                 guarantees,
                 UpgradeOutcome.of(result),
                 outages,
-                Outage.slowestWriteNanos(result.service()),
+                result.service().slowestWriteNanos(),
                 FailedOperations.of(result.service()),
                 connections.sentences(),
                 takeover,

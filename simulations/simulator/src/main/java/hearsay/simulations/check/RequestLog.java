@@ -73,6 +73,11 @@ public final class RequestLog {
         return new Request(operation, dueNanos[i], deadlineNanos[i], endNanos[i], outcome, 1);
     }
 
+    /// Returns when a request's operation completed, without creating the request.
+    public long completedNanos(int i) {
+        return i < sentCount ? operations.completedNanos(positions[i]) : Operation.NEVER;
+    }
+
     /// Returns a view of the requests with some indices.
     public List<Request> select(int[] indices) {
         return new AbstractList<>() {

@@ -29,7 +29,7 @@ public final class ClientMetrics {
     private int sentCount;
     private int refusedCount;
     private int unansweredCount;
-    private long dueCount;
+    private final long dueCount;
     private long succeededCount;
     private long waitedCount;
 
@@ -38,6 +38,7 @@ public final class ClientMetrics {
 
     private ClientMetrics(ServiceHistory service) {
         this.service = service;
+        dueCount = service.dueCount();
         latenciesNanos = new long[service.requests().size()];
         servedLatenciesNanos = new long[latenciesNanos.length];
         for (int i = 0; i < latenciesNanos.length; i++)
@@ -57,7 +58,6 @@ public final class ClientMetrics {
     }
 
     private void add(Request request, Fate fate) {
-        dueCount += request.count();
         if (fate == Fate.SUCCEEDED) succeededCount++;
         if (fate == Fate.WAITED) waitedCount += request.count();
         boolean isServed = request.outcome().isServed();

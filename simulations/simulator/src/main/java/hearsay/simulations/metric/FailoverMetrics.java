@@ -98,11 +98,11 @@ public final class FailoverMetrics {
         long failedNanos = failover.failedNanos().orElseThrow();
         long earliest = ShardHistory.OPEN;
         for (int i = 0; i < history.requests().size(); i++) {
+            long completed = history.requests().completedNanos(i);
+            if (completed < failedNanos || completed >= earliest) continue;
             Operation write = history.requests().get(i).operation();
-            long completed = write.completedNanos();
-            if (completed < failedNanos || completed >= earliest || !write.call().writes())
-                continue;
-            if (write.isOk() && write.node().equals(failover.successor())) earliest = completed;
+            if (write.call().writes() && write.isOk() && write.node().equals(failover.successor()))
+                earliest = completed;
         }
         return earliest == ShardHistory.OPEN
                 ? Double.NaN

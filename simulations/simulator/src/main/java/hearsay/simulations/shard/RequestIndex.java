@@ -21,6 +21,8 @@ final class RequestIndex {
     private final List<RangeGroups> ranges = new ArrayList<>();
     private final Map<String, Integer> rangesByKey = new HashMap<>(); // never iterated
     private final Map<Integer, Spans> behindByClient = new HashMap<>(); // never iterated
+    private long dueCount;
+    private long slowestWriteNanos;
 
     RequestIndex(RequestLog log, ShardHistory shards) {
         this.log = log;
@@ -38,6 +40,14 @@ final class RequestIndex {
     /// window.
     boolean isPromptSuccess(int position) {
         return promptSuccesses.get(position);
+    }
+
+    long dueCount() {
+        return dueCount;
+    }
+
+    long slowestWriteNanos() {
+        return slowestWriteNanos;
     }
 
     boolean hasWrites() {
@@ -81,7 +91,7 @@ final class RequestIndex {
     }
 
     private void add(Request request, int position) {
-        if (request.dueNanos() <= shards.endNanos()) due.add(position);
+        if (request.dueNanos() <= shards.endNanos()) addDue(request, position);
         if (!request.wasSent()) return;
         int client = request.operation().client();
         RangeGroups range = ranges.get(rangeOf(request));
@@ -95,6 +105,16 @@ final class RequestIndex {
         else if (!request.wasHeldBack()
                 && request.endNanos() <= Math.min(request.deadlineNanos(), shards.endNanos()))
             promptSuccesses.set(position);
+    }
+
+    private void addDue(Request request, int position) {
+        due.add(position);
+        dueCount += request.count();
+        if (request.writes() && request.operation().isOk())
+            slowestWriteNanos =
+                    Math.max(
+                            slowestWriteNanos,
+                            request.operation().completedNanos() - request.sentNanos());
     }
 
     private Spans behindOf(int client) {

@@ -41,6 +41,8 @@ public final class ServiceHistory {
 
     private final List<Request> requests;
     private final Fate[] fates;
+    private final long dueCount;
+    private final long slowestWriteNanos;
 
     private ServiceHistory(
             ShardHistory shards,
@@ -65,6 +67,8 @@ public final class ServiceHistory {
                             selective,
                             obstacles));
         }
+        dueCount = index.dueCount();
+        slowestWriteNanos = index.slowestWriteNanos();
         int[] due = index.due();
         requests = log.select(due);
         fates = new Fate[due.length];
@@ -120,6 +124,16 @@ public final class ServiceHistory {
     /// Returns the requests that were due within the window.
     public List<Request> requests() {
         return requests;
+    }
+
+    /// Counts the [#requests], of which an unsent one may stand for several.
+    public long dueCount() {
+        return dueCount;
+    }
+
+    /// Returns the latency of the slowest successful write.
+    public long slowestWriteNanos() {
+        return slowestWriteNanos;
     }
 
     /// @param request an index in [#requests]
