@@ -3,11 +3,12 @@ package hearsay.simulations.check;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.status.InspectedNode;
 import hearsay.simulations.status.ReplicationPosition;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// Samples the replication offsets of all nodes, to prove later that a replica had a write.
 ///
@@ -21,8 +22,8 @@ final class ReplicationProgress {
 
     private final List<? extends InspectedNode> nodes;
 
-    /// The samples of each node, by the time of their last query.
-    private final Map<String, TreeMap<Long, Sample>> samples = new HashMap<>(); // never iterated
+    /// The samples of each node, in the order of their last query.
+    private final Map<String, List<Sample>> samples = new HashMap<>(); // never iterated
 
     private final Map<String, Long> dataDroppedNanos = new HashMap<>(); // never iterated
 
@@ -40,11 +41,12 @@ final class ReplicationProgress {
         var own = samplesOf(node);
         long firstNanos = nanos;
         if (!own.isEmpty()) {
-            var previous = own.lastEntry().getValue().last;
+            var previous = own.getLast().last;
             if (previous.offset() == position.offset() && previous.id().equals(position.id()))
-                firstNanos = own.pollLastEntry().getValue().firstNanos;
+                firstNanos = own.removeLast().firstNanos;
+            else if (previous.nanos() == position.nanos()) own.removeLast();
         }
-        own.put(position.nanos(), new Sample(firstNanos, position));
+        own.add(new Sample(firstNanos, position));
     }
 
     void onLogEntry(EventLogEntry entry) {
@@ -54,8 +56,9 @@ final class ReplicationProgress {
 
     /// Returns the last position of a node, unless it may have dropped its data since.
     Optional<ReplicationPosition> positionOf(String node) {
-        return Optional.ofNullable(samplesOf(node).lastEntry())
-                .map(sample -> sample.getValue().last)
+        return samplesOf(node).reversed().stream()
+                .findFirst()
+                .map(Sample::last)
                 .filter(position ->
                         position.nanos() > dataDroppedNanos.getOrDefault(node, Long.MIN_VALUE));
     }
@@ -64,13 +67,23 @@ final class ReplicationProgress {
     ///
     /// @param untilNanos the end of the master's term
     boolean includes(ReplicationPosition position, String master, long nanos, long untilNanos) {
-        var next = samplesOf(master).higherEntry(nanos);
-        if (next == null || next.getValue().firstNanos >= untilNanos) return false;
-        var written = next.getValue().last;
+        var next = firstAfter(nanos, samplesOf(master));
+        if (next == null || next.firstNanos >= untilNanos) return false;
+        var written = next.last;
         return written.id().equals(position.id()) && written.offset() <= position.offset();
     }
 
-    private TreeMap<Long, Sample> samplesOf(String node) {
-        return samples.computeIfAbsent(node, key -> new TreeMap<>());
+    private static @Nullable Sample firstAfter(long nanos, List<Sample> samples) {
+        int low = 0;
+        for (int high = samples.size(); low < high; ) {
+            int middle = (low + high) >>> 1;
+            if (samples.get(middle).last.nanos() <= nanos) low = middle + 1;
+            else high = middle;
+        }
+        return low < samples.size() ? samples.get(low) : null;
+    }
+
+    private List<Sample> samplesOf(String node) {
+        return samples.computeIfAbsent(node, key -> new ArrayList<>());
     }
 }

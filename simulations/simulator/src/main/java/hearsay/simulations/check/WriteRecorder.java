@@ -167,7 +167,8 @@ public final class WriteRecorder {
     }
 
     private void onClientWrite(Call call, Origin origin) {
-        List<byte[]> keys = keysOf(call);
+        int keyIndex = call.command().singleKeyIndex();
+        List<byte[]> keys = keyIndex > 0 ? List.of(call.args().bytes(keyIndex)) : keysOf(call);
         @Nullable Long[] before = new Long[keys.size()];
         for (int i = 0; i < before.length; i++) before[i] = numberAt(keys.get(i), call);
         execute(call);
