@@ -93,8 +93,8 @@ function allThatDiffers(run, before, names) {
 }
 
 // What users suffered, in the words of the museum; otherwise what came of the run.
-function toldOf({ branch: { rules }, original, answer }) {
-  return rules ? rules[original ? 0 : 1].told : (answer ?? []).join(" ");
+function toldOf({ branch: { rules }, original, answer, overall }) {
+  return rules ? rules[original ? 0 : 1].told : (answer ?? []).filter((sentence) => !overall?.details.includes(sentence)).join(" ");
 }
 
 // Heights can be compared: the scales of both reach equally far.
