@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.client.demonstration.Entry;
 import hearsay.client.routing.RedisClient;
-import hearsay.simulations.answer.OutcomeReport;
+import hearsay.simulations.answer.Answer;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.story.BadStory;
@@ -73,8 +73,8 @@ class UserCodeIT {
         UserClasses.install(tempDir.toString());
         var scenario =
                 ScenarioCatalogue.find(tempDir.resolve("stock.conf").toString(), new TreeMap<>());
-        var summary = String.join("\n", OutcomeReport.of(ScenarioRun.of(scenario, 1)));
-        assertThat(manual).contains(summary);
+        var answer = Answer.of(ScenarioRun.of(scenario, 1));
+        assertThat(manual).contains(answer.headline().text()).contains(answer.findings().main());
         assertThat(ScenarioRun.of(scenario, 7).hash())
                 .isEqualTo(ScenarioRun.of(scenario, 7).hash());
     }

@@ -359,7 +359,7 @@ class RealServersIT {
                                 "--all",
                                 "--out",
                                 run))
-                .contains("Not checked: wait-is-true")
+                .contains("Not checked on real servers: wait-is-true")
                 .doesNotContainPattern("wait-is-true +held");
         assertThat(execute(new ReplayCommand(), run))
                 .contains("Name the same programs with --server");
