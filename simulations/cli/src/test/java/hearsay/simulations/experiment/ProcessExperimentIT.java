@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.node.host.FreePorts;
 import hearsay.simulations.Launcher;
 import hearsay.simulations.launch.PortInspector;
+import hearsay.tiers.ExternalTools;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -84,6 +85,33 @@ class ProcessExperimentIT {
                 .contains("\"down\"", "\"paused\"");
         for (int port = PORT; port < PORT + 6; port++)
             assertThat(PortInspector.isFree("127.0.0.1", port)).isTrue();
+    }
+
+    @Test
+    void a_metric_that_both_the_clients_and_the_probe_measure_is_counted_once() throws Exception {
+        ExternalTools.require("redis-server");
+        Path file =
+                Files.writeString(
+                        directory.resolve("crash.conf"),
+                        """
+                        about = "A master is killed."
+                        lasts = 5s
+                        world { node-timeout = 1s }
+                        workloads = [{ kind = counters, rate = 100 }]
+                        faults = [{ at = 1s, crash = master of slot 0 }]
+                        """);
+
+        String output =
+                run(
+                        "experiment",
+                        file.toString(),
+                        "--on=redis-server",
+                        "--port=" + FreePorts.reserveRangeWithBuses(6),
+                        "--all");
+
+        assertThat(output)
+                .contains("errors of other shards")
+                .containsPattern("outage of other shards .* any +all");
     }
 
     @Test

@@ -95,7 +95,7 @@ final class KillMasterCommand extends MasterCrashCommand {
             Field.of("restartToInSyncSeconds",      Recovery.IN_SYNC),
             new Field("cutBeforeKillSeconds",       KillMasterCommand::cutSeconds));
     private static final List<Field> SHARD_TOTAL_FIELDS = List.of(
-            Field.of("othersRefusedSeconds",        Recovery.OTHERS_OUTAGE),
+            Field.of("othersRefusedSeconds",        MetricId.OTHER_SHARDS_OUTAGE),
             Field.of("othersErrors",                Recovery.OTHERS_ERRORS),
             Field.of("lostOfVictims",               Recovery.LOST_BY_CRASHED),
             Field.of("lostOfOthers",                Recovery.LOST_BY_OTHERS));

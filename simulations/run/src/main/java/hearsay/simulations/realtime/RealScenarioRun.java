@@ -404,7 +404,10 @@ public final class RealScenarioRun {
                 new ArrayList<>(FailoverMetrics.of(service, history, eventLog.entries()));
         metrics.addAll(ClientMetrics.of(service, history, scenario.world()));
         metrics.addAll(findings.metrics());
-        recovery.ifPresent(measured -> metrics.addAll(measured.metrics()));
+        // The probe adds only what the clients did not measure, so that a name has one value.
+        for (Metric probed : recovery.map(Recovery::metrics).orElse(List.of()))
+            if (metrics.stream().noneMatch(metric -> metric.name().equals(probed.name())))
+                metrics.add(probed);
         return metrics;
     }
 }

@@ -10,7 +10,7 @@ import java.util.OptionalInt;
 ///
 /// @param promotedPort the replica that took over; empty if none did
 /// @param shards in the order of their masters' ports
-/// @param metrics a value for each of this class's metrics that could be measured
+/// @param metrics those that the probe could measure
 public record Recovery(
         int crashedPort,
         long crashNanos,
@@ -27,9 +27,6 @@ public record Recovery(
 
     public static final MetricId FIRST_SENTINEL = MetricId.millis("crash to first Sentinel switch");
     public static final MetricId LAST_SENTINEL = MetricId.millis("crash to last Sentinel switch");
-
-    /// The longest time from the first to the last error of any other shard.
-    public static final MetricId OTHERS_OUTAGE = MetricId.millis("outage of other shards");
 
     public static final MetricId OTHERS_ERRORS = MetricId.count("errors of other shards");
     public static final MetricId LOST_BY_CRASHED = MetricId.count("lost writes, crashed shard");

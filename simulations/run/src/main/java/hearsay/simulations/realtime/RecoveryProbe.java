@@ -335,7 +335,7 @@ final class RecoveryProbe implements AutoCloseable {
                     Recovery.LOST_BY_OTHERS.of(
                             Sample.of(otherShards, shard -> shard.lostWrites().size()).sum()));
         metrics.add(
-                Recovery.OTHERS_OUTAGE.of(
+                MetricId.OTHER_SHARDS_OUTAGE.of(
                         Sample.of(otherShards, Recovery.Shard::outageMillis).max()));
         metrics.add(
                 Recovery.OTHERS_ERRORS.of(
