@@ -2,9 +2,13 @@ package hearsay.simulations.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.explain.cause.Certainty;
+import hearsay.simulations.explain.cause.Statement;
 import hearsay.simulations.explain.read.Timeouts;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// A master restarts, stalls until it has been replaced, and then logs that the cluster is up.
@@ -48,6 +52,16 @@ class StalledRestartTest {
     }
 
     @Test
+    void comeback_that_rests_on_the_end_of_an_excerpt_is_only_suggested() {
+        var excerpt = new ArrayList<>(MASTER.subList(0, 9));
+        assertThat(certaintyOfComeback(excerpt)).isEqualTo(Certainty.SUGGESTED);
+
+        excerpt.add(
+                "2:M 01 Jan 2026 00:00:14.000 * Replica 10.0.0.4:7004 asks for synchronization");
+        assertThat(certaintyOfComeback(excerpt)).isEqualTo(Certainty.SHOWN);
+    }
+
+    @Test
     void restart_and_failover_are_one_failure() {
         assertThat(explain(Map.of("old", MASTER, "new", REPLICA)))
                 .anyMatch(text -> text.contains("took over at 00:00:13.236"))
@@ -55,10 +69,20 @@ class StalledRestartTest {
                 .noneMatch(text -> text.matches("It (was back|answered again).*"));
     }
 
+    private static Certainty certaintyOfComeback(List<String> log) {
+        return statementsOf(Map.of("old", log))
+                .filter(statement -> statement.text().contains("was back as a master"))
+                .findFirst()
+                .orElseThrow()
+                .certainty();
+    }
+
     private static List<String> explain(Map<String, List<String>> logs) {
+        return statementsOf(logs).map(Statement::text).toList();
+    }
+
+    private static Stream<Statement> statementsOf(Map<String, List<String>> logs) {
         return Explanations.of(logs, Timeouts.UNKNOWN).incidents().stream()
-                .flatMap(incident -> incident.statements().stream())
-                .map(statement -> statement.text())
-                .toList();
+                .flatMap(incident -> incident.statements().stream());
     }
 }

@@ -110,12 +110,7 @@ final class FailoverNarrator {
     private Optional<Statement> describeEnd(Optional<Comeback> comeback) {
         Promotion promotion = failure.promotion;
         if (promotion == null)
-            return comeback.map(Comeback::event)
-                    .map(event ->
-                            shown(
-                                    "It was back as a master at %s, and the logs show no failover."
-                                            .formatted(Times.of(event)),
-                                    event))
+            return comeback.map(FailoverNarrator::describeComeback)
                     .or(() ->
                             Optional.ofNullable(failure.recovery)
                                     .map(event ->
@@ -124,6 +119,16 @@ final class FailoverNarrator {
                                                             .formatted(Times.of(event)),
                                                     event)));
         return Optional.of(describePromotion(promotion));
+    }
+
+    /// A master that has been replaced logs the same line, until it hears of its successor.
+    private static Statement describeComeback(Comeback comeback) {
+        String text =
+                "It was back as a master at %s, and the logs show no failover."
+                        .formatted(Times.of(comeback.event()));
+        return comeback.hasKeptRole()
+                ? shown(text, comeback.event())
+                : suggested(text, comeback.event());
     }
 
     private Statement describePromotion(Promotion promotion) {
