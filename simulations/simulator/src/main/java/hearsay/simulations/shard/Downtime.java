@@ -66,11 +66,9 @@ public final class Downtime {
         horizonNanos = shards.endNanos();
         for (Vacancy vacancy : vacancies)
             add(vacancy.fromNanos(), vacancy.untilNanos(), vacant, certain, seen, possible);
-        long usualWaitNanos = 0;
         for (Gap gap : Gap.among(requests)) {
             if (gap.fromNanos() >= shards.endNanos()) break;
-            addGap(gap, usualWaitNanos);
-            usualWaitNanos = gap.failures().isEmpty() ? gap.untilNanos() - gap.fromNanos() : 0;
+            addGap(gap);
         }
         lastSuccessNanos =
                 requests.reversed().stream()
@@ -143,10 +141,10 @@ public final class Downtime {
         return new OutageSamples(vacant, fatal, requests, isOfReads, faults::isActiveAt);
     }
 
-    private void addGap(Gap gap, long usualWaitNanos) {
+    private void addGap(Gap gap) {
         long from = gap.fromNanos();
         long tested = gap.testedUntilNanos();
-        boolean isOpen = gap.untilNanos() >= shards.endNanos() && isOpen(gap, usualWaitNanos);
+        boolean isOpen = gap.untilNanos() >= shards.endNanos() && isOpen(gap);
         long latest = isOpen ? shards.endNanos() : shards.endNanos() - 1;
         long until = Math.min(latest, gap.isLast() ? gap.waitedUntilNanos() : gap.untilNanos());
         boolean isExplained = vacant.overlaps(gap.servedNanos(), until);
@@ -193,12 +191,14 @@ public final class Downtime {
 
     /// Returns whether a gap that no success ends within the scenario shows a lasting outage. On a
     /// slow network, some request is always waiting.
-    private boolean isOpen(Gap gap, long usualWaitNanos) {
+    private boolean isOpen(Gap gap) {
         long end = shards.endNanos();
         if (endsWithUnexplainedFailure(gap))
             return Math.min(end, gap.waitedUntilNanos()) - gap.fromNanos() >= MIN_ONGOING_NANOS;
         long waitingSince =
                 Math.max(Math.max(gap.fromNanos(), gap.resumedNanos()), vacant.lastEndAt(end));
+        long served = gap.servedNanos();
+        long usualWaitNanos = Math.min(gap.usualWaitNanos(), served - vacant.lastEndAt(served));
         return end - waitingSince >= Math.max(MIN_ONGOING_NANOS, 2 * usualWaitNanos);
     }
 

@@ -50,6 +50,32 @@ class DowntimeTest {
     }
 
     @Test
+    void earlier_stall_does_not_make_a_wait_at_the_end_usual() {
+        add(1000, 5000, OK);
+        add(6000, 6001, OK);
+        add(18_000, 21_000, OK);
+
+        assertThat(longest().high()).isInfinite();
+    }
+
+    @Test
+    void wait_for_a_vacancy_does_not_make_a_wait_at_the_end_usual() {
+        vacancies.add(new Vacancy(0, "7000", LossCause.PAUSED, 1000 * MILLI, 5000 * MILLI, false));
+        add(1000, 5001, OK);
+        add(18_000, 21_000, OK);
+
+        assertThat(longest().high()).isInfinite();
+    }
+
+    @Test
+    void wait_at_the_end_is_no_lasting_outage_on_a_slow_network() {
+        add(18_000, 19_000, OK);
+        add(19_100, 20_100, OK);
+
+        assertThat(longest().high()).isEqualTo(1000);
+    }
+
+    @Test
     void rare_requests_do_not_join_two_vacancies() {
         for (long from : List.of(1000, 9000)) {
             vacancies.add(
