@@ -1,5 +1,6 @@
 package hearsay.simulations.helpers;
 
+import hearsay.node.host.FreePorts;
 import hearsay.tiers.ExternalTools;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -38,6 +39,9 @@ public final class Browser implements AutoCloseable {
                     "awaitPromise",
                     true);
 
+    /// Selenium would choose any port without a listener, even one that is reserved for a node.
+    private final int driverPort = FreePorts.reserve();
+
     private final ChromeDriver driver;
 
     private Browser(Path browser, Path driverPath) {
@@ -48,6 +52,7 @@ public final class Browser implements AutoCloseable {
         var service =
                 new ChromeDriverService.Builder()
                         .usingDriverExecutable(driverPath.toFile())
+                        .usingPort(driverPort)
                         .build();
         driver = new ChromeDriver(service, options);
         driver.manage().timeouts().implicitlyWait(TIMEOUT);
@@ -276,5 +281,6 @@ public final class Browser implements AutoCloseable {
     @Override
     public void close() {
         driver.quit();
+        FreePorts.release(driverPort);
     }
 }
