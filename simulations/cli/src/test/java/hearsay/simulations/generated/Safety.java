@@ -52,25 +52,25 @@ final class Safety {
                 && answer.figure("unfinished full syncs") > 1;
     }
 
-    /// Real servers also deliver both copies of a PUBLISH that the bus has duplicated.
-    static boolean isAllowedWithoutFaults(String invariant, Draft draft) {
+    static boolean isAllowedWithoutFaults(String invariant, Run run) {
+        // A real server cannot load a snapshot in a newer format either.
+        if (EVENTUAL.contains(invariant)) return hasRefusedSnapshot(run);
+        // Real servers also deliver both copies of a PUBLISH that the bus has duplicated.
         return invariant.equals("stream-groups")
-                && draft.has("duplication")
-                && draft.has("kind = pubsub");
+                && run.draft().has("duplication")
+                && run.draft().has("kind = pubsub");
     }
 
     private static boolean isAllowed(String invariant, Run run) {
         // The patterns exist to show how faults break their promises.
         if (invariant.equals("kept-promises")) return true;
-        if (isAllowedWithoutFaults(invariant, run.draft())) return true;
+        if (isAllowedWithoutFaults(invariant, run)) return true;
         // After a refused MULTI, a real server also runs the pipelined commands one by one.
         if (invariant.equals("sums-stay"))
             return run.draft().has("error-reply") && run.draft().has("kind = transfers");
         // A client that resends applies writes twice, which these invariants exist to show.
         if (invariant.matches("nothing-twice|stream-groups"))
             return run.draft().has("resend = yes") && !run.draft().has("workload.retry");
-        // A real Redis 7.2 cannot load the snapshot of a newer master either.
-        if (EVENTUAL.contains(invariant) && hasRefusedSnapshot(run)) return true;
         if (EVENTUAL.contains(invariant) && hasLostAddresses(run)) return true;
         if (invariant.matches("views-converge|replicas-equal-master")
                 && followsFormerAddress(invariant, run)) return true;

@@ -79,12 +79,14 @@ final class Variations {
     }
 
     private void removeFaults() {
-        Answer answer = cli.ask(healthy(), cli.ladder(Draw.MAIN_METRICS + "|failovers"));
+        List<Rung> limits = cli.ladder(Draw.MAIN_METRICS + "|failovers");
+        Run faultless = cli.record(healthy(), limits, cli.findStart(healthy()));
+        Answer answer = faultless.answer();
         findings.requireEqual(
                 "violations without faults",
                 List.of(),
                 answer.violatedInvariants().stream()
-                        .filter(invariant -> !Safety.isAllowedWithoutFaults(invariant, healthy()))
+                        .filter(invariant -> !Safety.isAllowedWithoutFaults(invariant, faultless))
                         .toList());
         findings.checkValue(answer, new Range("failovers", 0, 0));
         findings.checkValue(answer, new Range(LossRecount.LOST, 0, 0));
