@@ -40,6 +40,7 @@ final class NodeConnection extends TrackedConnection implements RequestWatcher {
     private final CommandBatch.Builder batch;
     private final MarkedOutput replies;
     private final WaitingInput waiting = new WaitingInput();
+    private final InputGenerations generations = new InputGenerations();
 
     /// The input of a stalled connection. The session's own buffer is empty meanwhile.
     private final Requests held = new Requests(new BufferPool());
@@ -65,10 +66,10 @@ final class NodeConnection extends TrackedConnection implements RequestWatcher {
     /// The command that a stall holds, and that the rules must not see a second time.
     private @Nullable LogEntry stalled;
 
-    /// The rule generation when the current command was reached.
+    /// The rule generation when the current command was passed to the session.
     private long generation;
 
-    /// Whether there was no rule at that time.
+    /// Whether no rule could hit the current command when it was reached.
     private boolean predatesRules;
 
     private long replyStart;
@@ -111,8 +112,14 @@ final class NodeConnection extends TrackedConnection implements RequestWatcher {
         if (hasEnded() || session.isClosing()) return;
         waiting.onInput(bytes.length());
         if (isStalled()) hold(ReceivedBytes.copyOf(bytes));
-        else server.listener().received(serverView, bytes);
+        else passOn(bytes);
         logWaitingCommands();
+    }
+
+    private void passOn(Incoming bytes) {
+        generations.onInput(
+                bytes.length(), faults.hasRules() ? faults.generation() : InputGenerations.NONE);
+        server.listener().received(serverView, bytes);
     }
 
     private void hold(byte[] bytes) {
@@ -140,8 +147,7 @@ final class NodeConnection extends TrackedConnection implements RequestWatcher {
 
     @Override
     void resume() {
-        if (!isStalled() && held.pendingBytes() > 0)
-            server.listener().received(serverView, new ReceivedBytes(held.takePending()));
+        if (!isStalled() && held.pendingBytes() > 0) passOn(new ReceivedBytes(held.takePending()));
         if (isInputFinished()) server.listener().finished(serverView);
     }
 
@@ -175,8 +181,8 @@ final class NodeConnection extends TrackedConnection implements RequestWatcher {
         progress = Progress.ADMITTED;
         isDispatching = true;
         boolean isFirstAttempt = entry == null || entry != stalled;
-        if (isFirstAttempt) generation = faults.generation();
-        boolean hasRules = faults.hasRules();
+        if (isFirstAttempt) generation = generations.ofRequest(session.requests().pendingBytes());
+        boolean hasRules = generation != InputGenerations.NONE && faults.hasRules();
         predatesRules = !hasRules;
         if (entry == null && !hasRules && session.transaction() == null && !isSubscriber()) {
             batchCandidate = request;

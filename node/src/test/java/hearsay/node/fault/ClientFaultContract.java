@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The behaviour of client faults and the command log, byte for byte. It runs against our node and
 /// against a real redis-server behind the proxy.
@@ -505,6 +507,29 @@ abstract class ClientFaultContract {
         worker.send("\r\na\r\n");
         connect().call("RPUSH jobs j", ":1\r\n");
         worker.expectClosedAfter("*2\r\n$4\r\njobs\r\n$1\r\nj\r\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void rule_spares_commands_that_already_wait_behind_a_blocked_one(boolean isLogged) {
+        if (isLogged) record();
+        var worker = connect();
+        worker.call("PING; BLPOP jobs 0; INCR a", "+PONG\r\n");
+        once(new ErrorReply("ERR no"), "incr", "a");
+        worker.pipeline("INCR a");
+        connect().call("RPUSH jobs j", ":1\r\n");
+        worker.expect("*2\r\n$4\r\njobs\r\n$1\r\nj\r\n:1\r\n-ERR no\r\n");
+    }
+
+    @Test
+    void waiting_commands_keep_the_rules_of_their_arrival() {
+        add(new ClientFaultRule(new ErrorReply("ERR old"), CommandFilter.of("incr", "a")));
+        var worker = connect();
+        worker.call("PING; BLPOP jobs 0; INCR b; INCR a", "+PONG\r\n");
+        add(new ClientFaultRule(new ErrorReply("ERR new"), CommandFilter.of("incr", "b")));
+        worker.pipeline("INCR b");
+        connect().call("RPUSH jobs j", ":1\r\n");
+        worker.expect("*2\r\n$4\r\njobs\r\n$1\r\nj\r\n:1\r\n-ERR old\r\n-ERR new\r\n");
     }
 
     @Test
