@@ -45,7 +45,7 @@ final class NodeConnection extends TrackedConnection implements RequestWatcher {
     /// The input of a stalled connection. The session's own buffer is empty meanwhile.
     private final Requests held = new Requests(new BufferPool());
 
-    /// The logged commands of the open transaction. Earlier ones may be missing at the front.
+    /// The commands of the open transaction.
     private final List<LogEntry> queued = new ArrayList<>();
 
     private ClientIdentity identity;
@@ -76,7 +76,7 @@ final class NodeConnection extends TrackedConnection implements RequestWatcher {
     private boolean isDispatching;
     private Progress progress = Progress.ADMITTED;
 
-    /// The index in [#queued] of the command that EXEC is running; negative if it is not logged.
+    /// The index in [#queued] of the command that EXEC is running; negative if it has no entry.
     private int queuedIndex;
 
     private boolean isTransactionRunning;
@@ -177,6 +177,7 @@ final class NodeConnection extends TrackedConnection implements RequestWatcher {
             if (entry != null) entry.withdraw();
             return true;
         }
+        adoptUnwatchedTransaction();
         replyStart = replyPosition();
         progress = Progress.ADMITTED;
         isDispatching = true;
@@ -196,6 +197,14 @@ final class NodeConnection extends TrackedConnection implements RequestWatcher {
         if (hit == null) return true;
         applyToRequest(hit, entry, request);
         return false;
+    }
+
+    /// Adds the commands that were queued before the session was watched, so that rules can match
+    /// them at EXEC. They are not logged.
+    private void adoptUnwatchedTransaction() {
+        var transaction = session.transaction();
+        if (transaction == null || !queued.isEmpty()) return;
+        for (var request : transaction.queue()) queued.add(newEntry(request));
     }
 
     private boolean isSubscriber() {

@@ -532,6 +532,18 @@ abstract class ClientFaultContract {
         worker.expect("*2\r\n$4\r\njobs\r\n$1\r\nj\r\n:1\r\n-ERR old\r\n-ERR new\r\n");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void reply_rule_matches_a_command_that_was_queued_before_it(boolean isLogged) {
+        if (isLogged) record();
+        var client = connect();
+        client.call("MULTI; INCR a", "+OK\r\n+QUEUED\r\n");
+        once(DROP, "incr", "a");
+        client.pipeline("EXEC");
+        client.expectClosedAfter("");
+        connect().call("GET a", "$1\r\n1\r\n");
+    }
+
     @Test
     void skip_and_times_count_across_connections() {
         add(new ClientFaultRule(new ErrorReply("ERR no"), CommandFilter.of("incr", ""), 1, 2, 1));

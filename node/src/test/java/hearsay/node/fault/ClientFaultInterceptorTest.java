@@ -186,7 +186,7 @@ final class ClientFaultInterceptorTest extends ClientFaultContract {
         assertLog(
                 "INCRBY b 5 EXECUTED 5 LOST",
                 "INCR b EXECUTED 6 LOST",
-                "EXEC EXECUTED (redacted) LOST");
+                "EXEC EXECUTED [1, 5, 6] LOST");
     }
 
     @Test
