@@ -184,7 +184,8 @@ public final class ServiceHistory {
         return wasSlow || view.blocks(request) ? Fate.FAILED : Fate.WAITED;
     }
 
-    /// A request need not go to the master of its slot, as with PUBLISH or a read from a replica.
+    /// A request need not go to the master of its slot, as with PUBLISH, a read from a replica or a
+    /// client that stays with a replaced master.
     private boolean awaitedHealing(Request request, ClientView view) {
         long end = shards.endNanos();
         if (request.sentNanos() >= end - Gap.MIN_NANOS || request.endNanos() <= end) return false;
@@ -193,6 +194,8 @@ public final class ServiceHistory {
                 || (selective.hasHitAndLastsUntil(end)
                         && end - request.sentNanos() >= Downtime.MIN_ONGOING_NANOS)
                 || (Gap.testedUntil(request) > end
-                        && ranges.stream().anyMatch(range -> range.downtime().isVacantAt(end)));
+                        && (shards.absentAtEnd().contains(request.operation().node())
+                                || ranges.stream()
+                                        .anyMatch(range -> range.downtime().isVacantAt(end))));
     }
 }

@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 /// A shard is known by the first slot that it had at the start, which is 0 without cluster mode.
 ///
 /// @param failovers in the order of time
+/// @param absentAtEnd the nodes of any role that could not answer clients until the final healing
 /// @param startNanos time 0 of the scenario
 /// @param endNanos when the scenario ended, and all faults were healed
 /// @param failoverNanos the time within which a failover is normally over
@@ -19,6 +20,7 @@ public record ShardHistory(
         List<Tenure> tenures,
         List<Failover> failovers,
         List<Range> ranges,
+        List<String> absentAtEnd,
         long startNanos,
         long endNanos,
         long failoverNanos) {

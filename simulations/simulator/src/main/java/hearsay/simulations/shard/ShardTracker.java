@@ -118,6 +118,7 @@ final class ShardTracker {
                 tracker.owners.toRanges(
                         index -> Objects.requireNonNull(tracker.shards.get(index)).tenures,
                         index -> Objects.requireNonNull(tracker.shards.get(index)).vacancies),
+                tracker.findAbsentAt(faults.endNanos()),
                 faults.startNanos(),
                 faults.endNanos(),
                 failoverNanos(world.detectionTimeout().toNanos()));
@@ -396,13 +397,7 @@ final class ShardTracker {
         Node master = shard.announced;
         long fromNanos = shard.recordedNanos;
         shard.recordedNanos = untilNanos;
-        var all = new ArrayList<>(obstacles.of(Integer.parseInt(master.name)));
-        for (var interval : master.timeline.since(fromNanos))
-            if (interval.stopsServing())
-                all.add(
-                        new NodeObstacles.Obstacle(
-                                interval.cause(), interval.fromNanos(), interval.untilNanos()));
-        for (var each : all)
+        for (var each : obstaclesOf(master, fromNanos))
             new Vacancy(
                             shard.firstSlot,
                             master.name,
@@ -412,6 +407,29 @@ final class ShardTracker {
                             each.untilNanos() > onsetNanos)
                     .within(fromNanos, untilNanos)
                     .ifPresent(shard.vacancies::add);
+    }
+
+    /// An obstacle that has always existed is part of the topology, and no healing removes it.
+    private List<String> findAbsentAt(long nanos) {
+        return nodes.values().stream()
+                .filter(node ->
+                        obstaclesOf(node, nanos - 1).stream()
+                                .filter(each -> !each.cause().sparesReads() && each.fromNanos() > 0)
+                                .anyMatch(each ->
+                                        each.fromNanos() < nanos && nanos <= each.untilNanos()))
+                .map(node -> node.name)
+                .toList();
+    }
+
+    /// Returns at least the obstacles that reach beyond a time.
+    private List<NodeObstacles.Obstacle> obstaclesOf(Node node, long nanos) {
+        var all = new ArrayList<>(obstacles.of(Integer.parseInt(node.name)));
+        for (var interval : node.timeline.since(nanos))
+            if (interval.stopsServing())
+                all.add(
+                        new NodeObstacles.Obstacle(
+                                interval.cause(), interval.fromNanos(), interval.untilNanos()));
+        return all;
     }
 
     private Shard shardOf(Node node) {

@@ -178,6 +178,20 @@ class ServiceMetricsIT {
         assertThat(read(MetricId.AVAILABILITY, text).high()).isLessThan(75);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"isolate = 7000, clients = with-others", "pause = 7000"})
+    void reply_of_a_replaced_master_after_the_final_healing_is_a_failure(String fault) {
+        String text =
+                """
+                world { masters = 1, sentinels { count = 3, down-after = 1s } }
+                lasts = 10s, faults = [{ at = 5s, %s }]
+                workloads = [{ kind = sets, reads = 1, rate = 40, timeout = 500ms, retry { attempts = 20, backoff = 100ms } }]
+                """;
+
+        assertThat(read(MetricId.AVAILABILITY, text.formatted(fault)).high())
+                .isCloseTo(50, within(5.0));
+    }
+
     @Test
     void retry_that_succeeds_after_the_final_healing_has_failed() {
         String text =

@@ -19,7 +19,8 @@ class DowntimeTest {
     private static final OperationOutcome REFUSED = new OperationOutcome.Refused("NOREPLICAS");
     private static final OperationOutcome UNANSWERED = new OperationOutcome.Unknown("timed out");
     private static final ShardHistory TWENTY_SECONDS =
-            new ShardHistory(List.of(), List.of(), List.of(), 0, 20_000 * MILLI, 4_000 * MILLI);
+            new ShardHistory(
+                    List.of(), List.of(), List.of(), List.of(), 0, 20_000 * MILLI, 4_000 * MILLI);
 
     private final List<Request> requests = new ArrayList<>();
     private final List<Vacancy> vacancies = new ArrayList<>();
