@@ -47,11 +47,11 @@ final class Cli {
 
     /// Runs a scenario with limits on all metrics, and reads the files that it saves.
     Run record(Draft draft) {
-        return record(draft, ladder, findStart(draft));
+        return record(draft, ladder);
     }
 
-    /// @param start see [#findStart]; it depends only on the world and the seed
-    Run record(Draft draft, List<Rung> limits, double start) {
+    Run record(Draft draft, List<Rung> limits) {
+        double start = findStart(draft);
         Path saved = directory.resolve("run");
         Answer answer = ask(draft, limits, "--out", saved.toString());
         return new Run(
@@ -84,7 +84,7 @@ final class Cli {
     }
 
     /// Returns time 0 on the clock of the saved files. Only the refusal of a branch states it.
-    double findStart(Draft draft) {
+    private double findStart(Draft draft) {
         JsonResult result = execute(draft.toString(), "--at", "9999", "--fault", "crash = all");
         Matcher start = START.matcher(result.errors());
         if (!start.find()) throw toException(result);

@@ -82,6 +82,7 @@ final class EventRecount {
     private static void checkFailoverTime(Run run, Findings findings) {
         List<Event> crashes = run.events("crash|power-cut");
         if (crashes.size() != 1
+                || !run.events(Run.EXITS).equals(crashes)
                 || run.promotions().size() != 1
                 || !run.draft().has("managed.down-after = 2s")
                 || run.draft().has("failover")) return;

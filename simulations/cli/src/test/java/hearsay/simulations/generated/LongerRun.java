@@ -17,9 +17,7 @@ final class LongerRun {
         Draft draft = run.draft();
         Run longer =
                 cli.record(
-                        draft.with("lasts = " + (draft.lasts() + EXTRA_SECONDS) + "s"),
-                        List.of(),
-                        run.start());
+                        draft.with("lasts = " + (draft.lasts() + EXTRA_SECONDS) + "s"), List.of());
         var findings = new Findings();
         // No saved file has the offsets, so this relies on the sampled value, though not on its
         // range.

@@ -113,14 +113,17 @@ final class OutageRecount {
                 .anyMatch(resume -> write.start() < resume.time() && resume.time() <= write.end());
     }
 
-    /// A master that has been replaced will discard the write, and does not serve the slot.
+    /// A master that has been replaced does not serve the slot. It is later demoted or promoted.
     private static boolean isOnDeposedMaster(Call write, Run run) {
         return run.promotions().stream()
                         .anyMatch(event ->
                                 event.time() < write.end() && !event.node().equals(write.node()))
-                && run.events("becomes-replica").stream()
+                && run.events("becomes-replica|sentinel-sees-promotion").stream()
                         .anyMatch(event ->
-                                event.time() > write.end() && event.node().equals(write.node()));
+                                event.time() > write.end()
+                                        && (event.node().equals(write.node())
+                                                || event.text()
+                                                        .contains(":" + write.node() + " is the")));
     }
 
     /// Returns the longest time in which frequent writes to one key all failed.
@@ -136,7 +139,10 @@ final class OutageRecount {
         for (List<Call> writes : writesByKey(requests)) {
             var successes =
                     new TreeSet<>(writes.stream().filter(Call::isServed).map(Call::end).toList());
-            Set<String> nodes = writes.stream().map(Call::node).collect(Collectors.toSet());
+            var nodes = new TreeSet<>(writes.stream().map(Call::node).toList());
+            // Clients that stay with a replaced master fail while others succeed at its successor.
+            if (run.draft().has("world.masters = 1$"))
+                run.promotions().forEach(promotion -> nodes.add(promotion.node()));
             for (Call other : witnesses)
                 if (other.isWrite() && other.isOk() && nodes.contains(other.node()))
                     successes.add(other.end());

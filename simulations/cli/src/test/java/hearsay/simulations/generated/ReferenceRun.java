@@ -39,16 +39,11 @@ final class ReferenceRun {
         if (draft.mayEndEarly() || draft.has(DEPENDS_ON_LOAD)) return;
         // Independent arrivals grow a pool, whose new connections reach the new master.
         if (draft.has("old-connections") && draft.has("mode = pooled")) return;
-        compare(draft, run.start(), run.answer(), cli, findings);
+        compare(draft, run.answer(), cli, findings);
         for (int i = 1; i <= CONFIRMATIONS && !findings.byKind().isEmpty(); i++) {
             Draft reseeded = draft.withSeed(draft.seed() + i);
             var again = new Findings();
-            compare(
-                    reseeded,
-                    cli.findStart(reseeded),
-                    cli.ask(reseeded, cli.ladder(Draw.MAIN_METRICS)),
-                    cli,
-                    again);
+            compare(reseeded, cli.ask(reseeded, cli.ladder(Draw.MAIN_METRICS)), cli, again);
             findings.retainKindsOf(again);
         }
     }
@@ -56,12 +51,11 @@ final class ReferenceRun {
     /// Returns the ranges of one reference, even if it is too rough a comparison to raise alarms.
     static Findings estimate(Run run, Cli cli) {
         var findings = new Findings();
-        compare(run.draft(), run.start(), run.answer(), cli, findings);
+        compare(run.draft(), run.answer(), cli, findings);
         return findings;
     }
 
-    private static void compare(
-            Draft draft, double start, Answer answer, Cli cli, Findings findings) {
+    private static void compare(Draft draft, Answer answer, Cli cli, Findings findings) {
         Draft longer =
                 draft.with("lasts = " + (draft.lasts() + EXTRA_SECONDS) + "s")
                         .with(
@@ -72,7 +66,7 @@ final class ReferenceRun {
                         .with("settles = 3s")
                         .with("invariants.linearizable = off")
                         .with(PROBE);
-        Run reference = cli.record(longer, List.of(), start);
+        Run reference = cli.record(longer, List.of());
         double end = reference.start() + draft.lasts();
         String probeKeys = draft.has("workload.kind = sets") ? "set-2:" : "set:";
         var probes =
@@ -91,9 +85,10 @@ final class ReferenceRun {
                 && reference.promotions().isEmpty()
                 && !draft.has("slots|masters = 4"))
             findings.checkLimits(answer, new Range("outage", 0, 900));
-        // If only the probe writes, only the reference meets a fault of the disk.
-        if (own.isEmpty() || (draft.has("appendonly") && own.stream().noneMatch(Call::isWrite)))
-            return;
+        // While only the probe writes, only the reference meets a fault of the disk.
+        boolean mayWriteAlone =
+                draft.has("^workload.from") || own.stream().noneMatch(Call::isWrite);
+        if (own.isEmpty() || (draft.has("appendonly") && mayWriteAlone)) return;
         Range availability = RequestRecount.availability(reference, own, end);
         double served = 100.0 * own.stream().filter(Call::isServed).count() / own.size();
         findings.addEstimate(new Range("availability", served, served));

@@ -93,12 +93,12 @@ final class RequestRecount {
                                                 || serving.contains(call.node())
                                                 || (call.isOk() && !endsWithHealing)))
                         .count();
-        // The wait for a pooled connection has no timeout, so a success can come after the
-        // deadline.
+        // A success can come after the deadline, because the wait for a pooled connection has no
+        // timeout, and other timeouts fire up to a millisecond late.
         long late =
                 requests.stream()
                         .filter(call ->
-                                draft.has("pooled")
+                                (draft.has("pooled") || !draft.has("^workload.retry"))
                                         && call.isServed()
                                         && call.end() <= end
                                         && call.end() - call.start() > timeout)

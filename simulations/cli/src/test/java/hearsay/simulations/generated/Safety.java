@@ -86,12 +86,23 @@ final class Safety {
                 && invariant.matches(
                         "views-converge|epochs-differ|minority-stops|greatest-epoch-wins"))
             return true;
+        if (invariant.equals("views-converge") && awaitsRejoinDelay(run)) return true;
         if (invariant.equals("one-master-in-the-end")) return defeatsRealSentinels(run);
         // Real servers count a replica that still loads, if a master without an AOF took the write
         // before its first replica connected.
         return invariant.equals("wait-is-true")
                 && !run.draft().has("appendonly")
                 && !run.events("becomes-master").equals(run.promotions());
+    }
+
+    /// A master measures its rejoin delay on the wall clock. If that was an hour ahead while the
+    /// master was in a minority, a real server waits for an hour too.
+    private static boolean awaitsRejoinDelay(Run run) {
+        String violation = describe("views-converge", run.answer());
+        return run.events("fault").stream()
+                .filter(fault -> fault.text().equals("over: the clock is set by 3600s"))
+                .anyMatch(
+                        fault -> violation.contains(fault.node() + " reports cluster_state:fail"));
     }
 
     /// Redis 7.2 does not converge in two cases, as `--server` shows. Sentinels lose a pod that has

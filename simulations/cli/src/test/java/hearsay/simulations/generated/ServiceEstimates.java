@@ -27,28 +27,22 @@ final class ServiceEstimates {
         if (draft.mayEndEarly()) return findings;
         List<String> metrics = limits.stream().map(Rung::metric).toList();
         if (metrics.contains("outage"))
-            addOutage(cli.record(draft.with(DENSE_PROBE), List.of(), run.start()), findings);
+            addOutage(cli.record(draft.with(DENSE_PROBE), List.of()), findings);
         if (metrics.contains("needless failovers")
                 && draft.has("managed")
                 && !draft.has("failover")) addNeedless(run, cli, findings);
         // Unique writes show the losses that later writes to a register hide.
         if (draft.has("^workload.kind = registers")
                 && metrics.stream().anyMatch(metric -> metric.startsWith("lost")))
-            LossRecount.check(
-                    cli.record(draft.with("workload.kind = sets"), List.of(), run.start()),
-                    findings);
+            LossRecount.check(cli.record(draft.with("workload.kind = sets"), List.of()), findings);
         if (draft.has("^workload.until"))
-            RequestRecount.check(
-                    cli.record(draft.without("^workload.until"), List.of(), run.start()), findings);
+            RequestRecount.check(cli.record(draft.without("^workload.until"), List.of()), findings);
         if (draft.has("^workload.(rate-changes|pipeline)")) return findings;
         if (metrics.stream().anyMatch(metric -> metric.matches("availability|latency.*"))) {
             Run punctual =
                     draft.hasIndependentArrivals()
                             ? run
-                            : cli.record(
-                                    draft.with("workload.arrivals = independent"),
-                                    List.of(),
-                                    run.start());
+                            : cli.record(draft.with("workload.arrivals = independent"), List.of());
             addLatencies(run, punctual, findings);
             addAvailability(punctual, findings);
         }
@@ -81,7 +75,7 @@ final class ServiceEstimates {
         if (run.events("crash|power-cut|ended|gave-up").stream()
                 .anyMatch(exit -> exit.time() <= promoted)) return;
         Draft patient = run.draft().with("world.managed.down-after = 60s").with("lasts = 40s");
-        Run repeated = cli.record(patient, List.of(), run.start());
+        Run repeated = cli.record(patient, List.of());
         if (repeated.requests().stream()
                 .anyMatch(call ->
                         call.isOk()

@@ -80,7 +80,7 @@ final class Variations {
 
     private void removeFaults() {
         List<Rung> limits = cli.ladder(Draw.MAIN_METRICS + "|failovers");
-        Run faultless = cli.record(healthy(), limits, cli.findStart(healthy()));
+        Run faultless = cli.record(healthy(), limits);
         Answer answer = faultless.answer();
         findings.requireEqual(
                 "violations without faults",
