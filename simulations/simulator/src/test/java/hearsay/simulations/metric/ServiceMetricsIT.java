@@ -184,12 +184,14 @@ class ServiceMetricsIT {
         String text =
                 """
                 world { masters = 1, sentinels { count = 3, down-after = 1s } }
-                lasts = 10s, faults = [{ at = 5s, %s }]
+                lasts = %dms, faults = [{ at = 5s, %s }]
                 workloads = [{ kind = sets, reads = 1, rate = 40, timeout = 500ms, retry { attempts = 20, backoff = 100ms } }]
                 """;
+        // Just after the failover, no outage explains the requests that still wait.
+        int lasts = 5200 + (int) read(MetricId.FAILOVER, text.formatted(10_000, fault)).value();
 
-        assertThat(read(MetricId.AVAILABILITY, text.formatted(fault)).high())
-                .isCloseTo(50, within(5.0));
+        assertThat(read(MetricId.AVAILABILITY, text.formatted(lasts, fault)).high())
+                .isCloseTo(100.0 * 5000 / lasts, within(5.0));
     }
 
     @Test
