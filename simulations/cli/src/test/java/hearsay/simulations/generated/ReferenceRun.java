@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Repeats a scenario for longer, with clients that cannot hide harm. A limit that this reference
@@ -16,6 +18,9 @@ import java.util.stream.Stream;
 final class ReferenceRun {
 
     private static final int PROBE_RATE = 40;
+
+    /// A replaced master that is cut off holds writes until the probe's timeout of 2 s has passed.
+    private static final double HELD_SECONDS = 2.1;
 
     /// The first four keys of a workload cover all three shards.
     private static final String PROBE =
@@ -79,7 +84,7 @@ final class ReferenceRun {
                         .toList();
 
         OutageRecount.checkFailures(
-                answer, reference, withoutOwnStaleName(probes, own, draft), end - 0.5, findings);
+                answer, reference, withoutStaleWrites(probes, own, reference), end - 0.5, findings);
         if (reference.requests().stream()
                         .allMatch(call -> call.isServed() && call.end() - call.start() < 0.1)
                 && reference.promotions().isEmpty()
@@ -114,14 +119,20 @@ final class ReferenceRun {
             findings.checkLimits(answer, Range.atLeast(LossRecount.LOST, 1));
     }
 
-    /// A cached name leads to a demoted master while the new one serves. That harms only a client
-    /// that still writes, so it is no outage after the scenario's last write.
-    private static List<Call> withoutOwnStaleName(List<Call> probes, List<Call> own, Draft draft) {
-        if (!draft.has("endpoint = dns")) return probes;
+    /// A cached name or an old connection leads to a replaced master while the new one serves. That
+    /// harms only a client that still writes, so it is no outage after the scenario's last write.
+    private static List<Call> withoutStaleWrites(List<Call> probes, List<Call> own, Run reference) {
+        if (!reference.draft().has("endpoint = dns|old-connections")) return probes;
+        var moves = new TreeSet<>(reference.events("promoted").stream().map(Event::time).toList());
+        Predicate<Call> isStale =
+                probe ->
+                        probe.reply().contains("READONLY")
+                                || !moves.subSet(probe.start() - HELD_SECONDS, probe.start())
+                                        .isEmpty();
         double lastWrite =
                 own.stream().filter(Call::isWrite).mapToDouble(Call::start).max().orElse(0);
         return probes.stream()
-                .filter(probe -> probe.start() <= lastWrite || !probe.reply().contains("READONLY"))
+                .filter(probe -> probe.start() <= lastWrite || !isStale.test(probe))
                 .toList();
     }
 
