@@ -190,6 +190,15 @@ final class ClientFaultInterceptorTest extends ClientFaultContract {
     }
 
     @Test
+    void secret_reply_of_a_command_that_was_queued_before_the_log_is_redacted() {
+        var client = connect();
+        client.call("MULTI; CONFIG GET masterauth; INCR a", "+OK\r\n+QUEUED\r\n+QUEUED\r\n");
+        record();
+        client.call("EXEC", "*2\r\n*2\r\n$10\r\nmasterauth\r\n$0\r\n\r\n:1\r\n");
+        assertLog("EXEC EXECUTED [(redacted), 1] DELIVERED");
+    }
+
+    @Test
     void resp3_reply_that_resembles_a_message_is_a_reply() {
         var client = connect();
         client.pipeline("HELLO 3; SUBSCRIBE a; RPUSH l message a m");
