@@ -92,7 +92,8 @@ final class ReferenceRun {
             findings.checkLimits(answer, new Range("outage", 0, 900));
         // While only the probe writes, only the reference meets a fault of the disk.
         boolean mayWriteAlone =
-                draft.has("^workload.from") || own.stream().noneMatch(Call::isWrite);
+                (draft.has("^workload.from") && draft.has("full-disk|failed-sync"))
+                        || own.stream().noneMatch(Call::isWrite);
         if (own.isEmpty() || (draft.has("appendonly") && mayWriteAlone)) return;
         Range availability = RequestRecount.availability(reference, own, end);
         double served = 100.0 * own.stream().filter(Call::isServed).count() / own.size();
