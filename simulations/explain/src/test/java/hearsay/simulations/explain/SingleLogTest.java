@@ -179,4 +179,44 @@ class SingleLogTest {
         assertThat(textOf(explain(start(1, 0) + at("1:M", 0, advice))))
                 .contains("no incident", "That does not rule one out", advice);
     }
+
+    @Test
+    void timeline_has_the_lines_that_no_rule_reads() {
+        String master = " master m 10.0.0.9 6379";
+        String replica = " slave 10.0.0.8:6379 10.0.0.8 6379 @ m 10.0.0.9 6379";
+        var answer =
+                explain(
+                        at(
+                                        "1:X",
+                                        0,
+                                        "+sdown" + master,
+                                        "+odown" + master,
+                                        "+selected-slave" + replica)
+                                + at(
+                                        "1:X",
+                                        1,
+                                        "A message of a future version",
+                                        "Error in something"));
+        assertThat(textOf(answer))
+                .containsPattern("10:00:00\\S* .* \\+selected-slave slave 10.0.0.8")
+                .containsPattern("10:00:01\\S* .* A message of a future version")
+                .containsPattern("10:00:01\\S* .* Error in something");
+    }
+
+    @Test
+    void bystander_does_not_show_that_no_replica_could_take_over() {
+        String id = "a".repeat(40);
+        var answer =
+                explain(
+                        at("1:M", 0, "Marking node " + id + " as failing (quorum reached).")
+                                + at(
+                                        "1:M",
+                                        30,
+                                        "Clear FAIL state for node "
+                                                + "b".repeat(40)
+                                                + ": master without slots is reachable again."));
+        assertThat(textOf(answer))
+                .contains("The log of its replica would tell why", "Log lines not understood: 0")
+                .doesNotContain("no eligible replica");
+    }
 }

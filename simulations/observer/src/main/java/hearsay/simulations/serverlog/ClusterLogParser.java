@@ -33,8 +33,12 @@ public final class ClusterLogParser {
                 .map(match -> new NodeId(match.group(1)));
     }
 
-    /// Converts a line to the Redis 7.2 format. Earlier versions do not put node names after IDs.
+    /// Converts a line to the Redis 7.2 format. Earlier versions do not put node names after IDs,
+    /// and have a space before the reason for clearing FAIL.
     private static String withNodeNames(String message) {
-        return ID_WITHOUT_NAME.matcher(message).replaceAll("$0 ()");
+        return ID_WITHOUT_NAME
+                .matcher(message)
+                .replaceAll("$0 ()")
+                .replaceFirst("^(Clear FAIL state .*:) (replica|master without)", "$1$2");
     }
 }

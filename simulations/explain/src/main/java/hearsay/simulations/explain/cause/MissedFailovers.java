@@ -315,6 +315,17 @@ final class MissedFailovers {
                         .flatMap(log ->
                                 timeline.lastIn(log, failed.millis(), REPLICA_LOST, SYNC_ASKED))
                         .filter(line -> line.is(REPLICA_LOST));
+        boolean knowsReplica =
+                timeline.all(Signal.CONNECTING)
+                        .anyMatch(line -> timeline.subjectOf(line).equals(failure.node));
+        if (lost.isEmpty() && !knowsReplica)
+            return finding(
+                    Cause.NO_ELIGIBLE_REPLICA,
+                    Statement.cannotTell(
+                            "These logs show no election for %s. The log of its replica would tell why."
+                                    .formatted(failure.node),
+                            failed),
+                    "");
         return finding(
                 Cause.NO_ELIGIBLE_REPLICA,
                 suggested(

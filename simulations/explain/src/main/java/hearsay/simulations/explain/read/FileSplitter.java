@@ -205,6 +205,10 @@ final class FileSplitter {
                     message.signal(),
                     line.level() == Log.Level.WARNING,
                     isWanted.test(millis));
+        Signal signal = message == null ? Signal.REMARK : message.signal();
+        boolean isRemark = signal == Signal.REMARK || signal == Signal.PROBLEM;
+        if (isRemark && !isInBugReport && !isHandler && isWanted.test(millis))
+            added += process.addRemark(signal, source);
         if (message == null || !isKept(message, millis, isHandler)) return added;
         return added + process.add(message.signal(), message.values(), source);
     }
@@ -237,7 +241,7 @@ final class FileSplitter {
     /// A signal handler's line has no usable time, and a shutdown is logged again with one.
     private boolean isKept(Message message, long millis, boolean isHandler) {
         return switch (message.signal()) {
-            case ALIVE, PROBLEM, ADVICE -> false;
+            case ALIVE, PROBLEM, REMARK, ADVICE -> false;
             case STARTED, MODE, OWN_ID, OWN_IP, MONITORS -> true;
             case SHUTDOWN -> !isHandler;
             default -> isWanted.test(millis);

@@ -32,7 +32,7 @@ public final class FoldedLines {
                 (earlier, later) -> new Group(earlier.first(), earlier.count() + 1));
     }
 
-    private static String wordingOf(String text) {
+    static String wordingOf(String text) {
         var wording = new StringBuilder();
         for (int i = 0; i < text.length() && wording.length() < WORDING_LENGTH; i++)
             if (Character.digit(text.charAt(i), 16) < 0) wording.append(text.charAt(i));

@@ -24,9 +24,13 @@ public final class ProcessLog {
     /// The number of different lines that a server repeats in turn.
     private static final int MAX_CYCLE_LENGTH = 4;
 
+    /// Further remarks are only counted among the warnings and the unknown lines.
+    private static final int MAX_REMARKS = 10_000;
+
     Origin origin;
     final long pid;
     private final List<Event> events = new ArrayList<>();
+    private final List<Event> remarks = new ArrayList<>();
     private SourceLine firstLine;
     private SourceLine lastLine;
     private @Nullable SourceLine lastBeforeGap;
@@ -112,6 +116,7 @@ public final class ProcessLog {
     /// Drops the events up to a time, because another file has them too. A later one must remain.
     void dropUntil(long loggedMillis) {
         events.removeIf(event -> event.line().loggedMillis() <= loggedMillis);
+        remarks.removeIf(remark -> remark.line().loggedMillis() <= loggedMillis);
         firstLine = events.getFirst().line();
     }
 
@@ -134,6 +139,19 @@ public final class ProcessLog {
         if (lastBeforeGap != null) addSignOfLife(lastBeforeGap);
         events.add(new Event(signal, values, this, line));
         return events.size() - sizeBefore;
+    }
+
+    /// Adds a line that no rule reads, and returns how many the log has gained.
+    int addRemark(Signal signal, SourceLine line) {
+        List<String> wording = List.of(FoldedLines.wordingOf(line.text()));
+        for (Event earlier :
+                remarks.subList(Math.max(0, remarks.size() - MAX_CYCLE_LENGTH), remarks.size()))
+            if (!SentinelLine.isEvent(line.text())
+                    && earlier.tryRepeat(
+                            signal, wording, line.loggedMillis(), MAX_REPEAT_GAP_MILLIS)) return 0;
+        if (remarks.size() == MAX_REMARKS) return 0;
+        remarks.add(new Event(signal, wording, this, line));
+        return 1;
     }
 
     /// Adds the first and the last line as events, if they are routine.
@@ -159,6 +177,11 @@ public final class ProcessLog {
 
     public List<Event> events() {
         return Collections.unmodifiableList(events);
+    }
+
+    /// Returns the lines that are neither routine nor events. The value of each is its wording.
+    public List<Event> remarks() {
+        return Collections.unmodifiableList(remarks);
     }
 
     public Optional<Event> first(Signal... signals) {

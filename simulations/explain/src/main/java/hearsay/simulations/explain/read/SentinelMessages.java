@@ -10,14 +10,13 @@ final class SentinelMessages {
 
     private static final Set<String> ROUTINE_TYPES =
             Set.of(
-                    ("+slave +sentinel +set -odown +config-update-from"
-                                    + " +selected-slave +failover-end"
-                                    + " +slave-reconf-inprog +slave-reconf-done +slave-reconf-sent-be"
-                                    + " +role-change -role-change -dup-sentinel"
-                                    + " +sentinel-address-switch +sentinel-address-update"
-                                    + " +failover-state-select-slave +failover-state-send-slaveof-noone"
-                                    + " +failover-state-reconf-slaves +script-child -script-child")
-                            .split(" ", -1));
+                    "+slave",
+                    "+sentinel",
+                    "+slave-reconf-inprog",
+                    "+failover-state-select-slave",
+                    "+failover-state-reconf-slaves",
+                    "+script-child",
+                    "-script-child");
 
     private SentinelMessages() {}
 
@@ -37,6 +36,20 @@ final class SentinelMessages {
                     "-script-error",
                     "-script-timeout" ->
                     Message.of(Signal.PROBLEM);
+            case "+set",
+                    "-odown",
+                    "+config-update-from",
+                    "+selected-slave",
+                    "+failover-state-send-slaveof-noone",
+                    "+slave-reconf-done",
+                    "+slave-reconf-sent-be",
+                    "+failover-end",
+                    "+role-change",
+                    "-role-change",
+                    "-dup-sentinel",
+                    "+sentinel-address-switch",
+                    "+sentinel-address-update" ->
+                    Message.of(Signal.REMARK);
             case "+tilt" -> Message.of(Signal.TILT);
             case "-tilt" -> Message.of(Signal.TILT_ENDED);
             case "+new-epoch" -> Message.of(Signal.NEW_EPOCH, Long.toString(line.epoch()));

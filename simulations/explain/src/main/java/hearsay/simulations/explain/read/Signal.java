@@ -34,8 +34,11 @@ public enum Signal {
     /// A routine line, which shows only that the process ran.
     ALIVE,
 
-    /// A failure that the answer only lists. It is not kept as an event.
+    /// A failure from which no conclusion is drawn. Only the timeline and the list of warnings show
+    /// it.
     PROBLEM,
+    /// A step of a failover, or an unknown line. Only the timeline shows it.
+    REMARK,
     /// A warning about the machine that reports no failure. It is only listed too.
     ADVICE,
     /// A change of role whose reason another line has.
@@ -173,6 +176,7 @@ public enum Signal {
     public boolean isProgress() {
         return switch (this) {
             case ALIVE,
+                    REMARK,
                     STARTED,
                     OWN_ID,
                     OWN_IP,

@@ -8,12 +8,13 @@ import hearsay.simulations.explain.read.NodeLog;
 import hearsay.simulations.explain.read.Signal;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The lines of all logs around an incident that are not routine, on one clock. A line that its log
 /// repeats is shown once, with its count.
@@ -55,11 +56,10 @@ final class LogTimeline {
         List<Entry> entries = new ArrayList<>();
         Map<Key, Integer> indexes = new LinkedHashMap<>();
         List<Event> events =
-                timeline.between(
-                                incident.fromMillis() - MARGIN_MILLIS,
-                                incident.toMillis() + MARGIN_MILLIS)
-                        .filter(event -> !event.is(Signal.ALIVE))
-                        .toList();
+                linesBetween(
+                        incident.fromMillis() - MARGIN_MILLIS,
+                        incident.toMillis() + MARGIN_MILLIS,
+                        timeline);
         Map<Key, Integer> counts = new LinkedHashMap<>();
         for (Event event : events) counts.merge(Key.of(event), event.count(), Integer::sum);
         for (Event event : events) {
@@ -81,13 +81,29 @@ final class LogTimeline {
         return entries;
     }
 
+    private static List<Event> linesBetween(long fromMillis, long toMillis, Timeline timeline) {
+        Stream<Event> remarks =
+                timeline.logs().stream()
+                        .flatMap(log -> log.processes().stream())
+                        .flatMap(process -> process.remarks().stream())
+                        .filter(line ->
+                                line.lastMillis() >= fromMillis && line.millis() <= toMillis);
+        return Stream.concat(timeline.between(fromMillis, toMillis), remarks)
+                .filter(event -> !event.is(Signal.ALIVE))
+                .sorted(
+                        Comparator.comparingLong(Event::millis)
+                                .thenComparingLong(event -> event.line().position()))
+                .toList();
+    }
+
     /// Prefers the first line of each kind, and then the lines that report more than progress.
     static List<Entry> shorten(List<Entry> entries, int maxCount) {
-        Set<Signal> seen = EnumSet.noneOf(Signal.class);
+        Set<Object> seen = new HashSet<>(); // never iterated
         int[] ranks = new int[entries.size()];
         for (int i = 0; i < ranks.length; i++) {
-            Signal signal = entries.get(i).first.signal();
-            ranks[i] = (seen.add(signal) ? 0 : 2) + (signal.isProgress() ? 1 : 0);
+            Event line = entries.get(i).first;
+            Object kind = line.is(Signal.REMARK, Signal.PROBLEM) ? line.value(0) : line.signal();
+            ranks[i] = (seen.add(kind) ? 0 : 2) + (line.signal().isProgress() ? 1 : 0);
         }
         return IntStream.range(0, ranks.length)
                 .boxed()
